@@ -74,7 +74,7 @@ metadata:
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
-    verbs: [get, list, watch]
+    verbs: [list, watch]
   # The address of a host for the outside, by the name of the host of a pod that waits for it.
   - apiGroups: [""]
     resources: [nodes]

@@ -29,7 +29,7 @@ class FaultsTest {
   private static final Pattern GUARD = Pattern.compile("`(\\w+)\\.(\\w+)`");
 
   /** To be lowered with every row that is judged, never raised. */
-  private static final int STILL_OPEN = 1;
+  private static final int STILL_OPEN = 0;
 
   private static List<MatchResult> rows() {
     return ROW.matcher(BuildModule.read(PAGE)).results().toList();

@@ -30,7 +30,7 @@ final class Assumption {
     ObservedCluster view = before;
     for (Step step : plan.steps()) {
       switch (step) {
-        case Step.Apply(Manifest manifest, Optional<Uid> uid) ->
+        case Step.Apply(Manifest manifest, Optional<Uid> uid, var _) ->
             view = applied(view, manifest, uid);
         case Step.Amend(_, Amendment amendment, _) ->
             view = view.withResource(amended(view.resource(), amendment));

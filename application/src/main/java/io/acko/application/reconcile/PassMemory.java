@@ -61,6 +61,13 @@ public record PassMemory(
     return new PassMemory(watermark, unpublished, handled, access, login, laid, patience);
   }
 
+  /** What a step wrote is to be seen before the next decision. */
+  PassMemory after(Step step, StepOutcome outcome) {
+    return outcome instanceof StepOutcome.Done(ResourceVersion version)
+        ? with(watermark.after(step.target(), version))
+        : this;
+  }
+
   /** The status of the resource is written. */
   PassMemory told(ClusterResource resource, ResourceVersion version) {
     return with(watermark.after(resource.names().self(), version)).unpublished(0);

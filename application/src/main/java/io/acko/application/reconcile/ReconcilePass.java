@@ -181,7 +181,8 @@ public final class ReconcilePass {
     if (!objects.isEmpty()) {
       ahead.add(new Call.Rehearse(owner, objects));
     }
-    if (steps.stream().anyMatch(Step::restsOnTheView)) {
+    boolean doubted = memory.watermark().hasGoneBack(cluster);
+    if (steps.stream().anyMatch(step -> doubted || step.restsOnTheView())) {
       ahead.add(new Call.Recheck());
       reassure(owner);
     }
@@ -229,7 +230,7 @@ public final class ReconcilePass {
 
   private void ran(Step step, StepOutcome result) {
     StepOutcome outcome = Aside.outcome(step, result);
-    remember(step, outcome);
+    memory = memory.after(step, outcome);
     runs.add(step, outcome);
     if (settlement.isEmpty()) {
       afterStep(step, outcome);
@@ -248,8 +249,7 @@ public final class ReconcilePass {
   }
 
   private void settle(List<StepOutcome> outcomes) {
-    ObservedCluster cluster = seen();
-    ClusterResource resource = cluster.resource();
+    ClusterResource resource = seen().resource();
     Settlement settled = reconciliation.settle(decision.orElseThrow(), outcomes, now);
     settlement = Optional.of(settled);
     settled.deeds().forEach(notice -> ahead.add(new Call.Tell(resource, notice)));
@@ -266,12 +266,13 @@ public final class ReconcilePass {
   }
 
   /**
-   * A status write that failed may have been done: then this view is older, and what it says of
-   * announced disruptions and of nodes that left is not to be acted on, nor is what it does not say
-   * yet told again. The same status, written on condition that it still stands, tells.
+   * A status write that failed may have been done, or a cache have gone back: then this view is
+   * older, and what it says of announced disruptions and of nodes that left is not to be acted on,
+   * nor is what it does not say yet told again. The same status, written on condition that it still
+   * stands, tells.
    */
   private void reassure(ClusterResource resource) {
-    if (memory.unpublished() > 0) {
+    if (memory.unpublished() > 0 || memory.watermark().hasGoneBack(seen())) {
       ahead.add(new Call.Publish(resource, runs.version(resource), resource.status()));
     }
   }
@@ -336,12 +337,6 @@ public final class ReconcilePass {
     PassReport report =
         runs.report(key, decision, settlement, published, remark, Duration.between(began, now));
     ahead.add(new Call.Finish(requeue, report));
-  }
-
-  private void remember(Step step, StepOutcome outcome) {
-    if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
-      memory = memory.with(memory.watermark().after(step.target(), version));
-    }
   }
 
   private ObservedCluster seen() {

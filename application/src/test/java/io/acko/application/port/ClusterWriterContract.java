@@ -12,6 +12,7 @@ import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -83,6 +84,19 @@ public abstract class ClusterWriterContract {
     assertThat(writer().rehearse(owner, new Step.Apply(manifest, Optional.of(NOBODY)))).isEmpty();
   }
 
+  /** Such as the set of a former cluster of the name, which Kubernetes is about to collect. */
+  @Test
+  void nothingIsRefusedForGoodBecauseOfWhatIsInTheWay() {
+    ClusterResource owner = world().createCluster();
+    Manifest former = Fixtures.statefulSet(owner);
+    world().create(owner.key(), former);
+    MapValue spec = former.body().map("spec").with("podManagementPolicy", Value.of("OrderedReady"));
+    Manifest wanted = new Manifest(former.ref(), former.body().with("spec", spec));
+
+    assertThat(writer().rehearse(owner, new Step.Apply(wanted, Optional.empty()))).isEmpty();
+    superseded(create(owner, wanted));
+  }
+
   @Test
   void theSameAppliedAgainChangesNothing() {
     ClusterResource owner = world().createCluster();
@@ -130,6 +144,20 @@ public abstract class ClusterWriterContract {
     superseded(change(owner, Fixtures.configMap(owner, Map.of()), NOBODY));
 
     assertThat(object(owner).version()).isEqualTo(version);
+  }
+
+  @Test
+  void whatIsAppliedToOneVersionLeavesALaterOneAlone() {
+    ClusterResource owner = world().createCluster();
+    Manifest first = Fixtures.configMap(owner, DATA);
+    Optional<ResourceVersion> seen = Optional.of(done(create(owner, first)));
+    Optional<Uid> uid = Optional.of(object(owner).uid());
+    Manifest second = Fixtures.configMap(owner, Map.of("later", "yes"));
+    ResourceVersion later = done(writer().write(owner, new Step.Apply(second, uid, seen)));
+
+    superseded(writer().write(owner, new Step.Apply(first, uid, seen)));
+
+    assertThat(object(owner).version()).isEqualTo(later);
   }
 
   @Test

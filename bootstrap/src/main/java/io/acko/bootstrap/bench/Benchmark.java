@@ -13,6 +13,10 @@ import java.util.stream.IntStream;
 public final class Benchmark {
   private static final String NAME = "bench";
   private static final int SIZE = 3;
+
+  /** The middle one counts: the first also meets an API server that has not warmed up. */
+  private static final int STARTS = 3;
+
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** After the last word of a status, details such as the settled ledger may still be told. */
@@ -51,7 +55,12 @@ public final class Benchmark {
    */
   public BenchmarkPage measure() {
     try (ProvingGround ground = ProvingGround.open(kubeconfig)) {
-      Duration start = start(ground);
+      Duration start =
+          IntStream.range(0, STARTS)
+              .mapToObj(number -> start(ground, "first-" + number))
+              .sorted()
+              .toList()
+              .get(STARTS / 2);
       try (MeasuredOperator operator = operator(ground)) {
         operator.awaitMetrics();
         List<Job> jobs = jobs(ground, operator);
@@ -69,13 +78,13 @@ public final class Benchmark {
   }
 
   /** With a cluster that is there already, as after a node took the operator's pod away. */
-  private Duration start(ProvingGround ground) {
-    progress.accept("starting the operator");
-    ground.apply(Specs.memory("first", 1, "a"));
+  private Duration start(ProvingGround ground, String cluster) {
+    ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
-      ProvingGround.await("a first status", PATIENCE, () -> ground.isReported("first"));
+      ProvingGround.await("a first status", PATIENCE, () -> ground.isReported(cluster));
       Duration start = operator.age();
-      ground.remove("first", PATIENCE);
+      progress.accept("the operator started in " + start.toMillis() + " ms");
+      ground.removeAll(PATIENCE);
       return start;
     }
   }
@@ -107,7 +116,7 @@ public final class Benchmark {
     ground.awaitComplete(specs.size(), PATIENCE);
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     rest(SETTLING);
-    return new Job(name, took, operator.cost().since(before));
+    return told(new Job(name, took, operator.cost().since(before)));
   }
 
   private Job idle(MeasuredOperator operator) {
@@ -115,7 +124,12 @@ public final class Benchmark {
     progress.accept(name);
     Cost before = operator.cost();
     rest(quiet);
-    return new Job(name, quiet, operator.cost().since(before));
+    return told(new Job(name, quiet, operator.cost().since(before)));
+  }
+
+  private Job told(Job job) {
+    progress.accept(BenchmarkPage.sentence(job));
+    return job;
   }
 
   private Fleet fleet(ProvingGround ground, MeasuredOperator operator, int clusters) {

@@ -1,9 +1,13 @@
 package io.acko.bootstrap.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The figures as tables that read well in a terminal and as Markdown. */
 public final class BenchmarkPage {
@@ -44,11 +48,32 @@ public final class BenchmarkPage {
   }
 
   private String machine() {
-    return "%d processors, Java %s, options: %s"
+    return "%d processors (%s), %s, Java %s, options: %s"
         .formatted(
             Runtime.getRuntime().availableProcessors(),
+            processor(),
+            System.getProperty("os.name"),
             Runtime.version().feature(),
             options.isEmpty() ? "none" : String.join(" ", options));
+  }
+
+  /** What is told of a job as soon as it is done. */
+  static String sentence(Job job) {
+    return "  %s, %d writes, %s of a processor"
+        .formatted(seconds(job.took()), job.cost().writes(), seconds(job.cost().processor()));
+  }
+
+  private static String processor() {
+    String kind = System.getProperty("os.arch");
+    try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
+      return lines
+          .filter(line -> line.startsWith("model name"))
+          .map(line -> line.substring(line.indexOf(':') + 1).strip())
+          .findFirst()
+          .orElse(kind);
+    } catch (IOException notLinux) {
+      return kind;
+    }
   }
 
   private static String row(Job job) {

@@ -3,11 +3,13 @@ package io.acko.bootstrap.command;
 import io.acko.bootstrap.bench.Benchmark;
 import io.acko.bootstrap.bench.BenchmarkPage;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -53,7 +55,9 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--jvm",
       paramLabel = "OPTION",
-      description = "An option for the operator's virtual machine, such as -XX:AOTCache=FILE.")
+      description =
+          "An option for the operator's virtual machine, beside those of this command: the"
+              + " launcher's, and the cache of acko train if there is one.")
   private List<String> options = List.of();
 
   @Override
@@ -67,7 +71,10 @@ public final class BenchCommand implements Callable<Integer> {
                   kubeconfig,
                   Duration.ofSeconds(idle),
                   clusters,
-                  options,
+                  Stream.concat(
+                          ManagementFactory.getRuntimeMXBean().getInputArguments().stream(),
+                          options.stream())
+                      .toList(),
                   line -> {
                     err.println("acko: " + line);
                     err.flush();

@@ -164,7 +164,7 @@ public final class PlanPage {
 
   private String text(Step step) {
     return switch (step) {
-      case Step.Apply(Manifest manifest, var _) -> applied(manifest);
+      case Step.Apply(Manifest manifest, var _, var _) -> applied(manifest);
       case Step.Amend(var target, Amendment amendment, _) -> text(amendment) + target;
       case Step.Remove(var target, _, String why) -> "delete " + target + ": " + why;
       case Step.Rescale(var target, int from, int replicas, _, String why) ->

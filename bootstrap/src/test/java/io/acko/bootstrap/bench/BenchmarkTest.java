@@ -37,7 +37,7 @@ class BenchmarkTest {
                 controlPlane.kubeconfig(),
                 Duration.ofSeconds(IDLE_SECONDS),
                 CLUSTERS,
-                List.of("-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders"),
+                List.of("@bin/jvm.options"),
                 _ -> {})
             .measure();
     page.lines().forEach(System.out::println);

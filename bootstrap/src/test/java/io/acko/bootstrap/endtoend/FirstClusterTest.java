@@ -89,7 +89,8 @@ class FirstClusterTest {
                 .get())
         .isNotNull();
     assertThat(rig.cluster("memory-3").getMetadata().getFinalizers())
-        .contains("acko.io/storage-finalizer");
+        .as("nothing is to be done when it goes")
+        .isEmpty();
   }
 
   private static void kubectlShowsAndWaits(ControlPlane controlPlane, Rig rig)

@@ -26,29 +26,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @EnabledIfSystemProperty(named = "control-plane.required", matches = "true")
 class GrantedVerbsIT {
-  /**
-   * What no test is seen to ask for. The first is never asked for by itself: the API server wants
-   * it of whoever writes owner references. The others wait for a test, and none may be added.
-   */
-  private static final Set<String> UNSEEN =
-      Set.of(
-          "update acko.io/aerospikeclusters/finalizers",
-          "get acko.io/aerospikeclustertemplates",
-          "get /persistentvolumes",
-          "get /pods",
-          "create /pods/eviction",
-          "create monitoring.coreos.com/prometheusrules",
-          "create monitoring.coreos.com/servicemonitors",
-          "delete policy/poddisruptionbudgets",
-          "get networking.k8s.io/networkpolicies",
-          "create networking.k8s.io/networkpolicies",
-          "patch networking.k8s.io/networkpolicies",
-          "delete networking.k8s.io/networkpolicies",
-          "get cilium.io/ciliumnetworkpolicies",
-          "watch cilium.io/ciliumnetworkpolicies",
-          "create cilium.io/ciliumnetworkpolicies",
-          "patch cilium.io/ciliumnetworkpolicies",
-          "delete cilium.io/ciliumnetworkpolicies");
+  /** Never asked for by itself: the API server wants it of whoever writes owner references. */
+  private static final Set<String> UNSEEN = Set.of("update acko.io/aerospikeclusters/finalizers");
 
   @Test
   void everyVerbOfTheRoleIsAskedForBySomeTest() throws IOException {

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.domain.decision.Manifest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,6 +16,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -247,6 +251,7 @@ class NetworkOnTheApiServerTest {
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
       assertThat(policy.getSpec().getIngress()).hasSize(2);
       assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEqualTo("True/Applied");
+      isMendedWhenEdited(rig, policy);
       staysAsItIs(rig);
 
       rig.applyText(yaml(2, "networkPolicyConfig: {enabled: true, type: cilium}"));
@@ -267,7 +272,7 @@ class NetworkOnTheApiServerTest {
             "a policy of Cilium",
             r -> r.condition(NAME, "NetworkPolicyApplied").equals("True/Applied"));
         await("the other is gone").atMost(Rig.PATIENCE).until(() -> policy(rig) == null);
-        assertThat(ciliumPolicy(rig)).isPresent();
+        isMendedWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
         staysAsItIs(rig);
 
         reach(rig, yaml(2, "disablePDB: false"));
@@ -279,6 +284,16 @@ class NetworkOnTheApiServerTest {
         rig.client.resource(cilium).delete();
       }
     }
+  }
+
+  private static void isMendedWhenEdited(Rig rig, HasMetadata policy) {
+    String edit = "{\"metadata\": {\"annotations\": {\"" + Manifest.DIGEST + "\": \"edited\"}}}";
+    rig.client.resource(policy).patch(PatchContext.of(PatchType.JSON_MERGE), edit);
+    await("the policy as it was")
+        .atMost(Rig.PATIENCE)
+        .until(
+            () -> rig.client.resource(policy).get().getMetadata().getAnnotations(),
+            policy.getMetadata().getAnnotations()::equals);
   }
 
   private static void reach(Rig rig, String yaml) {

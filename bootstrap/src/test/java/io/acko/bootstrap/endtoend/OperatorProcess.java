@@ -27,7 +27,7 @@ final class OperatorProcess implements AutoCloseable {
             System.getProperty("java.class.path"),
             "io.acko.bootstrap.Main",
             "run",
-            "--kubeconfig=" + rig.controlPlane.kubeconfig(),
+            "--kubeconfig=" + rig.role.kubeconfig(),
             "--namespace=" + rig.namespace.name(),
             "--lease-namespace=" + rig.namespace.name(),
             "--lease-duration=3s",

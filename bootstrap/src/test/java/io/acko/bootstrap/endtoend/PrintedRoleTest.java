@@ -8,15 +8,11 @@ import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.kubelet.PodHooks;
 import io.acko.adapters.simulation.wire.server.ServerBehaviour;
-import io.acko.bootstrap.Wiring;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The role that {@code acko role} prints is enough. */
+/** The role that {@code acko role} prints is enough; every {@link Rig} runs under it. */
 @WithControlPlane
 class PrintedRoleTest {
   private static final int FORBIDDEN = 403;
@@ -60,7 +56,7 @@ class PrintedRoleTest {
               () -> {
                 reach(rig, two("", "aerospike:ce-8.1.1.1", 16_000));
                 reach(rig, two("", "aerospike:ce-8.1.1.1", 20_000));
-                reach(rig, two("", OTHER_IMAGE, 20_000));
+                reach(rig, two("  disablePDB: true\n", OTHER_IMAGE, 20_000));
                 rig.applyText(two("", NO_IMAGE, 20_000));
                 rig.awaitStatus(
                     NAME,
@@ -77,6 +73,8 @@ class PrintedRoleTest {
           .contains(
               "patch pods",
               "delete pods",
+              "create pods/eviction",
+              "delete poddisruptionbudgets",
               "patch statefulsets",
               "delete statefulsets",
               "delete configmaps");
@@ -85,28 +83,11 @@ class PrintedRoleTest {
 
   /** What the operator asks of the API server under the role while something is done. */
   private static List<AuditEntry> underThePrintedRole(Rig rig, Runnable whatIsDone) {
-    rig.stopOperator();
-    String name = rig.namespace.name();
-    String role = Wiring.run("role", "--lease-namespace", name, "--webhook-name", name);
-    List<HasMetadata> objects =
-        rig.client.load(new ByteArrayInputStream(role.getBytes(StandardCharsets.UTF_8))).items();
-    objects.forEach(object -> rig.client.resource(object).serverSideApply());
-    try {
-      AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
-      rig.startOperator(rig.controlPlane.kubeconfigForAccount(name, name));
-      whatIsDone.run();
-      List<AuditEntry> asked =
-          rig.controlPlane.auditLog().entriesAfter(begin).stream()
-              .filter(entry -> entry.user().equals("system:serviceaccount:" + name + ":" + name))
-              .toList();
-      rig.stopOperator();
-      rig.startOperator(); // it takes the cluster away at the end
-      return asked;
-    } finally {
-      objects.stream()
-          .filter(object -> object.getKind().startsWith("ClusterRole"))
-          .forEach(object -> rig.client.resource(object).delete());
-    }
+    AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
+    whatIsDone.run();
+    return rig.controlPlane.auditLog().entriesAfter(begin).stream()
+        .filter(entry -> entry.user().equals(rig.role.user()))
+        .toList();
   }
 
   private static void reach(Rig rig, String yaml) {

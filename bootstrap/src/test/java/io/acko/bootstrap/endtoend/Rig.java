@@ -48,6 +48,7 @@ final class Rig implements AutoCloseable {
   final ControlPlane controlPlane;
   final KubernetesClient client;
   final ScratchNamespace namespace;
+  final PrintedRole role;
   final WireSimulation machines;
   final MovableClock clock = new MovableClock();
   private Optional<Operator> operator = Optional.empty();
@@ -82,6 +83,7 @@ final class Rig implements AutoCloseable {
     }
     await().atMost(PATIENCE).until(() -> areServed(client));
     namespace = ScratchNamespace.create(client, "acko");
+    role = new PrintedRole(controlPlane, client, namespace.name());
     machines = WireSimulation.start(client, KubeletSettings.standard().withHooks(hooks), timing);
     startOperator();
   }
@@ -93,7 +95,7 @@ final class Rig implements AutoCloseable {
   }
 
   void startOperator() {
-    startOperator(controlPlane.kubeconfig());
+    startOperator(role.kubeconfig());
   }
 
   /** With these settings. */
@@ -114,10 +116,7 @@ final class Rig implements AutoCloseable {
   void startOperatorAlsoFor(ScratchNamespace other) {
     Operator fresh =
         Wiring.operator(
-            controlPlane.kubeconfig(),
-            namespace.name() + "," + other.name(),
-            namespace.name(),
-            clock);
+            role.kubeconfig(), namespace.name() + "," + other.name(), namespace.name(), clock);
     fresh.start(() -> {});
     operator = Optional.of(fresh);
   }
@@ -265,6 +264,7 @@ final class Rig implements AutoCloseable {
         .until(() -> clusters().inNamespace(namespace.name()).list().getItems().isEmpty());
     stopOperator();
     machines.close();
+    role.close();
     namespace.close();
     client.close();
   }

@@ -3,8 +3,10 @@ package io.acko.domain.concern;
 import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.claim.LocalClaims;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Precondition;
@@ -81,12 +83,20 @@ public record Situation(
     return resource().names();
   }
 
-  /** The step that makes an object as wanted; none if it already is. */
+  /**
+   * The step that makes an object as wanted; none if it already is. A StatefulSet has to be in the
+   * version that was seen: its manifest repeats the number of pods, and an old one would take pods
+   * past the gate (ADR 0036).
+   */
   public List<Step> apply(Manifest wanted) {
     Optional<ObservedObject> current = owned(wanted.ref());
+    Optional<ResourceVersion> version =
+        current
+            .filter(_ -> wanted.ref().kind() == ObjectKind.STATEFUL_SET)
+            .map(ObservedObject::version);
     return current.filter(wanted::isHeldBy).isPresent()
         ? List.of()
-        : List.of(new Step.Apply(wanted, current.map(ObservedObject::uid)));
+        : List.of(new Step.Apply(wanted, current.map(ObservedObject::uid), version));
   }
 
   /** An object of this name, if this very resource controls it. */

@@ -10,6 +10,7 @@ import io.acko.domain.document.TextValue;
 import io.acko.domain.document.Value;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,17 +41,23 @@ final class Containment {
   private Containment() {}
 
   static boolean holds(Value observed, Value wanted) {
-    return switch (wanted) {
-      case MapValue map -> observed instanceof MapValue seen && holdsAll(seen, map);
-      case ListValue list ->
-          observed instanceof ListValue seen && holdsEach(seen.items(), list.items());
-      case TextValue _, NumberValue _, BooleanValue _, NullValue _ -> sameScalar(observed, wanted);
-    };
+    return observed.equals(wanted)
+        || switch (wanted) {
+          case MapValue map -> observed instanceof MapValue seen && holdsAll(seen, map);
+          case ListValue list ->
+              observed instanceof ListValue seen && holdsEach(seen.items(), list.items());
+          case TextValue _, NumberValue _, BooleanValue _, NullValue _ ->
+              sameScalar(observed, wanted);
+        };
   }
 
   private static boolean holdsAll(MapValue observed, MapValue wanted) {
-    return wanted.entries().entrySet().stream()
-        .allMatch(entry -> holdsField(observed, entry.getKey(), entry.getValue()));
+    for (Map.Entry<String, Value> entry : wanted.entries().entrySet()) {
+      if (!holdsField(observed, entry.getKey(), entry.getValue())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean holdsField(MapValue observed, String name, Value wanted) {

@@ -3,6 +3,7 @@ package io.acko.domain.decision;
 import io.acko.domain.access.AccessChange;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.server.info.NodeOrder;
@@ -44,8 +45,15 @@ public sealed interface Step {
    * Server-side apply of a whole object.
    *
    * @param expected the UID of the object that is to be changed; absent when it is to be created
+   * @param version the one it has to be in still, where the manifest repeats what was seen of it
    */
-  record Apply(Manifest manifest, Optional<Uid> expected) implements OnObject {
+  record Apply(Manifest manifest, Optional<Uid> expected, Optional<ResourceVersion> version)
+      implements OnObject {
+    /** In whatever version the object is. */
+    public Apply(Manifest manifest, Optional<Uid> expected) {
+      this(manifest, expected, Optional.empty());
+    }
+
     @Override
     public ObjectRef target() {
       return manifest.ref();

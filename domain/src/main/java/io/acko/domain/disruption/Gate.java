@@ -3,7 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,10 +46,10 @@ public final class Gate {
   }
 
   static GateState judge(Scene scene, Occasion occasion) {
-    List<Objection> objections =
-        Arrays.stream(GateRule.values())
-            .flatMap(rule -> rule.judge(scene, occasion).stream())
-            .toList();
+    List<Objection> objections = new ArrayList<>();
+    for (GateRule rule : GateRule.values()) {
+      objections.addAll(rule.judge(scene, occasion));
+    }
     return objections.isEmpty()
         ? new GateState.Open(
             switch (occasion) {
@@ -57,6 +57,6 @@ public final class Gate {
                   MemberRules.key(scene).orElse("");
               case SALVAGE, SURRENDER -> "";
             })
-        : new GateState.Shut(objections);
+        : new GateState.Shut(List.copyOf(objections));
   }
 }

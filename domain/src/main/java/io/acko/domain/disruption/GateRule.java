@@ -9,6 +9,7 @@ import static io.acko.domain.disruption.Occasion.RESTART;
 import static io.acko.domain.disruption.Occasion.SALVAGE;
 import static io.acko.domain.disruption.Occasion.SURRENDER;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -141,7 +142,7 @@ public enum GateRule {
   GateRule(String reason, Function<Scene, List<String>> objections, Occasion... occasions) {
     this.reason = reason;
     this.objections = objections;
-    this.occasions = Set.of(occasions);
+    this.occasions = EnumSet.copyOf(List.of(occasions));
   }
 
   /** What a condition says when this rule is against it. */

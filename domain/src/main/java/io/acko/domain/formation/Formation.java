@@ -8,7 +8,6 @@ import io.acko.domain.ledger.Sleep;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +75,9 @@ public record Formation(List<RackSet> sets) {
 
   /** Every pod that was told to be. */
   public List<String> pods() {
-    return sets.stream().map(RackSet::pods).flatMap(Collection::stream).toList();
+    List<String> pods = new ArrayList<>();
+    sets.forEach(set -> pods.addAll(set.pods()));
+    return List.copyOf(pods);
   }
 
   /** The set that a pod is one of, if any was told to have it. */

@@ -47,6 +47,8 @@ public record ObservedCluster(
 
   private static final Function<ObservedCluster, String> ACCESS_SUBJECT =
       ObservedCluster::subjectOfAccess;
+  private static final Function<ObservedCluster, List<NodeAddress>> SERVERS =
+      ObservedCluster::serving;
 
   /** A view in which nobody asked for more than how the servers stand. */
   public ObservedCluster(
@@ -89,6 +91,10 @@ public record ObservedCluster(
 
   /** Where the servers that serve can be asked. */
   public List<NodeAddress> servers() {
+    return recall(SERVERS);
+  }
+
+  private List<NodeAddress> serving() {
     return pods.stream().flatMap(pod -> pod.node().stream()).toList();
   }
 

@@ -13,11 +13,14 @@ import java.util.TreeMap;
  *
  * <p>Without it a pass that runs between a write and the watch event of that write repeats the
  * write (KEP-5647).
+ *
+ * @param newest version of the resource itself that any view has shown
  */
-public record Watermark(SortedMap<ObjectRef, ResourceVersion> written) {
+public record Watermark(SortedMap<ObjectRef, ResourceVersion> written, ResourceVersion newest) {
 
   /** Nothing written yet. */
-  public static final Watermark NONE = new Watermark(Collections.emptySortedMap());
+  public static final Watermark NONE =
+      new Watermark(Collections.emptySortedMap(), ResourceVersion.ZERO);
 
   public Watermark {
     written = Collections.unmodifiableSortedMap(new TreeMap<>(written));
@@ -28,7 +31,7 @@ public record Watermark(SortedMap<ObjectRef, ResourceVersion> written) {
     if (!ref.kind().isLookedUp()) { // What is looked up is never older than the write.
       copy.put(ref, version);
     }
-    return new Watermark(copy);
+    return new Watermark(copy, newest);
   }
 
   /** A write that the view does not show yet, if there is one. */
@@ -43,7 +46,15 @@ public record Watermark(SortedMap<ObjectRef, ResourceVersion> written) {
   public Watermark forgettingWhatIsSeenBy(ObservedCluster view) {
     TreeMap<ObjectRef, ResourceVersion> rest = new TreeMap<>(written);
     rest.entrySet().removeIf(entry -> isSeen(entry.getKey(), entry.getValue(), view));
-    return new Watermark(rest);
+    return new Watermark(rest, hasGoneBack(view) ? newest : view.resource().version());
+  }
+
+  /**
+   * Whether an earlier view showed a later resource: a cache was filled anew from an API server
+   * that is behind. It is not waited out like a write, since a restored store goes back for good.
+   */
+  public boolean hasGoneBack(ObservedCluster view) {
+    return !view.resource().version().isAtLeast(newest);
   }
 
   private static boolean isSeen(ObjectRef ref, ResourceVersion version, ObservedCluster view) {

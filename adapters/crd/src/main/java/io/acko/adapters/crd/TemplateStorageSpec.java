@@ -20,6 +20,6 @@ record TemplateStorageSpec(
         @SchemaFrom(type = VolumeResourceRequirements.class)
         @Nullable JsonNode resources,
     @JsonPropertyDescription(
-            "Expect a storage class that binds a volume where the pod runs; otherwise a "
-                + "warning is given. Default false.")
+            "Say that the storage class is to bind a volume where the pod runs. It is not "
+                + "looked up: a warning says what to check. Default false.")
         @Nullable Boolean localPVRequired) {}

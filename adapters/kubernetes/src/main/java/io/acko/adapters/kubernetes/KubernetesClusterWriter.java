@@ -46,9 +46,9 @@ final class KubernetesClusterWriter implements ClusterWriter {
   public StepOutcome write(ClusterResource owner, Step.OnObject step) {
     try {
       return switch (step) {
-        case Step.Apply(var manifest, var expected) ->
+        case Step.Apply(var manifest, var expected, var version) ->
             expected.isPresent()
-                ? change(owner, step, manifest.body(), expected.get())
+                ? change(owner, step, inVersion(manifest.body(), version), expected.get())
                 : create(owner, step, manifest.body());
         case Step.Amend(_, var amendment, var seen) -> amend(owner, amendment, seen);
         case Step.Remove(var target, var seen, _) -> remove(ApiPath.of(owner.key(), target), seen);
@@ -305,6 +305,10 @@ final class KubernetesClusterWriter implements ClusterWriter {
 
   private ApiPath path(ClusterResource owner, Step step) {
     return ApiPath.of(owner.key(), step.target()).with("fieldManager", fieldManager);
+  }
+
+  private static MapValue inVersion(MapValue body, Optional<ResourceVersion> version) {
+    return version.map(seen -> marked(body, "resourceVersion", Value.of(seen.text()))).orElse(body);
   }
 
   private static MapValue marked(MapValue body, String field, Value value) {

@@ -25,6 +25,9 @@ final class FieldRules {
                   Stream.of(
                           Stream.of(subject.spec().at("enableRackIDOverride")).filter(Part::isTrue),
                           subject.racks().map(rack -> rack.at("revision")),
+                          subject
+                              .templateContents()
+                              .map(own -> own.at("rackConfig", "maxRacksPerNode")),
                           networks(subject))
                       .flatMap(parts -> parts)
                       .filter(part -> !part.value().isEmpty() && !part.is(""))

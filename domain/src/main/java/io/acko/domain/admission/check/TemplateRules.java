@@ -108,6 +108,13 @@ final class TemplateRules {
                               .map(Part::missing)))
               .ofBothKinds(),
           Rule.telling(
+                  "template-local-volume-unchecked",
+                  "spec.storage.localPVRequired",
+                  "is true, and the operator does not look up how the class '{}' binds volumes",
+                  "see that its volumeBindingMode is WaitForFirstConsumer: kubectl get storageclass",
+                  contents(content -> uncheckedClass(content.at("storage"))))
+              .ofBothKinds(),
+          Rule.telling(
                   "template-one-rack-per-node",
                   SCHEDULING + "podAntiAffinityLevel",
                   "is '{}', and with maxRacksPerNode 1 nothing else keeps racks off one host",
@@ -127,6 +134,17 @@ final class TemplateRules {
 
   private static Function<Subject, Stream<Spot>> contents(Function<Part, Stream<Spot>> check) {
     return subject -> subject.templateContents().flatMap(check);
+  }
+
+  /** The role has no right to read storage classes; the peer hung on that very look (F093). */
+  private static Stream<Spot> uncheckedClass(Part storage) {
+    Part required = storage.at("localPVRequired");
+    return storage
+        .at("storageClassName")
+        .text()
+        .filter(_ -> required.isTrue())
+        .map(required::missing)
+        .stream();
   }
 
   private static Stream<Spot> wrongNumber(Part part, Predicate<Integer> isRight) {

@@ -3,8 +3,10 @@ package io.acko.domain.concern.deletion;
 import io.acko.domain.claim.Claim;
 import io.acko.domain.claim.ClaimManifest;
 import io.acko.domain.claim.Claims;
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.cluster.Volume;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
@@ -21,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Puts the finalizer on a living cluster and takes it off a dying one, once the claims have gone
- * that are to go. Of one that is protected nothing goes, also where no webhook refused its
- * deletion.
+ * Puts the finalizer on a living cluster that needs it, and takes it off a dying one, once the
+ * claims have gone that are to go. Of one that is protected nothing goes, also where no webhook
+ * refused its deletion.
  */
 public final class DeletionPolicy implements Concern {
   private static final String PROTECTED =
@@ -35,7 +37,7 @@ public final class DeletionPolicy implements Concern {
     ClusterResource resource = situation.resource();
     boolean held = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
-      return held
+      return held || !isNeeded(situation)
           ? new Verdict.Satisfied()
           : amend(resource, new Amendment.AddFinalizer(ObjectNames.FINALIZER));
     }
@@ -46,6 +48,20 @@ public final class DeletionPolicy implements Concern {
         ? hold("DeletionProtected", PROTECTED)
         : clearing(situation)
             .orElseGet(() -> amend(resource, new Amendment.RemoveFinalizer(ObjectNames.FINALIZER)));
+  }
+
+  /**
+   * Whether anything is to be done at the end that Kubernetes does not do by itself. A cluster
+   * without it goes also while no operator runs, and so does its namespace.
+   */
+  private static boolean isNeeded(Situation situation) {
+    ClusterSpec spec = situation.spec();
+    return Lifecycle.in(situation.resource().written()).isProtected()
+        || spec.racks().stream()
+            .flatMap(rack -> spec.storageOf(rack).claims().stream())
+            .anyMatch(Volume::cascadeDelete)
+        || Claims.of(situation.observed()).all().stream()
+            .anyMatch(claim -> claim.goesWithItsPod(spec));
   }
 
   /**

@@ -20,6 +20,7 @@ import io.acko.domain.server.info.ClusterCommands;
 import io.acko.domain.server.info.Command;
 import io.acko.domain.server.info.Endpoint;
 import io.acko.domain.server.info.ErrorCode;
+import io.acko.domain.server.info.Fields;
 import io.acko.domain.server.info.InfoAnswer;
 import io.acko.domain.server.info.InfoRequest;
 import io.acko.domain.server.info.Stable;
@@ -122,10 +123,8 @@ public record NodeInquiry(int size) {
       List<String> names, Answers answers) {
     SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
     for (String name : names) {
-      Command<?> command = ClusterCommands.namespace(name);
-      namespaces.put(
-          name,
-          new Facts(answers.reading(ClusterCommands.namespace(name)), command.text()).namespace());
+      Command<Fields> command = ClusterCommands.namespace(name);
+      namespaces.put(name, new Facts(answers.reading(command), command.text()).namespace());
     }
     return Collections.unmodifiableSortedMap(namespaces);
   }

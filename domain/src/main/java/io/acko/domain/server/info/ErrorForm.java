@@ -16,11 +16,15 @@ final class ErrorForm {
   private ErrorForm() {}
 
   static <T> Optional<Refused<T>> read(String raw) {
+    if (!raw.regionMatches(true, 0, "ERROR", 0, 5) && !raw.regionMatches(true, 0, "FAIL", 0, 4)) {
+      return unmarked(raw).map(code -> new Refused<>(code, raw));
+    }
     Matcher numbered = NUMBERED.matcher(raw);
     if (numbered.matches()) {
       return Optional.of(new Refused<>(code(numbered.group(1)), once(numbered.group(2))));
     }
-    return ofItsOwn(raw).map(code -> new Refused<>(code, raw));
+    ErrorCode code = raw.equals("error=not_found") ? ErrorCode.NOT_FOUND : ErrorCode.UNSPECIFIC;
+    return ERROR.matcher(raw).matches() ? Optional.of(new Refused<>(code, raw)) : Optional.empty();
   }
 
   private static ErrorCode code(String digits) {
@@ -33,13 +37,13 @@ final class ErrorForm {
     return again < 0 ? text : text.substring(0, again);
   }
 
-  private static Optional<ErrorCode> ofItsOwn(String raw) {
-    return switch (raw) {
-      case "type=unknown", "ns_type=unknown" -> Optional.of(ErrorCode.NAMESPACE);
-      case "error=not_found" -> Optional.of(ErrorCode.NOT_FOUND);
-      case "ignored-by-non-principal" -> Optional.of(ErrorCode.NOT_PRINCIPAL);
-      default ->
-          ERROR.matcher(raw).matches() ? Optional.of(ErrorCode.UNSPECIFIC) : Optional.empty();
-    };
+  /** No switch: it would hash all the thousands of letters of each statistic. */
+  private static Optional<ErrorCode> unmarked(String raw) {
+    if (raw.equals("type=unknown") || raw.equals("ns_type=unknown")) {
+      return Optional.of(ErrorCode.NAMESPACE);
+    }
+    return raw.equals("ignored-by-non-principal")
+        ? Optional.of(ErrorCode.NOT_PRINCIPAL)
+        : Optional.empty();
   }
 }

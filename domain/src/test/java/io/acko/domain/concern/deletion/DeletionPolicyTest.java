@@ -19,10 +19,22 @@ import org.junit.jupiter.api.Test;
 
 class DeletionPolicyTest {
 
+  /** A namespace that is deleted with its operator would else hang for ever. */
   @Test
-  void putsTheFinalizerOnALivingCluster() {
-    assertThat(amendment(false, List.of()))
-        .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
+  void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizerB150() {
+    assertThat(amendment(Clusters.spec(3), false, List.of())).isEmpty();
+    assertThat(amendment(onClaims("false"), false, List.of())).isEmpty();
+    for (ClusterSpec spec : List.of(onClaims("true"), kept("true"))) {
+      assertThat(amendment(spec, false, List.of()))
+          .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
+    }
+  }
+
+  private static ClusterSpec onClaims(String cascade) {
+    String volume =
+        "{storage: {volumes: [{name: d, cascadeDelete: %s, source: {persistentVolume:"
+            + " {size: 1Gi}}, aerospike: {path: /opt/aerospike/data}}]}}";
+    return ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(volume.formatted(cascade))));
   }
 
   @Test
@@ -74,7 +86,12 @@ class DeletionPolicyTest {
   }
 
   private static Optional<Amendment> amendment(boolean deleting, List<String> finalizers) {
-    ClusterResource alive = Clusters.resource(Clusters.spec(3));
+    return amendment(Clusters.spec(3), deleting, finalizers);
+  }
+
+  private static Optional<Amendment> amendment(
+      ClusterSpec spec, boolean deleting, List<String> finalizers) {
+    ClusterResource alive = Clusters.resource(spec);
     ClusterResource resource =
         new ClusterResource(
             alive.key(),

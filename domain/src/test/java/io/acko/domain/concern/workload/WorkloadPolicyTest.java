@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.concern.Situation;
@@ -176,6 +177,17 @@ class WorkloadPolicyTest {
           .as(containers)
           .contains("FallbackToLogsOnError");
     }
+  }
+
+  /** Else a view from before a growth takes all the new pods away again, past the gate. */
+  @Test
+  void changesAStatefulSetOnlyInTheVersionWhoseNumberOfPodsItRepeats() {
+    SmallWorld world = SmallWorld.calm(3);
+    ObservedCluster view = world.wantingOnly(SmallWorld.changed(world.spec())).view();
+
+    Step.Apply step = (Step.Apply) ((Verdict.Act) examine(view)).steps().getFirst();
+
+    assertThat(step.version()).contains(view.object(step.target()).orElseThrow().version());
   }
 
   private static MapValue rack(int id, String zone) {

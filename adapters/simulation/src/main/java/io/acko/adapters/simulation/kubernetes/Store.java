@@ -78,11 +78,15 @@ public final class Store {
 
   /** Server-side apply; without an expected UID the object must not exist yet. */
   public ApiAnswer apply(Actor by, ObjectKey key, MapValue body, Optional<Uid> expected) {
-    if (expected.isEmpty() && get(key).isPresent()) {
+    return apply(by, key, body, new Expectation(expected, Optional.empty()));
+  }
+
+  /** The same, perhaps to one version only. */
+  public ApiAnswer apply(Actor by, ObjectKey key, MapValue body, Expectation expected) {
+    if (expected.uid().isEmpty() && get(key).isPresent()) {
       return Refused.because(409, "AlreadyExists", key + " exists already");
     }
-    Expectation same = new Expectation(expected, Optional.empty());
-    return apply(by, new Application(by.toString(), true, body), key, same);
+    return apply(by, new Application(by.toString(), true, body), key, expected);
   }
 
   /** Server-side apply. */

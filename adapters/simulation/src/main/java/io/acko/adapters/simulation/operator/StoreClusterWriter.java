@@ -11,7 +11,6 @@ import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.ClusterWriter;
 import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
@@ -43,8 +42,8 @@ final class StoreClusterWriter implements ClusterWriter {
   public StepOutcome write(ClusterResource owner, Step.OnObject step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     return switch (step) {
-      case Step.Apply(var manifest, var expected) ->
-          strangerApart(owner, key, apply(key, manifest.body(), expected));
+      case Step.Apply(var manifest, var uid, var version) ->
+          strangerApart(owner, key, apply(key, manifest.body(), new Expectation(uid, version)));
       case Step.Amend(var _, Amendment amendment, Precondition precondition) ->
           lost(amendment, gone(Outcomes.of(amend(key, amendment, precondition)), superseded(key)));
       case Step.Remove(var _, Precondition precondition, var _) ->
@@ -62,6 +61,9 @@ final class StoreClusterWriter implements ClusterWriter {
   @Override
   public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
+    if (!front.store().get(key).map(StoredObject::uid).equals(step.expected())) {
+      return Optional.empty(); // An API server tells a conflict before it looks at the content.
+    }
     return front
         .store()
         .review(Actor.OPERATOR, key, step.manifest().body())
@@ -70,11 +72,11 @@ final class StoreClusterWriter implements ClusterWriter {
         .map(failed -> ((StepOutcome.Failed) failed).failure());
   }
 
-  private ApiAnswer apply(ObjectKey key, MapValue body, Optional<Uid> expected) {
+  private ApiAnswer apply(ObjectKey key, MapValue body, Expectation expected) {
     return front.write(
-        expected.isPresent() ? Verb.APPLY : Verb.CREATE,
+        expected.uid().isPresent() ? Verb.APPLY : Verb.CREATE,
         key,
-        new Expectation(expected, Optional.empty()),
+        expected,
         () -> front.store().apply(Actor.OPERATOR, key, body, expected));
   }
 

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -40,16 +39,6 @@ record KnownGap(String leaves, Seen seen, String reason) {
                       "there is no other valid value: only mesh works in Kubernetes")))
           .flatMap(gaps -> gaps)
           .toList();
-
-  /** Leaves that do nothing, or nothing here, without a word to whoever writes them. */
-  static final Map<String, String> SILENT =
-      Map.of(
-          "cluster.spec.overrides.rackConfig.maxRacksPerNode",
-          "it is told of templates only",
-          "cluster.spec.overrides.storage.localPVRequired",
-          "how a named storage class binds is not looked up",
-          "template.spec.storage.localPVRequired",
-          "how a named storage class binds is not looked up");
 
   private static Stream<KnownGap> ofStorage(String storage) {
     return Stream.of(

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 class SpecWalkTest {
   private static final String ONLY = System.getProperty("leaf", "");
 
-  /** Methods and local volumes, of which nobody else would tell that nothing comes of them. */
   private final List<Leaf> leaves =
       Leaf.all().stream().filter(leaf -> leaf.name().contains(ONLY)).toList();
 
@@ -91,16 +90,14 @@ class SpecWalkTest {
   /** What is read at admission only is told otherwise there, and what does nothing is told of. */
   // B051.
   @Test
-  void nothingIsLeftWithoutAWordButWhatIsKnownToBe() {
+  void nothingIsLeftWithoutAWord() {
     Set<String> silent =
         walks.stream()
             .filter(SpecWalkTest::isSilent)
             .map(one -> one.variation().leaf().name())
             .collect(Collectors.toSet());
 
-    assertThat(silent)
-        .containsExactlyInAnyOrderElementsOf(
-            KnownGap.SILENT.keySet().stream().filter(leaf -> leaf.contains(ONLY)).toList());
+    assertThat(silent).isEmpty();
   }
 
   /** Of a template that does nothing to a cluster it is told at the cluster. */

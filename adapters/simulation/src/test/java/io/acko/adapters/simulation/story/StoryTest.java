@@ -43,6 +43,6 @@ class StoryTest {
             .takeWhile(entry -> !entry.phase().equals("Completed"))
             .filter(entry -> entry.text().startsWith("wrote"))
             .count();
-    assertThat(writes).isEqualTo(5);
+    assertThat(writes).isEqualTo(4);
   }
 }

@@ -6,10 +6,14 @@ import io.acko.adapters.simulation.wire.Definitions;
 import io.acko.adapters.simulation.wire.WireSimulation;
 import io.acko.adapters.simulation.wire.kubelet.KubeletSettings;
 import io.acko.adapters.simulation.wire.server.FabricTiming;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +29,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class ProvingGround implements AutoCloseable {
   private static final String PLAYED = "sim-";
-  private static final long BETWEEN_LOOKS_MILLIS = 50;
+  private static final long BETWEEN_LOOKS_MILLIS = 20;
   private static final int NODES = 4;
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
@@ -33,10 +37,14 @@ public final class ProvingGround implements AutoCloseable {
   private final WireSimulation machines;
   private final String namespace;
 
+  /** Watched, since to list hundreds again and again would take the cores that are measured. */
+  private final SharedIndexInformer<GenericKubernetesResource> clusters;
+
   private ProvingGround(KubernetesClient client, WireSimulation machines, String namespace) {
     this.client = client;
     this.machines = machines;
     this.namespace = namespace;
+    this.clusters = Clusters.of(client).inNamespace(namespace).inform();
   }
 
   /**
@@ -108,22 +116,16 @@ public final class ProvingGround implements AutoCloseable {
     Clusters.apply(client, namespace, yaml);
   }
 
-  /** Deletes a cluster and waits for its end. */
-  public void remove(String name, Duration patience) {
-    Clusters.of(client).inNamespace(namespace).withName(name).delete();
-    await(
-        "the end of " + name,
-        patience,
-        () -> Clusters.of(client).inNamespace(namespace).withName(name).get() == null);
-  }
-
-  /** Deletes every cluster and waits for their end. */
+  /** Deletes every cluster and waits for the end of its pods. */
   public void removeAll(Duration patience) {
     Clusters.of(client).inNamespace(namespace).delete();
+    ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
     await(
         "the end of all clusters",
         patience,
-        () -> Clusters.of(client).inNamespace(namespace).list().getItems().isEmpty());
+        () ->
+            clusters.getStore().list().isEmpty()
+                && client.pods().inNamespace(namespace).list(one).getItems().isEmpty());
   }
 
   /** Until so many clusters are complete in the generation that is wanted now. */
@@ -131,16 +133,20 @@ public final class ProvingGround implements AutoCloseable {
     await(
         number + " complete clusters",
         patience,
+        // The watch may not have told of the last wish yet.
         () ->
-            Clusters.of(client).inNamespace(namespace).list().getItems().stream()
-                    .filter(Clusters::isSettled)
-                    .count()
-                >= number);
+            complete(clusters.getStore().list()) >= number
+                && complete(Clusters.of(client).inNamespace(namespace).list().getItems())
+                    >= number);
+  }
+
+  private static long complete(List<GenericKubernetesResource> all) {
+    return all.stream().filter(Clusters::isSettled).count();
   }
 
   /** Whether the operator has said anything about a cluster yet. */
   public boolean isReported(String name) {
-    return Optional.ofNullable(Clusters.of(client).inNamespace(namespace).withName(name).get())
+    return Optional.ofNullable(clusters.getStore().getByKey(namespace + "/" + name))
         .map(found -> found.<Object>get("status", "phase"))
         .isPresent();
   }
@@ -164,6 +170,7 @@ public final class ProvingGround implements AutoCloseable {
 
   @Override
   public void close() {
+    clusters.close();
     machines.close();
     client.namespaces().withName(namespace).delete();
     client.close();

@@ -1,0 +1,54 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.kubernetes.controlplane.ControlPlane;
+import io.acko.bootstrap.Wiring;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An account that has what {@code acko role} prints, and nothing else. */
+final class PrintedRole implements AutoCloseable {
+  private final KubernetesClient client;
+  private final List<HasMetadata> objects;
+  private final Path kubeconfig;
+  private final String user;
+
+  /** Returns once the API server goes by it. */
+  PrintedRole(ControlPlane controlPlane, KubernetesClient client, String namespace) {
+    this.client = client;
+    String name = namespace + "-operator";
+    String role = Wiring.run("role", "--lease-namespace", namespace, "--webhook-name", name);
+    objects = client.load(new ByteArrayInputStream(role.getBytes(StandardCharsets.UTF_8))).items();
+    objects.forEach(object -> client.resource(object).serverSideApply());
+    kubeconfig = controlPlane.kubeconfigForAccount(namespace, name);
+    user = "system:serviceaccount:" + namespace + ":" + name;
+    try (KubernetesClient own = controlPlane.newClient(kubeconfig)) {
+      await("the rights of " + user)
+          .atMost(Rig.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> own.pods().inNamespace(namespace).list() != null);
+    }
+  }
+
+  Path kubeconfig() {
+    return kubeconfig;
+  }
+
+  /** As the audit log names it. */
+  String user() {
+    return user;
+  }
+
+  /** The rest goes with its namespace. */
+  @Override
+  public void close() {
+    objects.stream()
+        .filter(object -> object.getKind().startsWith("ClusterRole"))
+        .forEach(object -> client.resource(object).delete());
+  }
+}

@@ -1,0 +1,164 @@
+package io.acko.domain.reconciliation;
+
+import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.HalfOpen;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.decision.Awaited;
+import io.acko.domain.decision.Course;
+import io.acko.domain.decision.Decision;
+import io.acko.domain.decision.Requeue;
+import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.disruption.EvictionStance;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.reporting.StatusPolicy;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.MigrationStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** When a cluster is to be looked at again, unless a watch tells of a change before. */
+final class NextPass {
+  /** How soon a pass that lost a race is repeated. */
+  static final Duration AFTER_SUPERSEDED = Duration.ofMillis(500);
+
+  private static final Duration AFTER_MANY_SUPERSEDED = Duration.ofSeconds(8);
+
+  /** How soon a pod that waits for its volumes is tried again while nothing else is. */
+  private static final Duration AFTER_FAILED_START = Duration.ofSeconds(5);
+
+  /**
+   * How soon servers that are not one stable cluster yet are asked again; no watch tells of them.
+   */
+  static final Duration SERVERS_SETTLING = Duration.ofSeconds(1);
+
+  /** How often the servers of a settled cluster are asked. */
+  static final Duration SERVERS_SETTLED = Duration.ofMinutes(1);
+
+  private NextPass() {}
+
+  static Requeue of(
+      Decision decision,
+      List<StepOutcome> outcomes,
+      Breaker breaker,
+      ClusterStatus status,
+      Instant now) {
+    Requeue byBreaker =
+        switch (breaker.state()) {
+          case Closed closed -> new Requeue(closed.nextAttempt());
+          case Open open -> Requeue.at(open.nextTrial());
+          case HalfOpen _ -> Requeue.at(now.plus(SERVERS_SETTLING));
+        };
+    return switch (decision.course()) {
+      case Course.Deleting _, Course.Rejected _ -> byBreaker;
+      case Course.Refused _, Course.Paused _ when !Outcomes.cameThrough(decision, outcomes) ->
+          Requeue.at(now.plus(AFTER_FAILED_START));
+      case Course.Refused(Instant until) -> Requeue.at(until).or(gates(decision, now));
+      case Course.Paused _ ->
+          (breaker.state() instanceof Open open && now.isBefore(open.nextTrial())
+                  ? byBreaker
+                  : Requeue.at(now.plus(SERVERS_SETTLED)))
+              .or(gates(decision, now));
+      case Course.Pursued(List<Awaited> awaited) -> {
+        if (Outcomes.isSuperseded(outcomes)) {
+          yield Requeue.at(now.plus(afterLostRace(status, now)));
+        }
+        if (breaker.state() instanceof Open || Outcomes.failure(outcomes).isPresent()) {
+          yield byBreaker;
+        }
+        yield recheck(awaited, now)
+            .or(postponed(outcomes, now))
+            .or(servers(decision, status, now))
+            .or(secondLook(status, now));
+      }
+    };
+  }
+
+  /**
+   * Pods that wait for the operator's word are looked after while nothing else is, less and less
+   * often the longer they do.
+   */
+  private static Requeue gates(Decision decision, Instant now) {
+    return new Requeue(
+        decision.observed().pods().stream()
+            .filter(ObservedPod::waitsForGate)
+            .map(pod -> pod.notReadySince().orElse(now))
+            .max(Instant::compareTo)
+            .map(since -> now.plus(clamped(Duration.between(since, now).dividedBy(4)))));
+  }
+
+  /**
+   * Who loses again and again has a view that is far behind, and is woken when that catches up. So
+   * it tries the less often the longer there has been nothing to tell.
+   */
+  private static Duration afterLostRace(ClusterStatus status, Instant now) {
+    long silent = Duration.between(status.lastReconcileTime().orElse(now), now).toMillis();
+    return Duration.ofMillis(
+        Math.clamp(silent, AFTER_SUPERSEDED.toMillis(), AFTER_MANY_SUPERSEDED.toMillis()));
+  }
+
+  private static Duration clamped(Duration share) {
+    Duration atLeast = share.compareTo(SERVERS_SETTLING) < 0 ? SERVERS_SETTLING : share;
+    return atLeast.compareTo(SERVERS_SETTLED) > 0 ? SERVERS_SETTLED : atLeast;
+  }
+
+  /** Rest that was seen once is looked at again, since others wait for it too. */
+  private static Requeue secondLook(ClusterStatus status, Instant now) {
+    return new Requeue(EvictionStance.untilSecondLook(status.ledger(), now).map(now::plus));
+  }
+
+  private static Requeue recheck(List<Awaited> awaited, Instant now) {
+    Requeue earliest = Requeue.ON_CHANGE;
+    for (Awaited one : awaited) {
+      earliest = earliest.or(new Requeue(one.recheck().map(now::plus)));
+    }
+    return earliest;
+  }
+
+  private static Requeue postponed(List<StepOutcome> outcomes, Instant now) {
+    Requeue earliest = Requeue.ON_CHANGE;
+    for (StepOutcome outcome : outcomes) {
+      if (outcome instanceof StepOutcome.Postponed(var _, Duration pause)) {
+        earliest = earliest.or(Requeue.at(now.plus(pause)));
+      }
+    }
+    return earliest;
+  }
+
+  private static Requeue servers(Decision decision, ClusterStatus status, Instant now) {
+    if (StatusPolicy.isSettled(status, decision.observed().resource().spec(), decision.course())) {
+      return Requeue.at(now.plus(SERVERS_SETTLED));
+    }
+    boolean anyServes =
+        decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.serves());
+    return anyServes ? Requeue.at(now.plus(settlingWait(status, now))) : Requeue.ON_CHANGE;
+  }
+
+  /**
+   * Servers that have not settled are asked often at first and then less and less, since what waits
+   * for the user's next step, such as a held shrink, may wait for days. While records move, the
+   * next step waits for nothing but their end, which only the servers tell: as long as their number
+   * changes they are asked as often as at first.
+   */
+  private static Duration settlingWait(ClusterStatus status, Instant now) {
+    Duration share =
+        status
+            .migration()
+            .filter(MigrationStatus::inProgress)
+            .map(moving -> Duration.between(moving.lastChecked(), now).dividedBy(8))
+            .or(
+                () ->
+                    status
+                        .lastReconcileTime()
+                        .map(written -> Duration.between(written, now).dividedBy(4)))
+            .orElse(SERVERS_SETTLING);
+    return clamped(share);
+  }
+
+  static Requeue ofDeletion(List<StepOutcome> outcomes, Instant now) {
+    return Outcomes.failure(outcomes).isPresent() || Outcomes.isSuperseded(outcomes)
+        ? Requeue.at(now.plus(Duration.ofSeconds(5)))
+        : Requeue.ON_CHANGE;
+  }
+}

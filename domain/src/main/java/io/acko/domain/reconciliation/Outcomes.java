@@ -1,0 +1,40 @@
+package io.acko.domain.reconciliation;
+
+import io.acko.domain.decision.Decision;
+import io.acko.domain.decision.Step;
+import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** What the outcomes of the steps of a plan say together. */
+final class Outcomes {
+  private Outcomes() {}
+
+  /** Every step before the last came through if there is one after it. */
+  static boolean cameThrough(Decision decision, List<StepOutcome> outcomes) {
+    List<Step> steps = decision.plan().steps();
+    return IntStream.range(0, outcomes.size())
+        .filter(i -> i >= steps.size() || !steps.get(i).isAside())
+        .mapToObj(outcomes::get)
+        .allMatch(
+            outcome ->
+                switch (outcome) {
+                  case StepOutcome.Done _, StepOutcome.Unchanged _ -> true;
+                  case StepOutcome.Superseded _, StepOutcome.Postponed _, StepOutcome.Failed _ ->
+                      false;
+                });
+  }
+
+  static Optional<Failure> failure(List<StepOutcome> outcomes) {
+    return outcomes.stream()
+        .filter(StepOutcome.Failed.class::isInstance)
+        .map(outcome -> ((StepOutcome.Failed) outcome).failure())
+        .findFirst();
+  }
+
+  static boolean isSuperseded(List<StepOutcome> outcomes) {
+    return outcomes.stream().anyMatch(StepOutcome.Superseded.class::isInstance);
+  }
+}
