@@ -110,6 +110,11 @@ public record ClusterSpec(
     return document.get("maxUnavailable").orElse(Value.of(1));
   }
 
+  /** How many pods {@link #maxUnavailable} comes to; none if it cannot be read. */
+  public int unavailablePods() {
+    return PodShare.read(Optional.of(maxUnavailable())).orElse(PodShare.NONE).roundedUp(size);
+  }
+
   /** Names of Kubernetes nodes that are to run no pod of the cluster. */
   public Set<String> blockedMachines() {
     return new TreeSet<>(document.list("k8sNodeBlockList").texts());

@@ -23,4 +23,9 @@ public record PodShare(int number, boolean percent) {
   public int of(int whole) {
     return percent ? (int) (Math.min(number, 100L) * whole / 100) : number;
   }
+
+  /** So many of a whole as Kubernetes makes of it in a disruption budget. */
+  public int roundedUp(int whole) {
+    return percent ? Math.ceilDiv(Math.min(number, 100) * whole, 100) : number;
+  }
 }

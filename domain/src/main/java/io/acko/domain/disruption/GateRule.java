@@ -36,8 +36,11 @@ public enum GateRule {
       "Paused", TimeRules::paused, RESTART, REPAIR, SALVAGE, REMOVAL, DISCARD, HALT, SURRENDER),
   /** The user lets serving pods be taken at this time; broken ones are no matter of time. */
   MAINTENANCE_TIME("OutsideMaintenanceWindow", TimeRules::maintenance, RESTART, REMOVAL),
-  /** One disruption at a time in the whole cluster. */
-  ALONE("AnotherDisruption", TimeRules::alone, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  /**
+   * One disruption at a time in the whole cluster. A repair does not wait for another to end, which
+   * may need it: it asks that all others serve, and counts who left before.
+   */
+  ALONE("AnotherDisruption", TimeRules::alone, RESTART, REMOVAL, DISCARD, HALT),
   /** It is known of what a pod would be made, and how many there are to be. */
   SETS_SETTLED(
       "StatefulSetNotSettled",
@@ -103,7 +106,7 @@ public enum GateRule {
   /** Who left has been noticed: an answer from before proves nothing. */
   KEY_CHANGED(
       "DepartureNotNoticed", PastRules::keyChanged, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
-  /** Every namespace is on every server, alike and whole. */
+  /** Every namespace is alike and whole, and on every server unless a roll adds or removes it. */
   NAMESPACES_AGREE(
       "NamespacesDiffer", NamespaceRules::agree, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
   /** No server comes back with another replication factor: unequal ones freeze a cluster. */

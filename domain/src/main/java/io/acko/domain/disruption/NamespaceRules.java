@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What every server says of every namespace. */
@@ -25,20 +24,10 @@ final class NamespaceRules {
 
   static List<String> agree(Scene scene) {
     List<String> against = new ArrayList<>();
-    Set<Set<String>> sets =
-        scene.nodes().stream()
-            .flatMap(node -> node.namespaces().known().stream())
-            .map(Map::keySet)
-            .collect(Collectors.toSet());
-    if (sets.size() > 1) {
+    if (Namespaces.differForGood(scene)) {
       against.add("the servers do not have the same namespaces");
     }
-    against.addAll(
-        each(
-            scene,
-            ObservedNamespace::clusterSize,
-            size -> scene.sizes().contains(size),
-            "is not on every server"));
+    names(scene).forEach(name -> against.addAll(spread(scene, name)));
     against.addAll(
         each(
             scene,
@@ -50,6 +39,17 @@ final class NamespaceRules {
     against.addAll(factors(scene, ObservedNamespace::replicationFactor));
     against.addAll(factors(scene, ObservedNamespace::wantedReplicationFactor));
     return against;
+  }
+
+  /** Whether all who have a namespace have it together. */
+  private static List<String> spread(Scene scene, String name) {
+    int without = scene.members().size() - Namespaces.holders(scene, scene.members(), name).size();
+    return each(
+        scene,
+        name::equals,
+        ObservedNamespace::clusterSize,
+        size -> scene.sizes().contains(size + without),
+        "is not on every server");
   }
 
   private static List<String> factors(
@@ -84,10 +84,17 @@ final class NamespaceRules {
     return against;
   }
 
+  /** One that is taken away may fill up the last who have it. */
   static List<String> writes(Scene scene) {
+    Predicate<String> wanted = name -> Namespaces.isWanted(scene, name);
     List<String> against =
         new ArrayList<>(
-            each(scene, ObservedNamespace::stopWrites, stopped -> !stopped, "refuses writes"));
+            each(
+                scene,
+                wanted,
+                ObservedNamespace::stopWrites,
+                stopped -> !stopped,
+                "refuses writes"));
     against.addAll(
         each(
             scene,
@@ -121,25 +128,44 @@ final class NamespaceRules {
 
   private static List<String> tooFew(
       Scene scene, Function<ObservedNamespace, Reading<Integer>> factor) {
-    Set<String> taken = new TreeSet<>(scene.subjects());
-    taken.addAll(scene.ledger().lost().keySet());
     List<String> against = new ArrayList<>();
     for (String name : names(scene)) {
-      Optional<Integer> copies = values(scene, name, factor).min(Integer::compare);
-      if (copies.filter(count -> taken.size() < count).isEmpty() && !scene.consent().covers(name)) {
-        against.add(
-            "namespace "
-                + name
-                + copies
-                    .map(count -> " has " + copies(count))
-                    .orElse(" has nobody knows how many copies")
-                + ", and "
-                + String.join(", ", taken)
-                + " may hold all of one record; "
-                + Consent.how(name));
-      }
+      Optional<String> danger =
+          Namespaces.isWanted(scene, name) ? lastCopy(scene, name, factor) : givenUp(scene, name);
+      danger
+          .filter(_ -> !scene.consent().covers(name))
+          .ifPresent(text -> against.add("namespace " + name + text + "; " + Consent.how(name)));
     }
     return against;
+  }
+
+  private static Optional<String> lastCopy(
+      Scene scene, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
+    Set<String> taken = new TreeSet<>(Namespaces.holders(scene, scene.subjects(), name));
+    taken.addAll(scene.ledger().lost().keySet());
+    Optional<Integer> copies = values(scene, name, factor).min(Integer::compare);
+    return copies.filter(count -> taken.size() < count).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            copies.map(count -> " has " + copies(count)).orElse(" has nobody knows how many copies")
+                + ", and "
+                + String.join(", ", taken)
+                + " may hold all of one record");
+  }
+
+  /** Asked at the first pod and not at the last: its name may only be mistyped. */
+  private static Optional<String> givenUp(Scene scene, String name) {
+    boolean empty =
+        each(
+                scene,
+                name::equals,
+                ObservedNamespace::masterObjects,
+                count -> count == 0,
+                "has records")
+            .isEmpty();
+    return empty || Namespaces.holders(scene, scene.subjects(), name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(" has records and is not in the spec any more");
   }
 
   private static String copies(int count) {
@@ -147,11 +173,13 @@ final class NamespaceRules {
   }
 
   static List<String> nodes(Scene scene) {
-    int remaining = scene.formation().pods().size() - scene.subjects().size();
+    int remaining =
+        scene.formation().pods().size() - scene.subjects().size() - scene.ignored().size();
     List<String> against = new ArrayList<>();
     for (String name : names(scene)) {
-      if (values(scene, name, ObservedNamespace::wantedReplicationFactor)
-          .anyMatch(copies -> copies > remaining)) {
+      if (Namespaces.isWanted(scene, name)
+          && values(scene, name, ObservedNamespace::wantedReplicationFactor)
+              .anyMatch(copies -> copies > remaining)) {
         against.add(
             "namespace " + name + " is to have more copies than the " + remaining + " nodes left");
       }
@@ -199,12 +227,21 @@ final class NamespaceRules {
 
   private static <T> List<String> each(
       Scene scene, Function<ObservedNamespace, Reading<T>> fact, Predicate<T> good, String bad) {
+    return each(scene, _ -> true, fact, good, bad);
+  }
+
+  private static <T> List<String> each(
+      Scene scene,
+      Predicate<String> meant,
+      Function<ObservedNamespace, Reading<T>> fact,
+      Predicate<T> good,
+      String bad) {
     List<String> against = new ArrayList<>();
     for (String member : scene.members()) {
       scene
           .node(member)
           .known()
-          .ifPresent(node -> against.addAll(each(member, node, fact, good, bad)));
+          .ifPresent(node -> against.addAll(each(member, node, meant, fact, good, bad)));
     }
     return against;
   }
@@ -212,6 +249,7 @@ final class NamespaceRules {
   private static <T> List<String> each(
       String member,
       ObservedNode node,
+      Predicate<String> meant,
       Function<ObservedNamespace, Reading<T>> fact,
       Predicate<T> good,
       String bad) {
@@ -223,6 +261,7 @@ final class NamespaceRules {
         all.forEach(
             (name, one) ->
                 MemberRules.objection(fact.apply(one), good, bad)
+                    .filter(_ -> meant.test(name))
                     .ifPresent(
                         text -> against.add("namespace " + name + " on " + member + " " + text)));
         yield against;

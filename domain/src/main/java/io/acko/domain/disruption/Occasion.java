@@ -12,8 +12,8 @@ enum Occasion {
    */
   THAW,
   /**
-   * A pod that does not serve, though its server may run, or whose claims go with it, is to be made
-   * anew.
+   * A pod that does not serve, though its server may run, or whose claims or files go with it, is
+   * to be made anew.
    */
   REPAIR,
   /**
@@ -41,7 +41,8 @@ enum Occasion {
           (scene.isNew() && (!scene.mayHoldRecords(pod) || scene.isConsentedWhole()))
                   || ShutOut.isShutOut(scene.observed(), pod)
                   || (scene.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
-                      && !scene.isStranded(pod))
+                      && !scene.isStranded(pod)
+                      && PodRules.nothingDies(scene).isEmpty())
               ? SALVAGE
               : REPAIR;
       case Intent.Hibernate _ -> scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;

@@ -3,9 +3,9 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorage;
 import io.acko.domain.observation.Reading;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Whether the servers that stay have room for the records of one that leaves. */
 final class RoomRules {
@@ -17,25 +17,26 @@ final class RoomRules {
   private RoomRules() {}
 
   static List<String> room(Scene scene) {
-    int staying = scene.members().size() - (scene.apart() ? 0 : scene.subjects().size());
-    List<String> against = new ArrayList<>();
-    for (String namespace : NamespaceRules.names(scene)) {
-      Optional<Long> used = used(scene, namespace);
-      for (String member : scene.members()) {
-        if (!scene.subjects().contains(member)
-            && !hasRoom(storage(scene, member, namespace), used, staying)) {
-          against.add(
-              member + " has no room, or leaves it open, for more of namespace " + namespace);
-        }
-      }
-    }
-    return against;
+    return NamespaceRules.names(scene).stream()
+        .filter(name -> Namespaces.isWanted(scene, name))
+        .filter(name -> !Namespaces.holders(scene, scene.subjects(), name).isEmpty())
+        .flatMap(name -> room(scene, name))
+        .toList();
+  }
+
+  private static Stream<String> room(Scene scene, String namespace) {
+    List<String> holders = Namespaces.holders(scene, scene.members(), namespace);
+    List<String> staying = holders.stream().filter(pod -> !scene.subjects().contains(pod)).toList();
+    Optional<Long> used = used(scene, holders, namespace);
+    return staying.stream()
+        .filter(pod -> !hasRoom(storage(scene, pod, namespace), used, staying.size()))
+        .map(pod -> pod + " has no room, or leaves it open, for more of namespace " + namespace);
   }
 
   /** What all servers together store; absent if one does not tell. */
-  private static Optional<Long> used(Scene scene, String namespace) {
+  private static Optional<Long> used(Scene scene, List<String> holders, String namespace) {
     long sum = 0;
-    for (String member : scene.members()) {
+    for (String member : holders) {
       Optional<Long> used =
           storage(scene, member, namespace).flatMap(one -> one.usedBytes().known());
       if (used.isEmpty()) {

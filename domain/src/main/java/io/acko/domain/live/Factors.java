@@ -109,6 +109,14 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
     return factors.map(Factors::new);
   }
 
+  /**
+   * How many pods others may evict at once: one less than the fewest copies, but one at least, or
+   * no host could ever be drained.
+   */
+  public int evictable() {
+    return Math.max(1, byNamespace.values().stream().min(Integer::compare).orElse(1) - 1);
+  }
+
   /** Whether a namespace that both have has another factor there. */
   public boolean differFrom(Factors others) {
     return !orders(others).isEmpty();

@@ -238,7 +238,7 @@ final class ConditionPolicy {
   private Optional<Instant> waitingSince() {
     return Stream.concat(
             Optional.ofNullable(conditions.get(ConditionType.DISRUPTION_HELD))
-                .filter(condition -> condition.truth() == Truth.TRUE)
+                .filter(Waiting::counts)
                 .map(Condition::since)
                 .stream(),
             Waiting.since(result.ledger()))
@@ -328,6 +328,7 @@ final class ConditionPolicy {
             .status()
             .condition(type)
             .filter(before -> before.truth() == truth)
+            .filter(before -> Waiting.isPlanned(before.reason()) == Waiting.isPlanned(reason))
             .map(Condition::since)
             .orElse(result.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(

@@ -2,6 +2,7 @@ package io.acko.domain.reporting;
 
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Course;
+import io.acko.domain.disruption.GateRule;
 import io.acko.domain.disruption.Undertakings;
 import io.acko.domain.ledger.Departure;
 import io.acko.domain.ledger.Ledger;
@@ -81,11 +82,21 @@ record Waiting(String reason, String message) {
     return Stream.concat(
             status
                 .condition(ConditionType.DISRUPTION_HELD)
-                .filter(condition -> condition.truth() == Truth.TRUE)
+                .filter(Waiting::counts)
                 .map(Condition::since)
                 .stream(),
             since(status.ledger()))
         .min(Instant::compareTo);
+  }
+
+  /** Whether it is a wait that may become too long. */
+  static boolean counts(Condition held) {
+    return held.truth() == Truth.TRUE && !isPlanned(held.reason());
+  }
+
+  /** Who waits for a window is in time, be it for a week; a wait in that window is a new one. */
+  static boolean isPlanned(String reason) {
+    return reason.equals(GateRule.MAINTENANCE_TIME.reason());
   }
 
   /** Since when a disruption is announced or under way. */

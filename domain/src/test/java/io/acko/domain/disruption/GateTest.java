@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Uid;
@@ -128,7 +129,15 @@ class GateTest {
 
   @Test
   void oneCopyNeedsTheUsersConsentByName() {
-    SmallWorld world = SmallWorld.calm(3);
+    String engine = "storage-engine: {type: memory, data-size: 1073741824}";
+    MapValue both =
+        Doc.of(
+            "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, "
+                + engine
+                + "}, {name: cache, replication-factor: 1, "
+                + engine
+                + "}]}}");
+    SmallWorld world = SmallWorld.calm(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(both)));
     world.podNames().forEach(pod -> world.pod(pod).answers().namespace("cache", 3));
     world
         .podNames()
@@ -292,8 +301,7 @@ class GateTest {
   @Test
   void recordsInADirectoryThatDiesWithThePodKeepIt() {
     SmallWorld world = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
-    assertThat(against(world, repair("demo-0-1")))
-        .containsExactly(GateRule.NOTHING_DIES_WITH_THE_POD);
+    assertThat(against(world, repair("demo-0-1"))).contains(GateRule.OTHERS_SERVE);
     world.ledger(Ledger.EMPTY);
     assertThat(examine(world, repair("demo-0-1"))).isInstanceOf(GateState.Open.class);
   }

@@ -3,6 +3,7 @@ package io.acko.domain.revision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -129,6 +130,15 @@ class RevisionsTest {
   void aWishThatChangedSinceThePeerBroughtOneAboutIsCarriedOut() {
     MapValue pod = MapValue.build().put("serviceAccountName", "db").build();
     MapValue last = Clusters.specDocument(2).with("podSpec", pod);
+    ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
+    assertThat(Revisions.of(taken(ofThePeer(applied))).superseded())
+        .containsOnlyKeys("demo-0-0", "demo-0-1");
+  }
+
+  @Test
+  void soIsOneThatConcernsARackAlone() {
+    MapValue last =
+        Clusters.specDocument(2).overlaidBy(Doc.of("{rackConfig: {racks: [{id: 0, zone: a}]}}"));
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
     assertThat(Revisions.of(taken(ofThePeer(applied))).superseded())
         .containsOnlyKeys("demo-0-0", "demo-0-1");

@@ -98,7 +98,8 @@ public record AerospikeClusterSpec(
         @Nullable Boolean disablePDB,
     @JsonPropertyDescription(
             "Pods that a voluntary disruption may take at once, as a number or a "
-                + "percentage: the budget's maxUnavailable. Default 1.")
+                + "percentage: the budget's maxUnavailable, at most one less than the smallest "
+                + "replication factor where that is above 1. Default 1.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(

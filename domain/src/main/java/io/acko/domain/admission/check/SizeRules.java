@@ -4,6 +4,8 @@ import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.live.Factors;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -77,7 +79,7 @@ final class SizeRules {
           Rule.telling(
               "max-unavailable-everything",
               UNAVAILABLE,
-              "is {}, so a drain of hosts may take every pod at once",
+              "is {}, which asks that a drain of hosts may take every pod at once",
               "write less than the number of pods, at best 1",
               unavailable(
                   (share, subject) ->
@@ -86,6 +88,12 @@ final class SizeRules {
                               ? share.number() == 100
                               : subject.size().filter(size -> share.number() >= size).isPresent()),
                   false)),
+          Rule.telling(
+              "max-unavailable-above-copies",
+              UNAVAILABLE,
+              "is {}, and the budget allows only {}: so many pods may hold all copies of a record",
+              "write less than the smallest replication-factor, or raise that",
+              SizeRules::aboveCopies),
           Rule.telling(
               "max-unavailable-zero",
               UNAVAILABLE,
@@ -113,6 +121,17 @@ final class SizeRules {
     return !size.isPresent() && subject.isWhole()
         ? Stream.of(size.missing(subject.isTemplated() ? ", and the template has none" : ""))
         : Stream.empty();
+  }
+
+  private static Stream<Spot> aboveCopies(Subject subject) {
+    ClusterSpec spec = ClusterSpec.read(subject.spec().value().asMap());
+    return subject
+        .spec()
+        .at("maxUnavailable")
+        .ifPresent()
+        .filter(_ -> subject.isWhole() && !spec.disruptionBudgetDisabled())
+        .filter(_ -> spec.unavailablePods() > Factors.of(spec).evictable())
+        .map(part -> part.spot(Factors.of(spec).evictable()));
   }
 
   private static Stream<Spot> batchAboveSize(Subject subject) {

@@ -1,5 +1,6 @@
 package io.acko.domain.concern.eviction;
 
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
@@ -11,6 +12,7 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.EvictionStance;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.live.Factors;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -74,8 +76,15 @@ public final class EvictionPolicy implements Concern {
     return budget.body().map("spec").get(MAX).equals(Optional.of(NONE));
   }
 
+  /**
+   * As the spec says, but never so many at once that all copies of a record could be among them.
+   */
   private static Manifest open(ObservedCluster observed) {
-    return wanted(observed.resource(), observed.resource().spec().maxUnavailable());
+    ClusterSpec spec = observed.resource().spec();
+    int most = Factors.of(spec).evictable();
+    return wanted(
+        observed.resource(),
+        spec.unavailablePods() > most ? Value.of(most) : spec.maxUnavailable());
   }
 
   private static Manifest closed(ObservedCluster observed) {

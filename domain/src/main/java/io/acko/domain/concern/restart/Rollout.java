@@ -2,6 +2,7 @@ package io.acko.domain.concern.restart;
 
 import io.acko.domain.claim.StrandedClaims;
 import io.acko.domain.disruption.Copies;
+import io.acko.domain.disruption.Namespaces;
 import io.acko.domain.disruption.Strays;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
@@ -12,6 +13,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.revision.Revisions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -69,9 +71,16 @@ record Rollout(
     return ledger.lost().containsKey(pod.name()) && Strays.isStray(observed, pod.name());
   }
 
-  /** Those that go together next. A pod that is to leave for good need not be made anew before. */
+  /**
+   * Those that go together next. A pod that is to leave for good need not be made anew before. Who
+   * lacks a namespace is first: another may have its only copy so far.
+   */
   List<ObservedPod> next() {
-    List<ObservedPod> staying = outdated.stream().filter(pod -> !isLeaving(pod)).toList();
+    List<ObservedPod> staying =
+        outdated.stream()
+            .filter(pod -> !isLeaving(pod))
+            .sorted(Comparator.comparing(pod -> !Namespaces.lacksAny(observed, pod.name())))
+            .toList();
     if (staying.isEmpty()) {
       return List.of();
     }
@@ -98,11 +107,13 @@ record Rollout(
   private int batch(RackSet set) {
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasCanary() ? Math.max(1, Math.min(asked, Copies.spare(observed))) : 1;
+    return hasCanary(set) ? Math.max(1, Math.min(asked, Copies.spare(observed))) : 1;
   }
 
-  private boolean hasCanary() {
+  /** Of this very rack: a change may be of one rack alone. */
+  private boolean hasCanary(RackSet set) {
     return observed.pods().stream()
+        .filter(pod -> set.pods().contains(pod.name()))
         .anyMatch(pod -> pod.serves() && revisions.isCurrent(pod.name()));
   }
 

@@ -46,6 +46,8 @@ final class NodeRules {
           least,
           judged.size(),
           judged.size());
+    } else if (judged.size() > 1 && least.equals(BigInteger.valueOf(judged.size()))) {
+      told(RelationRules.NO_NODE_TO_SPARE, "service.min-cluster-size", least, judged.size() - 1);
     }
   }
 

@@ -30,6 +30,13 @@ final class RelationRules {
           "is {} and the cluster has {} nodes: none would ever serve",
           "write at most {}, or raise spec.size");
 
+  static final RuleText NO_NODE_TO_SPARE =
+      RuleText.telling(
+          "config-min-cluster-size-of-all",
+          "service.min-cluster-size",
+          "is {}, as many as there are nodes: while one restarts, none serves",
+          "write at most {}, or raise spec.size");
+
   static final RuleText ADMIN_ENFORCED =
       refusing(
           "config-admin-enforced",
@@ -169,6 +176,7 @@ final class RelationRules {
           TWO_NODE_IDS,
           SHARED_NODE_ID,
           MIN_CLUSTER_SIZE,
+          NO_NODE_TO_SPARE,
           ADMIN_ENFORCED,
           HEARTBEAT_TIMES,
           MULTICAST,

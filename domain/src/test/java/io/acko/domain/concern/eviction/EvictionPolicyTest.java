@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** B001: nobody evicts a pod while data move, whoever drains a host. */
@@ -28,9 +29,18 @@ class EvictionPolicyTest {
   @Test
   void aClusterAtRestLetsAsManyBeEvictedAsItsSpecSaysAndThatCostsNoWrite() {
     assertThat(allowed(SmallWorld.calm(3))).contains("1");
-    assertThat(allowed(SmallWorld.calm(wanting(3, 2)))).contains("2");
+    assertThat(allowed(SmallWorld.calm(SmallWorld.withCopies(wanting(3, 2), 3)))).contains("2");
     SmallWorld world = SmallWorld.calm(3);
     assertThat(budgets(world, Duration.ofMinutes(10))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2, 1", "25%, 2, 1", "10%, 2, 10%", "100%, 3, 2", "25%, 3, 25%", "3, 1, 1"})
+  void noDrainMayTakeAllCopiesOfARecordWhateverTheSpecSays(String asked, int copies, String most) {
+    Value share = asked.endsWith("%") ? Value.of(asked) : Value.of(Integer.parseInt(asked));
+    ClusterSpec six = ClusterSpec.read(SmallWorld.spec(6).document().with("maxUnavailable", share));
+
+    assertThat(allowed(SmallWorld.calm(SmallWorld.withCopies(six, copies)))).contains(most);
   }
 
   static List<Arguments> unrest() {

@@ -3,6 +3,7 @@ package io.acko.domain.concern.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Uid;
@@ -378,6 +379,71 @@ class RestartPolicyTest {
     world.joined("A1");
     threeCopies(world);
     assertThat(takenWithin(world, Duration.ofMinutes(1))).hasSize(Math.min(asked, 2));
+  }
+
+  @Test
+  void aChangeOfOneRackHasItsOwnCanary() {
+    String racks = "{rollingUpdateBatchSize: 2, rackConfig: {racks: [{id: 1}, {id: 2, zone: %s}]}}";
+    SmallWorld world = SmallWorld.calm(SmallWorld.withCopies(with(6, racks.formatted("a")), 3));
+    world.wanting(SmallWorld.withCopies(with(6, racks.formatted("b")), 3));
+    threeCopies(world);
+
+    assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-2-2");
+  }
+
+  /** The restart is over only when all serve, which they never would without the repair. */
+  @Test
+  void aPodThatHangsAfterAnotherWasRestartedIsRepairedWhereCopiesAllow() {
+    SmallWorld world = SmallWorld.calm(SmallWorld.withCopies(SmallWorld.spec(4), 3));
+    world.wanting(SmallWorld.changed(world.spec()));
+    threeCopies(world);
+    assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-3");
+
+    world.born("demo-0-3", 0, "0");
+    world.pod("demo-0-0").server(ServerContainer.RUNNING);
+    threeCopies(world.joined("A1"));
+
+    assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-0");
+  }
+
+  @Test
+  void aPodThatIsDownWithFilesThatDieWithItIsMadeAnewOnceTheOthersHoldEveryRecord() {
+    SmallWorld world =
+        SmallWorld.calm(
+            with(
+                3,
+                "{storage: {volumes: [{name: d, source: {emptyDir: {}}, aerospike: {path: /data}}]},"
+                    + " aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,"
+                    + " storage-engine: {type: device, file: /data/test.dat, filesize: 4294967296}}]}}"));
+    world.pod("demo-0-1").down("CrashLoopBackOff");
+    world.joined("A1").wanting(SmallWorld.changed(world.spec()));
+    world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    takenWithin(world, Duration.ofMinutes(1));
+    assertThat(world.ledger().undertaking()).isEmpty();
+
+    assertThat(firstStep(world.joined("A1")).target().name()).isEqualTo("demo-0-1");
+  }
+
+  /** Noon is on a Monday. */
+  @Test
+  void whoWaitsForAWindowIsNotOverdueUntilHalfAnHourOfItIsOver() {
+    SmallWorld world =
+        SmallWorld.calm(
+            with(3, "{maintenanceWindows: [{days: [Wed], start: \"12:00\", length: 4h}]}"));
+    world.wanting(SmallWorld.changed(world.spec())).pod("demo-0-0").silent();
+    world.pass();
+    for (int day = 0; day < 2; day++) {
+      world.later(Duration.ofDays(1)).pass();
+      assertThat(truth(world, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Truth.FALSE);
+    }
+
+    world.later(Duration.ofMinutes(31)).pass();
+
+    assertThat(truth(world, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Truth.TRUE);
+  }
+
+  private static ClusterSpec with(int size, String more) {
+    return ClusterSpec.read(Clusters.specDocument(size).overlaidBy(Doc.of(more)));
   }
 
   private static void threeCopies(SmallWorld world) {

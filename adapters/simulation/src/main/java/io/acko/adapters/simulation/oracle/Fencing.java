@@ -3,12 +3,14 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.application.port.Leadership;
 
 /**
- * Who does not hold the lease writes nothing, and no call that takes something away is made without
- * saying of which object and of which version of it.
+ * Who knows that the lease is lost writes nothing. A process that was overtaken while it stood
+ * still does not know, and no API server would refuse it; so no call that may take something away
+ * is made without saying of which object and of which version of it.
  */
 public final class Fencing implements Oracle {
   private final Leadership lease;
@@ -21,9 +23,13 @@ public final class Fencing implements Oracle {
 
   @Override
   public void asked(ApiFront.Verb verb, ObjectKey key, Expectation expected) {
-    if (verb == ApiFront.Verb.DELETE
+    boolean scales =
+        key.kind().equals(Kinds.STATEFUL_SET)
+            && verb == ApiFront.Verb.APPLY
+            && expected.uid().isPresent();
+    if ((verb == ApiFront.Verb.DELETE || scales)
         && (expected.uid().isEmpty() || expected.version().isEmpty())) {
-      findings.report(this, key + " is to be deleted, whichever it is: " + expected);
+      findings.report(this, verb + " of " + key + ", whichever it is: " + expected);
     }
   }
 

@@ -15,6 +15,9 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Phase;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A cluster is called completed only if the very view it was judged by shows it complete, and no
- * status counts on a write of its pass that the store does not have yet.
+ * A cluster is called completed, ready or available only if the very view it was judged by shows it
+ * so, and no status counts on a write of its pass that the store does not have yet.
  */
 public final class TruthfulStatus implements Oracle {
   private final Store store;
@@ -69,10 +72,32 @@ public final class TruthfulStatus implements Oracle {
           .add(ObjectKey.of(key.namespace(), step.target()));
     } else if (call instanceof Call.Publish(var _, var _, var status)) {
       claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
+      views.view(key).ifPresent(view -> requireShown(status, view));
       if (status.phase().equals(Optional.of(Phase.COMPLETED))) {
         views.view(key).ifPresent(view -> judge(key, view));
       }
     }
+  }
+
+  private void requireShown(ClusterStatus status, ObservedCluster view) {
+    if (status.observedGeneration() > view.resource().generation()) {
+      findings.report(this, "generation " + status.observedGeneration() + " was never seen");
+    }
+    // Of a cluster that goes, nothing is told but what it waits for.
+    if (view.resource().deleting() || view.resource().rests()) {
+      return;
+    }
+    long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
+    if (holds(status, ConditionType.AVAILABLE) && ready == 0) {
+      findings.report(this, "called available without a pod that is ready");
+    }
+    if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
+      findings.report(this, "called ready with only " + ready + " pods that are");
+    }
+  }
+
+  private static boolean holds(ClusterStatus status, ConditionType type) {
+    return status.condition(type).filter(one -> one.truth() == Truth.TRUE).isPresent();
   }
 
   private void requireWritten(ClusterKey key, ObjectKey object) {

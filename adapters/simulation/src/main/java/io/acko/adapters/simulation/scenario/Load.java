@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class Load {
   private static final int KEYS = 40;
   private static final Duration PAUSE = Duration.ofMillis(1_500);
+  private static final Duration BETWEEN_NEW_RECORDS = Duration.ofSeconds(17);
   private static final String NAMESPACE = "test";
 
   private final Stage stage;
@@ -63,10 +64,22 @@ public final class Load {
     }
   }
 
-  /** Begins to write, and never ends. */
-  public void begin() {
+  /** Begins to write, and never ends: some records again and again, and others once. */
+  void begin() {
+    fill();
+    rewrite();
+    addNowAndThen();
+  }
+
+  /** Goes round among its keys for ever. */
+  public void rewrite() {
     write("key-" + chance.below(keys));
-    stage.world().after(pause, this::begin);
+    stage.world().after(pause, this::rewrite);
+  }
+
+  private void addNowAndThen() {
+    write("once-" + writes);
+    stage.world().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
   }
 
   private void write(String key) {

@@ -53,12 +53,12 @@ public record Scenario(
 
   /** A cluster in use, of which nothing may be lost. */
   public static Scenario promise(long seed) {
-    return new Scenario(seed, Profile.PROMISE, Optional.empty());
+    return new Scenario(seed, Profile.PROMISE, Optional.empty()).ladenIf(seed % 3 == 0);
   }
 
   /** Everything by chance while clients write: records are lost, and never by the operator. */
   public static Scenario chaos(long seed) {
-    return new Scenario(seed, Profile.CHAOS, Optional.empty());
+    return new Scenario(seed, Profile.CHAOS, Optional.empty()).ladenIf(seed % 3 == 0);
   }
 
   /** A user who writes whatever the definitions allow, and more. */
@@ -78,7 +78,13 @@ public record Scenario(
 
   /** One change of a cluster in use in which nothing goes wrong, for crashes to be planned into. */
   public static Scenario change(long seed, Profile one) {
-    return new Scenario(seed, one, Optional.of(CrashPlan.NEVER));
+    return new Scenario(seed, one, Optional.of(CrashPlan.NEVER))
+        .ladenIf(one == Profile.ROLL || one == Profile.SHRINK);
+  }
+
+  /** Where few records move in no time, it would not show who does not wait for them. */
+  private Scenario ladenIf(boolean laden) {
+    return laden ? withServers(MeshSettings.laden()) : this;
   }
 
   /** The usual scenario of a profile. */

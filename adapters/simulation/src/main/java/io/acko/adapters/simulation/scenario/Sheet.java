@@ -5,6 +5,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -13,6 +14,8 @@ public final class Sheet {
   private int size = 3;
   private int racks;
   private int copies = 2;
+  private boolean batches;
+  private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
   private int files = 15_000;
   private int port = 3000;
@@ -45,6 +48,22 @@ public final class Sheet {
 
   public int copies() {
     return copies;
+  }
+
+  /** Their names; all are alike in everything else. */
+  public Sheet namespaces(List<String> names) {
+    namespaces = List.copyOf(names);
+    return this;
+  }
+
+  public List<String> namespaces() {
+    return namespaces;
+  }
+
+  /** Whether two pods at a time are to be restarted. */
+  public Sheet batches(boolean on) {
+    batches = on;
+    return this;
   }
 
   /** How many racks are listed; without any there is the implicit one. */
@@ -174,6 +193,7 @@ public final class Sheet {
         .putUnlessEmpty("aerospikeAccessControl", access)
         .putUnlessEmpty("operations", operations)
         .put("enableDynamicConfigUpdate", live)
+        .put("rollingUpdateBatchSize", batches ? Optional.of(Value.of(2)) : Optional.<Value>empty())
         .put("paused", paused)
         .putUnlessEmpty(
             "lifecycle", asleep ? MapValue.build().put("hibernated", true).build() : MapValue.EMPTY)
@@ -188,20 +208,22 @@ public final class Sheet {
     return MapValue.build().put("racks", ListValue.of(listed)).build();
   }
 
+  private MapValue namespace(String name) {
+    return MapValue.build()
+        .put("name", name)
+        .put("replication-factor", Math.min(size, copies))
+        .put("storage-engine", engine(name))
+        .build();
+  }
+
   private MapValue config() {
-    MapValue namespace =
-        MapValue.build()
-            .put("name", "test")
-            .put("replication-factor", Math.min(size, copies))
-            .put("storage-engine", engine())
-            .build();
     MapValue config =
         MapValue.build()
             .put(
                 "service",
                 MapValue.build().put("cluster-name", "demo").put("proto-fd-max", files).build())
             .put("network", network())
-            .put("namespaces", ListValue.of(namespace))
+            .put("namespaces", ListValue.of(namespaces.stream().map(this::namespace).toList()))
             .build();
     return enterprise ? config.with("xdr", MapValue.EMPTY) : config;
   }
@@ -214,11 +236,11 @@ public final class Sheet {
         .build();
   }
 
-  private MapValue engine() {
+  private MapValue engine(String name) {
     return claims
         ? MapValue.build()
             .put("type", "device")
-            .put("file", "/opt/aerospike/data/test.dat")
+            .put("file", "/opt/aerospike/data/" + name + ".dat")
             .put("filesize", 4_294_967_296L)
             .build()
         : MapValue.build().put("type", "memory").put("data-size", 1_073_741_824L).build();

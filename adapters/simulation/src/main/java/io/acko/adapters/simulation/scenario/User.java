@@ -73,10 +73,14 @@ public final class User {
   /** Asks for one trial, as {@code kubectl annotate} does. */
   public void force() {
     world.note("user", "forces", key.toString());
+    annotate(FORCE, "true");
+  }
+
+  void annotate(String name, String value) {
     edit(
         whole -> {
           MapValue metadata = whole.map("metadata");
-          MapValue annotations = metadata.map("annotations").with(FORCE, Value.of("true"));
+          MapValue annotations = metadata.map("annotations").with(name, Value.of(value));
           return whole.with("metadata", metadata.with("annotations", annotations));
         });
   }

@@ -16,6 +16,8 @@ final class Wishes {
   private static final int MOST_PODS = 6;
   private static final int FEWEST_PODS = 2;
   private static final int MOST_RACKS = 3;
+  private static final List<String> ONE = List.of("test");
+  private static final List<String> TWO = List.of("test", "more");
   private static final Duration LONGEST_MISTAKE = Duration.ofMinutes(8);
 
   private final Stage stage;
@@ -41,7 +43,9 @@ final class Wishes {
     LOSE_LEASE,
     RESTART_ALL,
     RESTART_ONE,
-    GIVE_UP_RESTART
+    GIVE_UP_RESTART,
+    SECOND_NAMESPACE_OR_NONE,
+    ROLL_IN_BATCHES
   }
 
   Wishes(Stage stage) {
@@ -99,6 +103,8 @@ final class Wishes {
       case RESTART_ALL -> sheet.operation("PodRestart", "all-" + turns);
       case RESTART_ONE -> sheet.operation("WarmRestart", "one-" + turns, anyPod(turn));
       case GIVE_UP_RESTART -> sheet.withoutOperation();
+      case SECOND_NAMESPACE_OR_NONE -> sheet.namespaces(sheet.namespaces().equals(TWO) ? ONE : TWO);
+      case ROLL_IN_BATCHES -> sheet.copies(3).batches(true).label("team", "t" + turns);
     }
     stage.user().applySheet();
   }

@@ -113,7 +113,7 @@ public final class Player {
       String name = "writer-" + writer.namespace();
       Load load = new Load(stage, writer.namespace(), writer.keys(), writer.pause(), name);
       load.fill();
-      load.begin();
+      load.rewrite();
     }
   }
 

@@ -23,6 +23,11 @@ public record MeshSettings(int partitions, Tempo tempo, Pace pace) {
     return new MeshSettings(FEW_PARTITIONS, new Tempo(true), Pace.measured(FEW_PARTITIONS));
   }
 
+  /** As with thousands of records: they move for longer than the gate's two looks are apart. */
+  public static MeshSettings laden() {
+    return new MeshSettings(FEW_PARTITIONS, new Tempo(true), new Pace(2_500_000, 0));
+  }
+
   /** Nothing takes time. */
   public static MeshSettings immediate() {
     return new MeshSettings(REAL_PARTITIONS, new Tempo(false), Pace.immediate());

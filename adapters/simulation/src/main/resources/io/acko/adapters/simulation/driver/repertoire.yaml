@@ -27,6 +27,12 @@ scenes:
         namespaces:
           - {name: test, replication-factor: 2, storage-engine: {type: memory, data-size: 1073741824}}
           - {name: other, replication-factor: 2, storage-engine: {type: memory, data-size: 1073741824}}
+  three-copies:
+    like: plain
+    spec:
+      aerospikeConfig:
+        namespaces:
+          - {name: test, replication-factor: 3, storage-engine: {type: memory, data-size: 1073741824}}
   reached:
     like: plain
     spec: {aerospikeNetworkPolicy: {accessType: pod, alternateAccessType: pod, fabricType: pod}}
@@ -216,7 +222,7 @@ values:
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].length: {scene: windows, to: [1m]}
   cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].length": 1m}}
-  cluster.spec.maxUnavailable: {to: [2, "50%"]}
+  cluster.spec.maxUnavailable: {to: [2, "50%"], scene: three-copies}
 
   cluster.spec.monitoring.env: {to: [[{name: WALKED, value: by}]]}
   cluster.spec.monitoring.exporterImage: {to: ["exporter:2"]}

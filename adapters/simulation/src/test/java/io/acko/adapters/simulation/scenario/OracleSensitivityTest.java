@@ -9,10 +9,15 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
+import io.acko.application.reconcile.Answer;
+import io.acko.application.reconcile.Call;
+import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -131,7 +136,55 @@ class OracleSensitivityTest {
             .map(Finding::oracle)
             .collect(Collectors.toSet());
 
-    assertThat(found).contains("LastCopy");
+    assertThat(found).contains("LastCopy", "AckedWrites");
+  }
+
+  @Test
+  void theBudgetSeesAFloodOfWrites() {
+    Disturbance flood =
+        stage ->
+            IntStream.range(0, 1_000)
+                .forEach(
+                    i ->
+                        stage
+                            .world()
+                            .after(
+                                Duration.ofMillis(60_000 + i),
+                                () -> Planted.touch(stage, Kinds.SERVICE, "demo")));
+
+    assertThat(found(flood)).contains("ApiBudget");
+  }
+
+  @Test
+  void serversThatWereNeverToldOfASettingAreSeen() {
+    Sabotage untold =
+        new Sabotage() {
+          @Override
+          public Optional<Answer> madeUp(Call call) {
+            return call instanceof Call.Instruct
+                ? Optional.of(new Answer.Ran(new StepOutcome.Unchanged()))
+                : Optional.empty();
+          }
+        };
+
+    assertThat(
+            Simulation.run(Scenario.change(1, Scenario.Profile.CHANGE_OF_COPIES).with(untold))
+                .findings())
+        .extracting(Finding::oracle)
+        .contains("RunningSettings");
+  }
+
+  /** One run in five goes there and back. */
+  @Test
+  void whatIsNotAsBeforeAfterTheWayBackIsSeen() {
+    Disturbance restless = stage -> Planted.touchEveryMinute(stage, Kinds.SERVICE, "demo");
+
+    assertThat(
+            LongStream.rangeClosed(1, 30)
+                .mapToObj(seed -> Simulation.run(Scenario.basic(seed).with(restless)))
+                .flatMap(outcome -> outcome.findings().stream())
+                .anyMatch(found -> found.oracle().equals("ThereAndBack")))
+        .isTrue();
   }
 
   private static Disturbance failing(Fault how) {

@@ -1,0 +1,94 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.AckedWrites;
+import io.acko.adapters.simulation.server.MeshSettings;
+import io.acko.adapters.simulation.world.Seed;
+import io.acko.domain.cluster.Uid;
+import io.acko.domain.disruption.Consent;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Phase;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Namespaces come and go by a roll, during which the servers do not have the same ones. */
+class NamespaceChangeTest {
+  private static final Duration LONG_ENOUGH = Duration.ofMinutes(15);
+
+  private final Stage stage = new Stage(new Seed(5), 300, MeshSettings.laden());
+  private final Jury jury = new Jury(stage);
+  private final Load load = new Load(stage);
+  private final Load more = new Load(stage, "more", 20, Duration.ofSeconds(1), "more");
+  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+
+  @Test
+  void oneThatIsAddedKeepsWhatIsWrittenToItsFirstServerAlsoIfAnotherChangeComesBetween() {
+    begin("test");
+    want("test", "more");
+    more.begin();
+    stage.world().runUntil(() -> more.acknowledged() > 0, LONG_ENOUGH);
+    more.fill();
+
+    stage.user().sheet().image("aerospike:ce-8.1.2.0").size(3);
+    stage.user().applySheet();
+
+    assertWhole();
+    assertThat(more.client().acknowledged()).isGreaterThan(20);
+    assertThat(more.client().lost()).isEmpty();
+  }
+
+  @Test
+  void oneWithoutRecordsGoesWithoutAQuestion() {
+    begin("test", "more");
+    want("test");
+    assertWhole();
+  }
+
+  @Test
+  void noPodIsTakenForAMistypedNameUntilItsRecordsAreGivenUp() {
+    begin("test", "more");
+    more.fill();
+    List<Uid> before = pods();
+
+    want("test", "moer");
+    stage.world().run(LONG_ENOUGH);
+
+    assertThat(pods()).isEqualTo(before);
+    assertThat(status().phaseReason())
+        .contains("namespace more has records and is not in the spec");
+    stage.user().annotate(Consent.ANNOTATION, "more");
+    assertWhole();
+  }
+
+  private void begin(String... namespaces) {
+    stage.user().sheet().size(4);
+    stage.operator().start();
+    want(namespaces);
+    stage.world().run(LONG_ENOUGH);
+    load.begin();
+  }
+
+  private void want(String... namespaces) {
+    stage.user().sheet().namespaces(List.of(namespaces));
+    stage.user().applySheet();
+  }
+
+  private List<Uid> pods() {
+    return stage.user().pods().stream().map(StoredObject::uid).toList();
+  }
+
+  private ClusterStatus status() {
+    return stage.user().cluster().orElseThrow().clusterStatus();
+  }
+
+  private void assertWhole() {
+    stage.world().run(LONG_ENOUGH);
+    assertThat(status().phase()).as(status().phaseReason()).contains(Phase.COMPLETED);
+    acknowledged.requireAll();
+    jury.requireSettings(stage);
+    assertThat(jury.findings().all()).isEmpty();
+  }
+}

@@ -1,0 +1,54 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.live.Factors;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Which server has which namespace. One that is added or taken away reaches the servers one restart
+ * after the other, and meanwhile its records are spread over those that have it (8.1.2).
+ */
+public final class Namespaces {
+  private Namespaces() {}
+
+  /** Whether the server of a pod is known to be without one that the spec names. */
+  public static boolean lacksAny(ObservedCluster observed, String pod) {
+    return wanted(observed).stream().anyMatch(name -> lacks(observed, pod, name));
+  }
+
+  static boolean isWanted(Scene scene, String name) {
+    return wanted(scene.observed()).contains(name);
+  }
+
+  /** Those of some pods that have a namespace, or do not say. */
+  static List<String> holders(Scene scene, List<String> pods, String name) {
+    return pods.stream().filter(pod -> !lacks(scene.observed(), pod, name)).toList();
+  }
+
+  /** Whether members differ, and no restart that is still to come would make them alike. */
+  static boolean differForGood(Scene scene) {
+    ObservedCluster observed = scene.observed();
+    return scene.members().stream().flatMap(pod -> of(observed, pod).stream()).distinct().count()
+            > 1
+        && scene.members().stream()
+            .filter(scene.revisions()::isCurrent)
+            .flatMap(pod -> of(observed, pod).stream())
+            .anyMatch(names -> !names.equals(wanted(observed)));
+  }
+
+  private static boolean lacks(ObservedCluster observed, String pod, String name) {
+    return of(observed, pod).filter(names -> !names.contains(name)).isPresent();
+  }
+
+  private static Optional<Set<String>> of(ObservedCluster observed, String pod) {
+    return observed.node(pod).then(ObservedNode::namespaces).known().map(Map::keySet);
+  }
+
+  private static Set<String> wanted(ObservedCluster observed) {
+    return Factors.of(observed.resource().spec()).byNamespace().keySet();
+  }
+}
