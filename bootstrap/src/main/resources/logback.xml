@@ -6,6 +6,8 @@
       <pattern>%-5level %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- Warns that the kinds are v1alpha1, which they are. -->
+  <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

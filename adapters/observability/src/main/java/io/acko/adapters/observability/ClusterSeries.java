@@ -41,14 +41,11 @@ final class ClusterSeries {
     of(histograms, metric).labelValues(values(key)).observe(value);
   }
 
-  /** Drops what a gauge says of a cluster beside these values of its further label. */
-  void keepOnly(Metric metric, ClusterKey key, List<String> kept) {
-    of(gauges, metric).removeIf(values -> isOf(key, values) && !kept.contains(values.getLast()));
-  }
-
-  /** Drops what a gauge says of a cluster. */
-  void drop(Metric metric, ClusterKey key) {
-    of(gauges, metric).removeIf(values -> isOf(key, values));
+  /**
+   * Drops one series by its labels: to search for it would cost each pass a look at all clusters.
+   */
+  void drop(Metric metric, ClusterKey key, String... labels) {
+    of(gauges, metric).remove(values(key, labels));
   }
 
   void forget(ClusterKey key) {

@@ -8,8 +8,6 @@ import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
 /** What a cluster's status says, in numbers. */
 final class StatusGauges {
@@ -36,13 +34,14 @@ final class StatusGauges {
   }
 
   private void showConditions(ClusterKey key, ClusterStatus status) {
-    List<String> kept = new ArrayList<>();
-    for (Condition condition : status.conditionList()) {
-      String type = condition.type().text();
-      kept.add(type);
-      series.set(Metric.CONDITION, key, number(condition.truth()), type);
+    for (ConditionType type : ConditionType.values()) {
+      status
+          .condition(type)
+          .ifPresentOrElse(
+              condition ->
+                  series.set(Metric.CONDITION, key, number(condition.truth()), type.text()),
+              () -> series.drop(Metric.CONDITION, key, type.text()));
     }
-    series.keepOnly(Metric.CONDITION, key, kept);
   }
 
   private static int number(Condition.Truth truth) {

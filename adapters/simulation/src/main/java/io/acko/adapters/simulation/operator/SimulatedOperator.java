@@ -25,6 +25,7 @@ public final class SimulatedOperator {
   private final OperatorClock clock;
   private final List<OperatorWatch> watches = new ArrayList<>();
   private Optional<OperatorLife> life = Optional.empty();
+  private int sleepers;
   private CrashPlan crashes = CrashPlan.NEVER;
   private Sabotage sabotage = Sabotage.NONE;
   private Duration downtime = Duration.ofSeconds(3);
@@ -134,8 +135,19 @@ public final class SimulatedOperator {
         old -> {
           old.pauseFor(pause);
           world.after(lease, () -> overtake(old));
-          world.after(pause, old::writeLate);
+          sleepers++;
+          world.after(pause, () -> wake(old));
         });
+  }
+
+  private void wake(OperatorLife old) {
+    old.writeLate();
+    sleepers--;
+  }
+
+  /** Whether a process stands still that may yet do what it decided before it was overtaken. */
+  public boolean mayWriteLate() {
+    return sleepers > 0;
   }
 
   private void overtake(OperatorLife old) {

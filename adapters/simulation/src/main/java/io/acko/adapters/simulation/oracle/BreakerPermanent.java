@@ -25,6 +25,9 @@ public final class BreakerPermanent implements Oracle {
   private final Views views = new Views();
   private final Map<String, Integer> attempts = new TreeMap<>();
 
+  /** A trial that was due stays one, if the clock is set back in its midst. */
+  private int settingsAtBeginning;
+
   public BreakerPermanent(OperatorClock clock, Findings findings) {
     this.clock = clock;
     this.findings = findings;
@@ -36,6 +39,11 @@ public final class BreakerPermanent implements Oracle {
   }
 
   @Override
+  public void passBegan(ClusterKey key) {
+    settingsAtBeginning = clock.settings();
+  }
+
+  @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
     views.heard(key, answer);
     boolean shut =
@@ -43,7 +51,10 @@ public final class BreakerPermanent implements Oracle {
             .of(key)
             .filter(resource -> Views.isShut(resource, clock.now()) && !wantsOtherValues(resource))
             .isPresent();
-    if (shut && reachesOut(call) && !isForAGate(key, call)) {
+    if (shut
+        && clock.settings() == settingsAtBeginning
+        && reachesOut(call)
+        && !isForAGate(key, call)) {
       findings.report(this, "while open: " + call);
     }
     if (call instanceof Call.Publish publish

@@ -44,6 +44,7 @@ public final class SecondLook implements Oracle {
   private int settings;
   private final Map<String, Instant> named = new TreeMap<>();
   private Instant looked;
+  private boolean late;
 
   /** How often the clock had been set at the last look: the word rests on that look. */
   private int settingsAtLook;
@@ -63,6 +64,17 @@ public final class SecondLook implements Oracle {
       looked = world.now();
       settingsAtLook = clock.settings();
     }
+  }
+
+  /** Its looks were those of another process; what comes of it is for the other oracles. */
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    late = true;
+  }
+
+  @Override
+  public void lateWriteEnded(ClusterKey key) {
+    late = false;
   }
 
   @Override
@@ -107,7 +119,7 @@ public final class SecondLook implements Oracle {
 
   private void taken(StoredObject pod) {
     Instant since = named.getOrDefault(pod.uid().text(), looked);
-    if (looked.isBefore(since.plus(LEAST)) && clock.settings() == settings) {
+    if (!late && looked.isBefore(since.plus(LEAST)) && clock.settings() == settings) {
       findings.report(
           this, pod.key() + " was taken with looks " + Duration.between(since, looked) + " apart");
     }

@@ -7,14 +7,16 @@ import io.acko.domain.cluster.ClusterKey;
 
 /** Whether a pass has looked and is not over: what happens then, it could not know of. */
 final class PassUnderWay implements OperatorWatch {
+  private final SimulatedOperator operator;
   private boolean deciding;
 
   PassUnderWay(SimulatedOperator operator) {
+    this.operator = operator;
     operator.watch(this);
   }
 
   boolean holds() {
-    return deciding;
+    return deciding || operator.mayWriteLate();
   }
 
   @Override

@@ -24,6 +24,11 @@ public final class Simulation implements OperatorWatch {
   private static final Duration SETTLING = Duration.ofMinutes(6);
 
   private static final Duration QUIET = Duration.ofMinutes(10);
+  private static final Duration BRIEFLY_QUIET = Duration.ofMinutes(3);
+
+  /** Until a pass that has begun has written what it found, and so how long its breaker waits. */
+  private static final Duration UNDER_WAY = Duration.ofSeconds(30);
+
   private static final Duration GOING = Duration.ofMinutes(4);
 
   private final Scenario scenario;
@@ -72,8 +77,9 @@ public final class Simulation implements OperatorWatch {
   private Outcome play() {
     Optional<AckedWrites> writes = unquiet();
     calmDown();
+    stage.world().run(UNDER_WAY);
     jury.stability().requireWithin(Bound.of(stage));
-    stage.world().run(SETTLING);
+    settle();
     requireQuiet();
     writes.ifPresent(AckedWrites::requireAll);
     jury.requireSettings(stage);
@@ -127,10 +133,17 @@ public final class Simulation implements OperatorWatch {
     return writes;
   }
 
+  /** Until the status has caught up: that is with the next pass, which may be long in coming. */
+  private void settle() {
+    long before = passes;
+    stage.world().runUntil(() -> passes > before, SETTLING);
+    stage.world().run(UNDER_WAY);
+  }
+
   /** Nobody wants anything else, so nothing is written. */
   private void requireQuiet() {
     jury.idempotence().quiet(true);
-    stage.world().run(QUIET);
+    stage.world().run(scenario.profile() == Profile.BRIEF ? BRIEFLY_QUIET : QUIET);
     jury.idempotence().quiet(false);
     jury.stability().requireStill();
   }
