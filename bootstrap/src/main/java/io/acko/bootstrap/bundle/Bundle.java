@@ -70,7 +70,8 @@ public record Bundle(
       case Outlook.Unseen(String why) -> files.put("plan.txt", "cannot be seen: " + why + "\n");
       case Outlook.Foreseen(Preview preview) -> seen(preview, files);
     }
-    files.replaceAll((_, text) -> Redaction.of(text));
+    // Documents were gone through value by value; as a text they would lose quotes.
+    files.replaceAll((name, text) -> name.endsWith(".json") ? text : Redaction.of(text));
     return files;
   }
 

@@ -7,6 +7,7 @@ import io.acko.domain.document.NullValue;
 import io.acko.domain.document.NumberValue;
 import io.acko.domain.document.TextValue;
 import io.acko.domain.document.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +24,15 @@ public final class Redaction {
 
   /** Parts of the names of fields and variables, in small letters without separators. */
   private static final List<String> SENSITIVE =
-      List.of("password", "passwd", "token", "credential", "privatekey", "apikey", "accesskey");
+      List.of(
+          "password",
+          "passwd",
+          "token",
+          "secret",
+          "credential",
+          "privatekey",
+          "apikey",
+          "accesskey");
 
   /** A copy of everything as it was applied, and who wrote what: of no use here. */
   private static final Set<String> LEFT_OUT =
@@ -35,10 +44,20 @@ public final class Redaction {
           Pattern.compile("eyJ[\\w-]{8,}\\.[\\w-]+\\.?[\\w-]*"),
           Pattern.compile("(?i)(?<=\\bbearer )[\\w.~+/=-]+"),
           Pattern.compile("(?i)(?<=\\bbasic )[\\w+/=-]{6,}"),
-          Pattern.compile("(?<=://)[^/\\s:@\"]+:[^@\\s\"]+(?=@)"),
-          Pattern.compile(
-              "(?i)(?<=\\b(?:password|passwd|pwd|token|secret|apikey|api-key|api_key)[=:]{1,2}\\s?\"?)"
-                  + "[^\\s\",;}&]+"));
+          Pattern.compile("(?<=://)[^/\\s:@\"]+:[^@\\s\"]+(?=@)"));
+
+  /** How the name of a secret ends, whatever it begins with: {@code DB_PASSWORD}. */
+  private static final String ENDING =
+      "(?:password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret)[-_]?key)";
+
+  /** An option whose value is the next word. */
+  private static final Pattern OPTION = Pattern.compile("(?i)(?<![\\w.-])-[\\w.-]*" + ENDING);
+
+  /** What announces a secret, and the secret: one word, or all that is in quotes. */
+  private static final Pattern ANNOUNCED =
+      Pattern.compile(
+          "(?i)(%s[\"']?[=:]{1,2}\\s?|%s[ \\t]+(?!--))".formatted(ENDING, OPTION.pattern())
+              + "(?:\"[^\"\\n]*\"|'[^'\\n]*'|\"?[^\\s\",;}&]+)");
 
   private Redaction() {}
 
@@ -46,10 +65,20 @@ public final class Redaction {
   static Value of(Value value) {
     return switch (value) {
       case MapValue map -> of(map);
-      case ListValue list -> ListValue.of(list.items().stream().map(Redaction::of).toList());
+      case ListValue list -> of(list);
       case TextValue(String text) -> Value.of(of(text));
       case NumberValue _, BooleanValue _, NullValue _ -> value;
     };
+  }
+
+  private static ListValue of(ListValue list) {
+    List<Value> kept = new ArrayList<>();
+    boolean announced = false;
+    for (Value item : list.items()) {
+      kept.add(announced ? Value.of(TAKEN) : of(item));
+      announced = item instanceof TextValue(String word) && OPTION.matcher(word).matches();
+    }
+    return ListValue.of(kept);
   }
 
   static MapValue of(MapValue map) {
@@ -74,7 +103,7 @@ public final class Redaction {
     for (Pattern shape : SHAPES) {
       left = shape.matcher(left).replaceAll(TAKEN);
     }
-    return left;
+    return ANNOUNCED.matcher(left).replaceAll("$1" + TAKEN);
   }
 
   private static boolean isSensitive(String name) {

@@ -1,6 +1,7 @@
 package io.acko.bootstrap.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
@@ -25,6 +26,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What goes to others, and what does not. */
 class BundleTest {
@@ -90,6 +94,30 @@ class BundleTest {
         .doesNotContain("managedFields");
     assertThat(files.get("plan.txt")).contains("cannot be seen").contains("was refused");
     assertThat(files.get("README.txt")).contains("data/memory-3", "acko 1.2.3", "9.9.9");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "command: [sh, -c, 'DB_PASSWORD=hunter2 kept']",
+        "command: [sh, -c, 'AWS_SECRET_ACCESS_KEY=hunter2 kept']",
+        "link: 'https://example.com/?access_token=hunter2&kept=1'",
+        "args: ['--password', hunter2, kept]",
+        "args: ['--password-file', kept, '--client-secret', hunter2]",
+        "command: ['agent --password hunter2 kept']",
+        "command: ['agent --password \"a hunter2\" kept']",
+        "note: '{\"password\": \"a hunter2\", \"user\": \"kept\"}'",
+        "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
+      })
+  void aSecretIsFoundHoweverItIsNamedAndWhatStandsBesideItStays(String field)
+      throws UnreadableTextException {
+    MapValue object = YamlText.read("given", "spec: {" + field + "}").getFirst().object();
+    Bundle bundle =
+        new Bundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), UNSEEN);
+
+    String json = bundle.files().get("resource.json");
+    assertThat(json).doesNotContain("hunter2").contains("kept");
+    assertThatCode(() -> new JsonMapper().readTree(json)).doesNotThrowAnyException();
   }
 
   @Test
