@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +40,7 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
           Thread.ofPlatform().daemon().name("acko-clock").factory());
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
   private final Set<Pass> passes = ConcurrentHashMap.newKeySet();
+  private final Future<?> looking;
   private Instant looked = Instant.MIN;
 
   /** What is to be done when. */
@@ -55,7 +57,7 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
     this.time = time;
     this.passTimeout = passTimeout;
     this.drainTime = drainTime;
-    var _ =
+    looking =
         clock.scheduleWithFixedDelay(
             this::look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
   }
@@ -77,9 +79,11 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
     return passes.size();
   }
 
-  /** Whether the thread that wakes the queue is alive. */
+  /**
+   * Whether the queue is still woken: an {@link Error} ends that for good, though not the thread.
+   */
   public boolean ticking() {
-    return !clock.isShutdown();
+    return !clock.isShutdown() && !looking.isDone();
   }
 
   private void run(ClusterKey key, Runnable work) {

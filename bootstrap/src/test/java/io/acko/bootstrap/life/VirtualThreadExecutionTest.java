@@ -60,6 +60,21 @@ class VirtualThreadExecutionTest {
   }
 
   @Test
+  void aClockThatAnErrorStoppedIsNotSaidToTick() {
+    try (VirtualThreadExecution execution = execution(LONG, Duration.ZERO)) {
+      assertThat(execution.ticking()).isTrue();
+
+      execution.wakeAt(
+          now.get(),
+          () -> {
+            throw new StackOverflowError("played");
+          });
+
+      await().until(() -> !execution.ticking());
+    }
+  }
+
+  @Test
   void passesUnderWayComeToTheirEndBeforeItIsClosed() {
     AtomicBoolean ended = new AtomicBoolean();
     try (VirtualThreadExecution execution = execution(LONG, Duration.ofSeconds(20))) {
