@@ -94,6 +94,7 @@ public final class OperatorModule extends AbstractModule {
             lease.renewDeadline(),
             lease.retryPeriod()),
         settings.requestTimeout(),
+        settings.requestsInFlight(),
         KubernetesSettings.FIELD_MANAGER,
         VERSION,
         KubernetesSettings.WebhookObjects.of(lease.namespace(), settings.webhook().name()));

@@ -23,6 +23,9 @@ public final class EnvironmentSettings {
       Pattern.compile(
           ".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)");
 
+  /** Tells such a variable from a setting of the same name, as {@code ACKO_WEBHOOK_PORT}. */
+  private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
+
   private EnvironmentSettings() {}
 
   public static Map<Setting, String> read(Map<String, String> environment) {
@@ -41,7 +44,7 @@ public final class EnvironmentSettings {
         Arrays.stream(Setting.values()).anyMatch(setting -> setting.variable().equals(name));
     return name.equals(LAUNCHERS)
         || name.startsWith(CONTROL_PLANE)
-        || (ours ? value.contains("://") : SERVICE_LINK.matcher(name).matches());
+        || (ours ? LINK_VALUE.matcher(value).matches() : SERVICE_LINK.matcher(name).matches());
   }
 
   private static Setting known(String name) {

@@ -24,6 +24,7 @@ public record OperatorSettings(
     ClusterSelector selector,
     LeaseChoice lease,
     Duration requestTimeout,
+    int requestsInFlight,
     WebhookChoice webhook,
     int telemetryPort,
     int statusPagePort,
@@ -35,6 +36,7 @@ public record OperatorSettings(
 
   private static final int HIGHEST_PORT = 65_535;
   private static final int HIGHEST_THRESHOLD = 1_000;
+  private static final int MOST_IN_FLIGHT = 10_000;
 
   /** A Service has at most 63 letters, and {@code -webhook-service} comes behind it. */
   private static final int LONGEST_WEBHOOK_NAME = 63 - "-webhook-service".length();
@@ -95,6 +97,7 @@ public record OperatorSettings(
         reader.selector(Setting.SELECTOR),
         lease(reader),
         reader.duration(Setting.REQUEST_TIMEOUT),
+        reader.number(Setting.REQUESTS_IN_FLIGHT, 1, MOST_IN_FLIGHT),
         webhook(reader),
         reader.number(Setting.TELEMETRY_PORT, 0, HIGHEST_PORT),
         reader.number(Setting.STATUS_PAGE_PORT, 0, HIGHEST_PORT),

@@ -22,6 +22,8 @@ public enum Setting {
   LEASE_RENEW_DEADLINE("10s", "DURATION", "how long after a renewal a leader still writes"),
   LEASE_RETRY_PERIOD("2s", "DURATION", "how often a leader renews"),
   REQUEST_TIMEOUT("10s", "DURATION", "how long the API server has for an answer"),
+  REQUESTS_IN_FLIGHT(
+      "64", "NUMBER", "requests to the API server at once, besides the lease and watches"),
   WEBHOOK("off", "off|self-managed|given", "admission webhook, by who makes its certificates"),
   WEBHOOK_PORT("9443", "PORT", "where the webhook listens"),
   WEBHOOK_NAME(

@@ -41,6 +41,7 @@ class OperatorSettingsTest {
   @CsvSource({
     "FAILURE_THRESHOLD,0",
     "FAILURE_THRESHOLD,ten",
+    "REQUESTS_IN_FLIGHT,0",
     "OPEN_FOR,soon",
     "OPEN_FOR,0s",
     "TELEMETRY_PORT,65536",
@@ -111,6 +112,12 @@ class OperatorSettingsTest {
 
     assertThat(variables).isNotEmpty();
     variables.forEach(name -> assertThat(EnvironmentSettings.read(Map.of(name, "x"))).isEmpty());
+  }
+
+  @Test
+  void takeTheWebhooksAddressFromTheEnvironment() {
+    assertThat(EnvironmentSettings.read(Map.of("ACKO_WEBHOOK_URL", "https://10.1.2.3:9443")))
+        .containsEntry(Setting.WEBHOOK_URL, "https://10.1.2.3:9443");
   }
 
   @Test

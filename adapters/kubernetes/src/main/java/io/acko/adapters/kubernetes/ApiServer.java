@@ -19,9 +19,7 @@ import java.util.concurrent.TimeoutException;
  * <p>Writes do not go through the client's typed operations: those add reads and retries of their
  * own, drop what their model does not know, and hide the Retry-After header.
  *
- * <p>There is no queue here for the case of too many requests: a write that waited in it would go
- * out on a lease and a view that were looked at before. The API server makes its callers wait by
- * itself, and its Retry-After is heeded.
+ * <p>Watches and their lists do not come by here, so the {@link RequestLimit} holds up no cache.
  */
 final class ApiServer {
   private static final Duration GRACE = Duration.ofMillis(500);
@@ -30,8 +28,14 @@ final class ApiServer {
   private final Documents documents;
   private final String address;
   private final Duration timeout;
+  private final RequestLimit limit;
 
   ApiServer(KubernetesClient client, Documents documents, Duration timeout) {
+    this(client, documents, timeout, RequestLimit.none());
+  }
+
+  ApiServer(KubernetesClient client, Documents documents, Duration timeout, RequestLimit limit) {
+    this.limit = limit;
     this.client = client;
     this.documents = documents;
     this.timeout = timeout;
@@ -56,7 +60,7 @@ final class ApiServer {
   }
 
   ApiAnswer get(ApiPath path) {
-    return answer(request(path).build());
+    return inTurn(request(path));
   }
 
   ApiAnswer patch(ApiPath path, Form form, Value body) {
@@ -76,7 +80,7 @@ final class ApiServer {
   }
 
   private ApiAnswer send(String method, ApiPath path, Form form, Value body) {
-    return answer(request(path).method(method, form.mediaType, Json.print(body)).build());
+    return inTurn(request(path).method(method, form.mediaType, Json.print(body)));
   }
 
   private HttpRequest.Builder request(ApiPath path) {
@@ -84,15 +88,20 @@ final class ApiServer {
         .getHttpClient()
         .newHttpRequestBuilder()
         .uri(address + path.text())
-        .setHeader("Accept", "application/json")
-        .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        .setHeader("Accept", "application/json");
   }
 
-  private ApiAnswer answer(HttpRequest request) {
+  private ApiAnswer inTurn(HttpRequest.Builder request) {
+    return limit.inTurn(
+        timeout,
+        left -> answer(request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), left));
+  }
+
+  private ApiAnswer answer(HttpRequest request, Duration left) {
     CompletableFuture<HttpResponse<String>> sent =
         client.getHttpClient().sendAsync(request, String.class);
     try {
-      return answer(sent.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+      return answer(sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException failed) {
       return new ApiAnswer.Unanswered(Optional.ofNullable(failed.getCause()).orElse(failed));
     } catch (TimeoutException late) {

@@ -70,8 +70,12 @@ public final class KubernetesModule extends AbstractModule {
   @Provides
   @Singleton
   static ApiServer api(
-      KubernetesSession session, Documents documents, KubernetesSettings settings) {
-    return new ApiServer(session.client(), documents, settings.requestTimeout());
+      KubernetesSession session,
+      Documents documents,
+      KubernetesSettings settings,
+      Leadership leadership) {
+    RequestLimit limit = new RequestLimit(settings.requestsInFlight(), leadership);
+    return new ApiServer(session.client(), documents, settings.requestTimeout(), limit);
   }
 
   @Provides

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param selector which of the clusters there are passes for
  * @param lease who leads, and for how long
  * @param requestTimeout how long the API server has for an answer to anything but a lease
+ * @param requestsInFlight how many may be under way at once, besides the lease and watches
  * @param fieldManager the name under which the operator owns fields
  * @param version the operator's version, for the user agent
  * @param webhook where the webhook's objects are
@@ -25,12 +26,15 @@ public record KubernetesSettings(
     ClusterSelector selector,
     LeaseSettings lease,
     Duration requestTimeout,
+    int requestsInFlight,
     String fieldManager,
     String version,
     WebhookObjects webhook) {
 
   /** The field manager's usual name. */
   public static final String FIELD_MANAGER = "acko";
+
+  private static final int USUALLY_IN_FLIGHT = 64;
 
   public KubernetesSettings {
     namespaces = Set.copyOf(namespaces);
@@ -53,6 +57,7 @@ public record KubernetesSettings(
         ClusterSelector.ALL,
         lease,
         Duration.ofSeconds(10),
+        USUALLY_IN_FLIGHT,
         FIELD_MANAGER,
         version,
         WebhookObjects.of(lease.namespace(), WebhookObjects.NAME));
@@ -61,7 +66,15 @@ public record KubernetesSettings(
   /** The same with another time for answers. */
   public KubernetesSettings within(Duration answers) {
     return new KubernetesSettings(
-        kubeconfig, namespaces, selector, lease, answers, fieldManager, version, webhook);
+        kubeconfig,
+        namespaces,
+        selector,
+        lease,
+        answers,
+        requestsInFlight,
+        fieldManager,
+        version,
+        webhook);
   }
 
   /**

@@ -1,0 +1,125 @@
+package io.acko.adapters.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Before a server that answers {@code /slow} only when it is let. */
+class RequestLimitTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final List<String> arrived = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Boolean> let = new CompletableFuture<>();
+  private final AtomicBoolean leads = new AtomicBoolean(true);
+  private final HttpServer server;
+  private final KubernetesClient client;
+
+  RequestLimitTest() throws IOException {
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serve);
+    server.setExecutor(Thread::startVirtualThread);
+    server.start();
+    String address = "http://127.0.0.1:" + server.getAddress().getPort();
+    Config config = new ConfigBuilder(Config.empty()).withMasterUrl(address).build();
+    client = new KubernetesClientBuilder().withConfig(config).build();
+  }
+
+  @AfterEach
+  void end() {
+    let.complete(true);
+    client.close();
+    server.stop(0);
+  }
+
+  @Test
+  void whatIsTooMuchWaitsAndGoesInTheOrderInWhichItCame() {
+    RequestLimit limit = withOneSlowOf(1);
+    waiting(limit, "/a");
+    waiting(limit, "/b");
+    CompletableFuture<ApiAnswer> last = waiting(limit, "/c");
+    await().during(Duration.ofMillis(300)).until(() -> arrived.size() == 1);
+
+    let.complete(true);
+
+    assertThat(last.join()).isInstanceOf(ApiAnswer.Accepted.class);
+    assertThat(arrived).containsExactly("/slow", "/a", "/b", "/c");
+  }
+
+  @Test
+  void aSlowClusterHoldsOnePlaceAndNoOtherUp() {
+    RequestLimit limit = withOneSlowOf(2);
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(get(limit, "/quick", LONG)).isInstanceOf(ApiAnswer.Accepted.class);
+    }
+  }
+
+  @Test
+  void whatGetsNoTurnInTimeIsNotSentAndNamesTheSetting() {
+    ApiAnswer answer = get(withOneSlowOf(1), "/late", Duration.ofMillis(200));
+
+    assertThat(answer)
+        .isInstanceOf(ApiAnswer.Unanswered.class)
+        .asString()
+        .contains("--requests-in-flight");
+    assertThat(arrived).containsExactly("/slow");
+  }
+
+  @Test
+  void whatWaitedWhileTheLeaseRanOutIsNotSentThoughAFollowerMayAsk() {
+    RequestLimit limit = withOneSlowOf(1);
+    CompletableFuture<ApiAnswer> stale = waiting(limit, "/stale");
+
+    leads.set(false);
+    let.complete(true);
+
+    assertThat(stale.join()).isInstanceOf(ApiAnswer.Unanswered.class);
+    get(limit, "/follower", LONG);
+    assertThat(arrived).containsExactly("/slow", "/follower");
+  }
+
+  private RequestLimit withOneSlowOf(int places) {
+    RequestLimit limit = new RequestLimit(places, leads::get);
+    waiting(limit, "/slow");
+    await().atMost(LONG).until(() -> !arrived.isEmpty());
+    return limit;
+  }
+
+  private CompletableFuture<ApiAnswer> waiting(RequestLimit limit, String path) {
+    CompletableFuture<ApiAnswer> answer = new CompletableFuture<>();
+    Thread pass = Thread.startVirtualThread(() -> answer.complete(get(limit, path, LONG)));
+    await().atMost(LONG).until(() -> pass.getState() == Thread.State.TIMED_WAITING);
+    return answer;
+  }
+
+  private ApiAnswer get(RequestLimit limit, String path, Duration timeout) {
+    Documents documents = new Documents(client.getKubernetesSerialization());
+    return new ApiServer(client, documents, timeout, limit).get(new ApiPath(path));
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().getPath();
+      arrived.add(path);
+      if (path.equals("/slow")) {
+        let.join();
+      }
+      exchange.sendResponseHeaders(200, 2);
+      exchange.getResponseBody().write(new byte[] {'{', '}'});
+    }
+  }
+}
