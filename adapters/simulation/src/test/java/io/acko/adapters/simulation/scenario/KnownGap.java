@@ -11,7 +11,6 @@ import java.util.stream.Stream;
  * @param seen what is seen of a change of each
  */
 record KnownGap(String leaves, Seen seen, String reason) {
-  private static final String CLAIMS = "a StatefulSet keeps its claim templates, a rule says so";
 
   static final List<KnownGap> ALL =
       Stream.of(
@@ -22,8 +21,6 @@ record KnownGap(String leaves, Seen seen, String reason) {
                       "cluster.spec.storage.localStorageClasses",
                       Seen.NOTHING,
                       "it is read with deleteLocalStorageOnRestart, which is walked with it")),
-              ofTemplateStorage("cluster.spec.overrides.storage."),
-              ofTemplateStorage("template.spec.storage."),
               Stream.of(
                   new KnownGap(
                       "cluster.spec.aerospikeAccessControl.adminPolicy.timeout",
@@ -42,16 +39,14 @@ record KnownGap(String leaves, Seen seen, String reason) {
 
   private static Stream<KnownGap> ofStorage(String storage) {
     return Stream.of(
-        new KnownGap(storage + "volumes[].source.persistentVolume.", Seen.REFUSED, CLAIMS),
+        new KnownGap(
+            storage + "volumes[].source.persistentVolume.size",
+            Seen.REFUSED,
+            "only a larger one is live; that a smaller one is refused is in its description"),
         new KnownGap(
             storage + "cleanupThreads",
             Seen.NOTHING,
             "simulated volumes are emptied at once, however many they are"));
-  }
-
-  private static Stream<KnownGap> ofTemplateStorage(String storage) {
-    return Stream.of("accessModes", "storageClassName", "volumeMode")
-        .map(field -> new KnownGap(storage + field, Seen.REFUSED, CLAIMS));
   }
 
   /** Whether it is about what was seen. */
