@@ -175,14 +175,37 @@ class NetworkOnTheApiServerTest {
                 String name = pod.getMetadata().getName();
                 String inside = address(rig, pod, "InternalIP");
                 assertThat(inside).isNotEqualTo(pod.getStatus().getPodIP());
-                rig.awaitStatus(
-                    NAME,
-                    "the address of " + name,
-                    r ->
-                        r.status(NAME, "pods", name, "accessEndpoints")
-                            .equals("[" + inside + ":3000]"));
+                awaitEndpoint(rig, name, inside + ":3000");
               });
       staysAsItIs(rig);
+    }
+  }
+
+  @Test
+  void theStatusTellsTheHostsAddressForTheOutsideWithTheAllottedPort(ControlPlane controlPlane) {
+    try (Rig rig = new Rig(controlPlane)) {
+      reach(
+          rig,
+          yaml(
+              1,
+              "podService: {serviceType: NodePort}\n"
+                  + "  aerospikeNetworkPolicy: {accessType: hostExternal}"));
+
+      int port = nodePort(Objects.requireNonNull(service(rig, "net-0-0-pod")));
+      awaitEndpoint(rig, "net-0-0", address(rig, pods(rig).getFirst(), "ExternalIP") + ":" + port);
+    }
+  }
+
+  @Test
+  void aPodOnItsHostsNetworkIsReachedAtTheHostsAddress(ControlPlane controlPlane) {
+    try (Rig rig = new Rig(controlPlane)) {
+      reach(rig, yaml(2, "podSpec: {hostNetwork: true}"));
+
+      assertThat(pods(rig)).hasSize(2);
+      for (Pod pod : pods(rig)) {
+        assertThat(pod.getSpec().getDnsPolicy()).isEqualTo("ClusterFirstWithHostNet");
+        awaitEndpoint(rig, pod.getMetadata().getName(), address(rig, pod, "InternalIP") + ":3000");
+      }
     }
   }
 
@@ -217,6 +240,7 @@ class NetworkOnTheApiServerTest {
                   .getAnnotations()
                   .get("acko.io/advertised-addresses"))
           .isEqualTo("MY_ACCESS_ADDRESS=192.0.2.77");
+      awaitEndpoint(rig, "net-0-0", "192.0.2.77:3000");
       staysAsItIs(rig);
     }
   }
@@ -241,6 +265,7 @@ class NetworkOnTheApiServerTest {
                   .getAnnotations()
                   .get("acko.io/advertised-addresses"))
           .isEqualTo("MY_ACCESS_ADDRESS=198.51.100.9");
+      awaitEndpoint(rig, "net-0-0", "198.51.100.9:3000");
     }
   }
 
@@ -284,6 +309,15 @@ class NetworkOnTheApiServerTest {
         rig.client.resource(cilium).delete();
       }
     }
+  }
+
+  private static void awaitEndpoint(Rig rig, String pod, String endpoint) {
+    await("the address of " + pod)
+        .atMost(Rig.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(rig.status(NAME, "pods", pod, "accessEndpoints"))
+                    .isEqualTo("[" + endpoint + "]"));
   }
 
   private static void isMendedWhenEdited(Rig rig, HasMetadata policy) {
