@@ -4,7 +4,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: aerospike-ce-kubernetes-operator
-  namespace: acko-system
+  namespace: "acko-system"
 ---
 # What belongs to clusters, in namespaces: bound everywhere or in those that are watched.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -107,13 +107,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: aerospike-ce-kubernetes-operator
-    namespace: acko-system
+    namespace: "acko-system"
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: aerospike-ce-kubernetes-operator-leader-election
-  namespace: acko-system
+  namespace: "acko-system"
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -131,7 +131,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: aerospike-ce-kubernetes-operator-leader-election
-  namespace: acko-system
+  namespace: "acko-system"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -139,7 +139,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: aerospike-ce-kubernetes-operator
-    namespace: acko-system
+    namespace: "acko-system"
 ---
 # For people, by Kubernetes' own roles: who has view, edit or admin has this too. Templates belong to no
 # namespace, so only who has such a role everywhere may change them.
@@ -177,13 +177,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: aerospike-ce-kubernetes-operator
-    namespace: acko-system
+    namespace: "acko-system"
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: aerospike-ce-kubernetes-operator
-  namespace: acko-system
+  namespace: "acko-system"
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
@@ -196,7 +196,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: aerospike-ce-kubernetes-operator
-  namespace: acko-system
+  namespace: "acko-system"
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
@@ -282,7 +282,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: aerospike-ce-kubernetes-operator-metrics
-  namespace: acko-system
+  namespace: "acko-system"
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
@@ -297,7 +297,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: aerospike-ce-kubernetes-operator-webhook
-  namespace: acko-system
+  namespace: "acko-system"
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
@@ -317,7 +317,7 @@ metadata:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 webhooks:
   - name: maerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: acko-system, port: 443, path: /mutate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikecluster}}
     namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
@@ -333,7 +333,7 @@ webhooks:
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
   - name: maerospikeclustertemplate.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: acko-system, port: 443, path: /mutate-acko-io-v1alpha1-aerospikeclustertemplate}}
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /mutate-acko-io-v1alpha1-aerospikeclustertemplate}}
     namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
@@ -357,7 +357,7 @@ metadata:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 webhooks:
   - name: vaerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: acko-system, port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
     namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
@@ -373,7 +373,7 @@ webhooks:
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
   - name: daerospikecluster.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: acko-system, port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikecluster}}
     namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]
@@ -391,7 +391,7 @@ webhooks:
     timeoutSeconds: 10
     admissionReviewVersions: [v1]
   - name: vaerospikeclustertemplate.kb.io
-    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: acko-system, port: 443, path: /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
+    clientConfig: {service: {name: aerospike-ce-kubernetes-operator-webhook, namespace: "acko-system", port: 443, path: /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
     namespaceSelector: {}
     rules:
       - apiGroups: [acko.io]

@@ -28,7 +28,9 @@ class CommandLineTest {
     assertThat(run("role", "--lease-namespace", "ops")).isZero();
     assertThat(out.toString())
         .contains(
-            "kind: ClusterRole\n", "namespace: ops\n", "name: aerospike-ce-kubernetes-operator\n")
+            "kind: ClusterRole\n",
+            "namespace: \"ops\"\n",
+            "name: aerospike-ce-kubernetes-operator\n")
         .doesNotContain("{{", "'*'", "\"*\"");
   }
 
@@ -37,7 +39,7 @@ class CommandLineTest {
     assertThat(run("webhook", "--lease-namespace", "ops", "--namespace", "a,b")).isZero();
     assertThat(out.toString())
         .contains("kind: Service\n")
-        .contains("name: aerospike-ce-kubernetes-operator-webhook, namespace: ops, port: 443")
+        .contains("name: aerospike-ce-kubernetes-operator-webhook, namespace: \"ops\", port: 443")
         .contains("values: [\"a\", \"b\"]")
         .contains("resources: [aerospikeclusters, aerospikeclusters/scale]")
         .doesNotContain("{{", "caBundle");

@@ -83,7 +83,7 @@ public final class Manifest {
                 "{service: {name: "
                     + settings.webhook().name()
                     + "-webhook, namespace: "
-                    + settings.lease().namespace()
+                    + quoted(settings.lease().namespace())
                     + ", port: 443, path: "
                     + path
                     + "}}");

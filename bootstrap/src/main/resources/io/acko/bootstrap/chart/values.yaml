@@ -22,14 +22,17 @@ serviceAccount:
   annotations: {}
 
 # Namespaces to watch; all if empty. With some, the role is bound in those only.
+# With these or a selector a release has a lease of its own. So that two never lead at once, go by way of
+# replicaCount: 0 when a release that runs gets the first of them or loses the last.
 namespaces: []
 
 # Labels of the clusters to look after, such as shard=west; all if empty. So several releases share a fleet:
 # no cluster may have two, the definitions come with one of them, and so does the webhook, which answers for all.
 selector: ""
 
-# Any other setting of `acko run --help` by its option's name, such as log-level: debug, or status-page-port: 8090
-# for a page on all clusters that `kubectl port-forward` leads to.
+# Settings of `acko run --help` by their options' names, such as log-level: debug, or status-page-port: 8090
+# for a page on all clusters that `kubectl port-forward` leads to. Not those that the chart decides: kubeconfig,
+# namespace, selector, lease-name, lease-namespace, telemetry-port, and all that begin with webhook.
 settings: {}
 
 # Variables that others read, such as OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317 for traces.
@@ -38,6 +41,9 @@ env: {}
 webhook:
   enabled: true
   port: 9443
+  # A Secret of the release's namespace, as cert-manager keeps one: tls.crt and tls.key for the Service
+  # NAME-webhook.NAMESPACE.svc, and ca.crt, which the API server is made to trust. If empty the operator makes its own.
+  existingSecret: ""
 
 telemetry:
   port: 8080
@@ -86,7 +92,7 @@ podAnnotations: {}
 podLabels: {}
 
 # A cluster beside the operator. Enable it once the operator runs, since its webhook judges it; it stays
-# when the release is taken away.
+# when the release is taken away. It bears the labels of selector; namespaces, if any, must name the release's.
 cluster:
   enabled: false
   name: aerospike

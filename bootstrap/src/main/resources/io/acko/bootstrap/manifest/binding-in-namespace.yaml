@@ -2,7 +2,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{name}}-manager
-  namespace: {{watched}}
+  namespace: "{{watched}}"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -10,4 +10,4 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{name}}
-    namespace: {{namespace}}
+    namespace: "{{namespace}}"

@@ -9,4 +9,4 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{name}}
-    namespace: {{namespace}}
+    namespace: "{{namespace}}"

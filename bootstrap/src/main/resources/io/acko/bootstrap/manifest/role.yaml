@@ -2,7 +2,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{name}}
-  namespace: {{namespace}}
+  namespace: "{{namespace}}"
 ---
 # What belongs to clusters, in namespaces: bound everywhere or in those that are watched.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -105,13 +105,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{name}}
-    namespace: {{namespace}}
+    namespace: "{{namespace}}"
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{name}}-leader-election
-  namespace: {{namespace}}
+  namespace: "{{namespace}}"
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -129,7 +129,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{name}}-leader-election
-  namespace: {{namespace}}
+  namespace: "{{namespace}}"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -137,7 +137,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{name}}
-    namespace: {{namespace}}
+    namespace: "{{namespace}}"
 ---
 # For people, by Kubernetes' own roles: who has view, edit or admin has this too. Templates belong to no
 # namespace, so only who has such a role everywhere may change them.

@@ -2,7 +2,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{name}}-webhook
-  namespace: {{namespace}}
+  namespace: "{{namespace}}"
   labels:
     app.kubernetes.io/name: {{name}}
 spec:

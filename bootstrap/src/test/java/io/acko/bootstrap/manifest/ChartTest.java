@@ -49,6 +49,7 @@ class ChartTest {
           Map.entry("env", "env: {OTEL_TRACES_EXPORTER: otlp}"),
           Map.entry("webhook.enabled", "webhook: {enabled: false}"),
           Map.entry("webhook.port", "webhook: {port: 9444}"),
+          Map.entry("webhook.existingSecret", "webhook: {existingSecret: issued}"),
           Map.entry("telemetry.port", "telemetry: {port: 8081}"),
           Map.entry("serviceMonitor.enabled", "serviceMonitor: {enabled: true}"),
           Map.entry("serviceMonitor.interval", "serviceMonitor: {enabled: true, interval: 5s}"),
@@ -272,6 +273,48 @@ class ChartTest {
     assertThat(settings.selector().selects(Map.of("shard", "north"))).isTrue();
     assertThat(settings.selector().selects(Map.of("shard", "east"))).isFalse();
     assertThat(settings.lease().name()).isEqualTo(NAME);
+  }
+
+  @Test
+  void aReleaseForSomeNamespacesHasALeaseOfItsOwn() {
+    assertThat(read(objects("namespaces: [one]")).lease().name()).isEqualTo(NAME);
+  }
+
+  @Test
+  void aNamespaceThatLooksLikeANumberStaysAName() {
+    String values =
+        "{namespaces: ['2024'], cluster: {enabled: true}, prometheusRule: {enabled: true}}";
+
+    assertThat(chart.text("acko", "2024", values))
+        .contains("\"2024\"")
+        .doesNotContainPattern("(: |\\[)2024");
+  }
+
+  @Test
+  void noClusterIsMadeThatItsReleaseWouldLeaveAlone() {
+    String cluster = "cluster: {enabled: true}\n";
+
+    assertThat(objects(cluster + "selector: 'shard=west, tier==1'"))
+        .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
+        .extracting(one -> one.getMetadata().getLabels())
+        .containsExactly(Map.of("shard", "west", "tier", "1"));
+    assertThat(chart.refusal(cluster + "selector: shard!=west")).contains("taken from selector");
+    assertThat(chart.refusal(cluster + "namespaces: [one]")).contains("add ops to namespaces");
+  }
+
+  @Test
+  void givenCertificatesAreMountedWhereTheOperatorLooksForThem() {
+    List<HasMetadata> objects = objects("webhook: {existingSecret: issued}");
+    OperatorSettings.WebhookChoice webhook = read(objects).webhook();
+    var pod = DeployedSettings.deployment(objects).getSpec().getTemplate().getSpec();
+    var mount = DeployedSettings.container(objects).getVolumeMounts().getLast();
+
+    assertThat(webhook.mode()).isEqualTo(OperatorSettings.WebhookMode.GIVEN);
+    assertThat(webhook.certificates()).hasToString(mount.getMountPath());
+    assertThat(pod.getVolumes())
+        .filteredOn(one -> one.getName().equals(mount.getName()))
+        .extracting(one -> one.getSecret().getSecretName())
+        .containsExactly("issued");
   }
 
   // F162: the peer's binary needed a certificate whatever this said.

@@ -6,7 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{name}}
-  namespace: {{namespace}}
+  namespace: "{{namespace}}"
   labels:
     app.kubernetes.io/name: {{name}}
     app.kubernetes.io/component: monitoring

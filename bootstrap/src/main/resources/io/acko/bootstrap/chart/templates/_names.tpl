@@ -21,10 +21,10 @@ app.kubernetes.io/name: {{ include "acko.name" . }}
 {{- $root := index . 0 -}}
 {{- $text := $root.Files.Get (printf "manifest/%s" (index . 1)) -}}
 {{- $name := include "acko.name" $root -}}
-{{- $client := printf "{service: {name: %s-webhook, namespace: %s, port: 443, path: ${1}}}" $name $root.Release.Namespace -}}
+{{- $client := printf "{service: {name: %s-webhook, namespace: %q, port: 443, path: ${1}}}" $name $root.Release.Namespace -}}
 {{- $namespaces := "{}" -}}
 {{- with $root.Values.namespaces -}}
-{{- $namespaces = printf "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [%s]}]}" (join ", " .) -}}
+{{- $namespaces = printf "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: %s}]}" (toJson .) -}}
 {{- end -}}
 {{- $text = $text | replace "{{name}}" $name | replace "{{namespace}}" $root.Release.Namespace | replace "{{namespaces}}" $namespaces -}}
 {{- $text = $text | replace "{{port}}" (toString (int $root.Values.webhook.port)) | replace "{{watched}}" (index . 2) -}}

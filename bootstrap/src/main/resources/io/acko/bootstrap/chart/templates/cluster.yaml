@@ -1,9 +1,21 @@
 {{- if .Values.cluster.enabled }}
+{{- if and .Values.namespaces (not (has .Release.Namespace .Values.namespaces)) }}
+{{- fail (printf "cluster.enabled: nobody would look after it; add %s to namespaces" .Release.Namespace) }}
+{{- end }}
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:
   name: {{ .Values.cluster.name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
+  {{- with .Values.selector }}
+  labels:
+    {{- range splitList "," (nospace .) }}
+    {{- if not (regexMatch "^[^!=()]+==?[^!=()]*$" .) }}
+    {{- fail "cluster.enabled: its labels are taken from selector, so write that as a=b,c=d, or apply the cluster by itself" }}
+    {{- end }}
+    {{ splitList "=" . | first | quote }}: {{ splitList "=" . | last | quote }}
+    {{- end }}
+  {{- end }}
   annotations:
     helm.sh/resource-policy: keep
 spec:

@@ -1,8 +1,9 @@
+{{- $given := and .Values.webhook.enabled .Values.webhook.existingSecret -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "acko.name" . }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "acko.selector" . | nindent 4 }}
 spec:
@@ -70,7 +71,13 @@ spec:
             - name: ACKO_WEBHOOK_NAME
               value: {{ include "acko.name" . | quote }}
             - name: ACKO_WEBHOOK
+            {{- if $given }}
+              value: given
+            - name: ACKO_WEBHOOK_CERTIFICATES
+              value: /etc/acko/webhook
+            {{- else }}
               value: {{ ternary "self-managed" "off" .Values.webhook.enabled | quote }}
+            {{- end }}
             - name: ACKO_WEBHOOK_PORT
               value: {{ int .Values.webhook.port | quote }}
             - name: ACKO_TELEMETRY_PORT
@@ -82,8 +89,10 @@ spec:
             {{- with .Values.selector }}
             - name: ACKO_SELECTOR
               value: {{ . | quote }}
+            {{- end }}
+            {{- if or .Values.selector .Values.namespaces }}
             - name: ACKO_LEASE_NAME
-              value: {{ include "acko.name" $ | quote }}
+              value: {{ include "acko.name" . | quote }}
             {{- end }}
             {{- range $setting, $value := .Values.settings }}
             - name: ACKO_{{ $setting | upper | replace "-" "_" }}
@@ -128,6 +137,16 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            {{- if $given }}
+            - name: certificates
+              mountPath: /etc/acko/webhook
+              readOnly: true
+            {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
+        {{- if $given }}
+        - name: certificates
+          secret:
+            secretName: {{ .Values.webhook.existingSecret | quote }}
+        {{- end }}
