@@ -25,6 +25,15 @@ public final class Readme {
     }
   }
 
+  /** The one that installs the chart. */
+  public static String helmInstall() {
+    return text()
+        .lines()
+        .filter(line -> line.startsWith("helm install "))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Those that need no cluster. */
   public static List<String[]> withoutACluster() {
     return block(0);

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.Acko;
+import io.acko.bootstrap.Wiring;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,12 +52,15 @@ class MigrationPageTest {
       SortedMap<String, String> before = Identities.of(rig, rig.namespace.name());
       pods.restart();
 
-      Typist typist = new Typist(rig, peers.name(), kubectl.orElseThrow(), folder);
+      Release release = new Release(rig, folder.resolve("acko-chart"));
+      Typist typist = new Typist(rig, release, peers.name(), kubectl.orElseThrow(), folder);
       List<String> told = new ArrayList<>();
-      try {
+      try (release) {
+        registerWebhooks(rig, peers.name());
         for (String line : commands()) {
           told.add(typist.type(line));
         }
+        rig.awaitStatus("demo", "the end of the change", r -> r.isSettled("demo"));
       } finally {
         cleanUp(rig);
       }
@@ -62,7 +69,7 @@ class MigrationPageTest {
           .contains("1 object: 0 errors, 0 warnings")
           .contains("stay  demo-0-0 demo-0-1")
           .contains("could lose data: nothing found")
-          .contains("condition met")
+          .contains("condition met", "/demo patched")
           .contains("/demo  Completed  2/2");
       assertThat(pods.madeAnew().values()).containsOnly(0);
       assertThat(Identities.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
@@ -70,13 +77,36 @@ class MigrationPageTest {
     }
   }
 
+  /** The peer's, as kustomize names them; they refuse every change while they are there. */
+  private static void registerWebhooks(Rig rig, String space) {
+    String printed =
+        Wiring.run("webhook", "--lease-namespace", space, "--namespace", rig.namespace.name());
+    rig.client
+        .resourceList(printed.replaceAll("-(mutating|validating)\n", "-$1-webhook-configuration\n"))
+        .create();
+  }
+
   /** A webhook that nobody answers would be in the way of every other test. */
   private static void cleanUp(Rig rig) {
     String name = "aerospike-ce-kubernetes-operator-";
     var admission = rig.client.admissionRegistration().v1();
-    admission.mutatingWebhookConfigurations().withName(name + "mutating").delete();
-    admission.validatingWebhookConfigurations().withName(name + "validating").delete();
-    rig.client.namespaces().withName(rig.namespace.name() + "-own").delete();
+    admission
+        .mutatingWebhookConfigurations()
+        .withName(name + "mutating-webhook-configuration")
+        .delete();
+    admission
+        .validatingWebhookConfigurations()
+        .withName(name + "validating-webhook-configuration")
+        .delete();
+    // Taken back from kubectl, or whoever applies them next meets a conflict.
+    CustomResourceDefinitions.all()
+        .forEach(one -> rig.client.resource(one.parsed()).forceConflicts().serverSideApply());
+    var demo = rig.clusters().inNamespace(rig.namespace.name()).withName("demo");
+    String lifted = "{\"spec\": {\"lifecycle\": null}}";
+    await("a cluster that may go")
+        .atMost(Rig.PATIENCE)
+        .ignoreExceptions()
+        .until(() -> demo.patch(PatchContext.of(PatchType.JSON_MERGE), lifted) != null);
   }
 
   /** Every line of every block. */
@@ -121,12 +151,12 @@ class MigrationPageTest {
   }
 
   /** Types into two shells at once: this process is one of them. */
-  private record Typist(Rig rig, String peers, Path kubectl, Path folder) {
+  private record Typist(Rig rig, Release release, String peers, Path kubectl, Path folder) {
 
     String type(String line) throws IOException, InterruptedException {
       String own = localized(line);
-      if (own.startsWith(ACKO + "run ")) {
-        rig.startOperator();
+      if (own.startsWith("helm ")) {
+        release.install(own);
         await("a status of this operator's")
             .atMost(Rig.PATIENCE)
             .until(() -> !rig.condition("demo", "CircuitBreakerOpen").isEmpty());
@@ -139,15 +169,15 @@ class MigrationPageTest {
 
     private String localized(String line) {
       return line.replace("-n db", "-n " + rig.namespace.name())
-          .replace("--namespace db", "--namespace " + rig.namespace.name())
+          .replace("'", "")
           .replace("aerospike-operator ", peers + " ")
-          .replace("namespace acko-system", "namespace " + rig.namespace.name() + "-own")
+          .replace("acko-chart", folder.resolve("acko-chart").toString())
           .replace("demo.yaml", folder.resolve("demo.yaml").toString());
     }
 
     private String acko(String line) {
       String credentials = " --kubeconfig " + rig.controlPlane.kubeconfig();
-      boolean asks = Stream.of("plan", "status", "webhook").anyMatch(line::contains);
+      boolean asks = Stream.of("plan", "status").anyMatch(line::contains);
       String words = line.substring(ACKO.length()) + (asks ? credentials : "");
       Acko.Result result = new Acko().at(Instant::now).run(words.split(" ", -1));
       assertThat(result.code()).as("%s: %s%s", line, result.out(), result.err()).isZero();

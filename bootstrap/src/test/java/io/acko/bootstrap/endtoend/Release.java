@@ -1,0 +1,123 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.bootstrap.manifest.DeployedSettings;
+import io.acko.bootstrap.manifest.RenderedChart;
+import io.acko.bootstrap.settings.Setting;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A page's {@code helm install}, played in the rig's namespace. No pod runs a program here, so the
+ * operator runs in this process, with the Deployment's account and variables, and the API server is
+ * led to it by an address instead of the Service.
+ */
+final class Release implements AutoCloseable {
+  private static final Pattern INSTALL =
+      Pattern.compile(
+          "helm install (\\S+) \\S*acko-chart --namespace \\S+ --create-namespace(?: --wait)? --set (\\S+)");
+
+  private final Rig rig;
+  private final Path folder;
+  private final int port = WebhookRig.freePort();
+  private final String url = "https://127.0.0.1:" + port;
+  private List<HasMetadata> objects = List.of();
+
+  Release(Rig rig, Path folder) {
+    this.rig = rig;
+    this.folder = folder;
+  }
+
+  /** Returns once the webhook is asked, and refuses what is wrong. */
+  void install(String command) {
+    Matcher words = INSTALL.matcher(command);
+    assertThat(words.matches()).as(command).isTrue();
+    String values =
+        "{" + words.group(2).replaceAll("(\\w+)\\.(\\w+)=([^,]+)", "$1: {$2: $3}") + "}";
+    String text =
+        RenderedChart.in(folder)
+            .text(words.group(1), rig.namespace.name(), values)
+            .replaceAll("\\{service: \\{.*path: (\\S+)}}", "{url: '" + url + "$1'}");
+    objects =
+        rig.client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
+    objects.forEach(
+        one -> rig.client.resource(one).fieldValidation(Validation.STRICT).serverSideApply());
+    servicesLeadToThePods();
+    start();
+    await("a refusal by the webhook")
+        .atMost(Rig.PATIENCE)
+        .untilAsserted(() -> assertThat(refusalOfAMistake()).contains("denied the request"));
+  }
+
+  /** What its objects' names begin with, and its account's name. */
+  String name() {
+    return DeployedSettings.deployment(objects)
+        .getSpec()
+        .getTemplate()
+        .getSpec()
+        .getServiceAccountName();
+  }
+
+  private void servicesLeadToThePods() {
+    Map<String, String> labels =
+        DeployedSettings.deployment(objects).getSpec().getTemplate().getMetadata().getLabels();
+    assertThat(objects)
+        .filteredOn(Service.class::isInstance)
+        .hasSize(2)
+        .allSatisfy(
+            one ->
+                assertThat(labels).containsAllEntriesOf(((Service) one).getSpec().getSelector()));
+  }
+
+  private void start() {
+    Path account = rig.controlPlane.kubeconfigForAccount(rig.namespace.name(), name());
+    try (KubernetesClient own = rig.controlPlane.newClient(account)) {
+      await("its rights")
+          .atMost(Rig.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> own.pods().inAnyNamespace().list() != null);
+    }
+    rig.startOperator(
+        DeployedSettings.of(
+            objects,
+            Map.of(
+                Setting.KUBECONFIG,
+                account.toString(),
+                Setting.TELEMETRY_PORT,
+                "0",
+                Setting.WEBHOOK_PORT,
+                String.valueOf(port),
+                Setting.WEBHOOK_URL,
+                url)));
+  }
+
+  /** One server for two copies. */
+  private String refusalOfAMistake() throws IOException {
+    String text = Files.readString(Path.of("samples/memory-3.yaml")).replace("size: 3", "size: 1");
+    return WebhookRig.refusal(
+        () -> rig.client.resource(text).inNamespace(rig.namespace.name()).dryRun().create());
+  }
+
+  /** Leaves nothing in the way of other tests; the rig's own operator takes the clusters away. */
+  @Override
+  public void close() {
+    rig.stopOperator();
+    objects.stream()
+        .filter(one -> !one.getKind().equals("CustomResourceDefinition"))
+        .forEach(one -> rig.client.resource(one).delete());
+    rig.startOperator();
+  }
+}
