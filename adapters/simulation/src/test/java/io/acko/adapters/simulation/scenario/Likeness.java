@@ -51,12 +51,12 @@ final class Likeness {
         + pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("");
   }
 
-  /** An annotation that came and went leaves an empty map behind. */
+  /** An annotation that came and went leaves an empty map behind; a finalizer stays (ADR 0038). */
   private static MapValue withoutEmptied(StoredObject object) {
-    MapValue metadata = object.metadata();
+    MapValue metadata = object.metadata().without("finalizers");
     return metadata.map("annotations").isEmpty()
         ? object.written().with("metadata", metadata.without("annotations"))
-        : object.written();
+        : object.written().with("metadata", metadata);
   }
 
   private static String status(ClusterStatus status) {
