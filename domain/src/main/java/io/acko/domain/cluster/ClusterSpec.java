@@ -67,6 +67,11 @@ public record ClusterSpec(
     return sizes;
   }
 
+  /** The rack of an id, if it is listed. */
+  public Optional<Rack> rack(int id) {
+    return racks.stream().filter(rack -> rack.id() == id).findFirst();
+  }
+
   public Storage storageOf(Rack rack) {
     return rack.storage().orElse(storage);
   }

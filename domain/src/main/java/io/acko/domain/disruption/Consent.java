@@ -40,7 +40,7 @@ public record Consent(Set<String> namespaces) {
   }
 
   /** How it would be given. */
-  static String how(String namespace) {
+  public static String how(String namespace) {
     return "naming " + namespace + " in the annotation " + ANNOTATION + " permits it";
   }
 }

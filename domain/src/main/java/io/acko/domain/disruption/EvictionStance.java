@@ -33,7 +33,9 @@ public enum EvictionStance {
     }
     if (ledger.undertaking().isPresent()
         || ledger.departure().isPresent()
-        || ledger.sleep().isPresent()) {
+        || ledger.sleep().isPresent()
+        // One of them may be the only one that has a namespace.
+        || Namespaces.differ(scene)) {
       return HELD;
     }
     return Gate.calmKey(scene)

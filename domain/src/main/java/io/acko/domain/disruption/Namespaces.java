@@ -29,11 +29,18 @@ public final class Namespaces {
     return pods.stream().filter(pod -> !lacks(scene.observed(), pod, name)).toList();
   }
 
+  static boolean differ(Scene scene) {
+    return scene.members().stream()
+            .flatMap(pod -> of(scene.observed(), pod).stream())
+            .distinct()
+            .count()
+        > 1;
+  }
+
   /** Whether members differ, and no restart that is still to come would make them alike. */
   static boolean differForGood(Scene scene) {
     ObservedCluster observed = scene.observed();
-    return scene.members().stream().flatMap(pod -> of(observed, pod).stream()).distinct().count()
-            > 1
+    return differ(scene)
         && scene.members().stream()
             .filter(scene.revisions()::isCurrent)
             .flatMap(pod -> of(observed, pod).stream())

@@ -68,7 +68,9 @@ final class PodRules {
               volume ->
                   against.add("volume " + volume.name() + " of " + name + " would be emptied"));
     }
-    return scene.isNew() ? List.of() : against;
+    return scene.isNew() || scene.subjects().stream().allMatch(scene::isStrange)
+        ? List.of()
+        : against;
   }
 
   static List<String> brokenLeaves(Scene scene) {

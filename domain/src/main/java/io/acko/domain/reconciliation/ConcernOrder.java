@@ -6,6 +6,7 @@ import io.acko.domain.concern.address.AddressPolicy;
 import io.acko.domain.concern.blocklist.BlockListPolicy;
 import io.acko.domain.concern.claim.ClaimPolicy;
 import io.acko.domain.concern.configuration.ConfigurationPolicy;
+import io.acko.domain.concern.custody.CustodyPolicy;
 import io.acko.domain.concern.deletion.DeletionPolicy;
 import io.acko.domain.concern.departure.DeparturePolicy;
 import io.acko.domain.concern.dynamicconfig.DynamicConfigPolicy;
@@ -54,6 +55,7 @@ public final class ConcernOrder {
 
   private static final Concern TEMPLATE = new TemplatePolicy();
   private static final Concern EVICTION = new EvictionPolicy();
+  private static final Concern CUSTODY = new CustodyPolicy();
   private static final Concern CONFIGURATION = new ConfigurationPolicy();
   private static final Concern NETWORK = new NetworkPolicy();
   private static final Concern ISOLATION = new IsolationPolicy();
@@ -76,6 +78,8 @@ public final class ConcernOrder {
           TEMPLATE,
           // Before all that holds or disrupts: others are kept off before a pod is taken.
           EVICTION,
+          // Before files and pods: whoever makes a pod anew, it starts with what they say.
+          CUSTODY,
           // Before files and pods: what no server may start with before the running ones have it.
           new ReplicationPolicy(),
           CONFIGURATION,
@@ -116,6 +120,7 @@ public final class ConcernOrder {
           RECOLLECTION,
           TEMPLATE,
           EVICTION,
+          CUSTODY,
           CONFIGURATION,
           NETWORK,
           ISOLATION,

@@ -147,7 +147,12 @@ public final class Reconciliation {
    * word but that of servers that were asked for it counts for more than this.
    */
   private static Verdicts startingPods(Situation situation) {
-    return Verdicts.of(List.of(ConcernOrder.PREPARATION, ConcernOrder.READINESS), situation);
+    // Nor does a protection wait: without a webhook the finalizer is all there is of it.
+    return Verdicts.of(
+        situation.resource().lifecycle().isProtected()
+            ? List.of(ConcernOrder.DELETION, ConcernOrder.PREPARATION, ConcernOrder.READINESS)
+            : List.of(ConcernOrder.PREPARATION, ConcernOrder.READINESS),
+        situation);
   }
 
   /** What a pass came to, given the outcomes of its steps in order. */

@@ -95,16 +95,21 @@ final class Settling {
   }
 
   /**
-   * Whether anything was brought nearer to the wish; whom others may evict is none of it, nor is
-   * who may be called ready.
+   * Whether anything was brought nearer to the wish, or is still to be after a lost race; whom
+   * others may evict is none of it, nor is who may be called ready.
    */
   private static boolean changes(Decision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().steps();
-    return IntStream.range(0, outcomes.size())
-        .filter(i -> outcomes.get(i) instanceof StepOutcome.Done)
+    boolean lost = Outcomes.isSuperseded(outcomes);
+    return IntStream.range(0, steps.size())
+        .filter(i -> i >= outcomes.size() ? lost : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
         .filter(step -> !(step instanceof Step.Vouch))
         .anyMatch(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
+  }
+
+  private static boolean isChange(StepOutcome outcome) {
+    return outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Superseded;
   }
 
   /** What a protector put off is awaited like everything else. */

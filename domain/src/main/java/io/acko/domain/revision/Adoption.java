@@ -52,17 +52,13 @@ public record Adoption(String foreign, String own) {
             .status()
             .appliedSpec()
             .map(ClusterSpec::read)
-            .map(applied -> PodInputs.digest(applied, asIn(applied, rack)))
+            .map(applied -> PodInputs.digest(applied, applied.rack(rack.id()).orElse(rack)))
             .filter(last -> !last.equals(own))
             .isEmpty();
     return !sameWish
         ? Optional.empty()
         : WantedRevision.annotation(set.body(), ObjectNames.POD_SPEC_HASH)
             .map(foreign -> new Adoption(foreign, own));
-  }
-
-  private static Rack asIn(ClusterSpec applied, Rack rack) {
-    return applied.racks().stream().filter(one -> one.id() == rack.id()).findFirst().orElse(rack);
   }
 
   private String text() {

@@ -9,7 +9,9 @@ import io.acko.domain.server.ServerConfig;
 import io.acko.domain.server.review.Stanza;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -23,7 +25,7 @@ public final class Forgetful {
   public static SortedSet<String> namespaces(ClusterSpec spec, ObjectNames names) {
     TreeSet<String> forgetful = new TreeSet<>();
     for (Rack rack : spec.racks()) {
-      ServerConfig.of(spec, rack).review(names, spec).stanza().stanzas("namespace").stream()
+      stanzas(spec, rack, names)
           .filter(namespace -> !isKept(namespace, spec.storageOf(rack)))
           .map(Stanza::labelText)
           .forEach(forgetful::add);
@@ -31,13 +33,58 @@ public final class Forgetful {
     return Collections.unmodifiableSortedSet(forgetful);
   }
 
+  /**
+   * Those of both specs that servers which stop with one and start with the other would not find.
+   */
+  public static SortedSet<String> moved(ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    TreeSet<String> moved = new TreeSet<>();
+    for (Rack rack : before.racks()) {
+      Map<String, List<String>> then = homes(before, rack, names);
+      homes(after, after.rack(rack.id()).orElse(rack), names)
+          .forEach(
+              (name, now) -> {
+                if (!then.getOrDefault(name, now).equals(now)) {
+                  moved.add(name);
+                }
+              });
+    }
+    return Collections.unmodifiableSortedSet(moved);
+  }
+
+  /**
+   * For each namespace its files and devices, with the volumes they are in and how those are
+   * mounted.
+   */
+  private static Map<String, List<String>> homes(ClusterSpec spec, Rack rack, ObjectNames names) {
+    Map<String, List<String>> homes = new TreeMap<>();
+    Storage storage = spec.storageOf(rack);
+    stanzas(spec, rack, names)
+        .forEach(
+            one ->
+                homes.put(
+                    one.labelText(),
+                    places(one).stream().map(place -> home(place, storage)).toList()));
+    return homes;
+  }
+
+  private static String home(String place, Storage storage) {
+    return place + storage.holding(place).map(volume -> volume.name() + volume.aerospike());
+  }
+
+  private static Stream<Stanza> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return ServerConfig.of(spec, rack).review(names, spec).stanza().stanzas("namespace").stream();
+  }
+
+  private static List<String> places(Stanza namespace) {
+    return namespace.stanzas("storage-engine").stream()
+        .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
+        .flatMap(List::stream)
+        .flatMap(entry -> entry.words().stream())
+        .toList();
+  }
+
   private static boolean isKept(Stanza namespace, Storage storage) {
-    List<String> places =
-        namespace.stanzas("storage-engine").stream()
-            .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
-            .flatMap(List::stream)
-            .flatMap(entry -> entry.words().stream())
-            .toList();
+    List<String> places = places(namespace);
     return !places.isEmpty() && places.stream().allMatch(place -> isInClaim(place, storage));
   }
 

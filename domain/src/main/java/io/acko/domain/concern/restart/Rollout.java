@@ -1,6 +1,7 @@
 package io.acko.domain.concern.restart;
 
 import io.acko.domain.claim.StrandedClaims;
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.disruption.Copies;
 import io.acko.domain.disruption.Namespaces;
 import io.acko.domain.disruption.Strays;
@@ -12,6 +13,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.revision.Revisions;
+import io.acko.domain.server.ServerConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +80,7 @@ record Rollout(
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         outdated.stream()
-            .filter(pod -> !isLeaving(pod))
+            .filter(pod -> !isLeaving(pod) || wouldMissOthers())
             .sorted(Comparator.comparing(pod -> !Namespaces.lacksAny(observed, pod.name())))
             .toList();
     if (staying.isEmpty()) {
@@ -115,6 +117,13 @@ record Rollout(
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
         .anyMatch(pod -> pod.serves() && revisions.isCurrent(pod.name()));
+  }
+
+  /** Whether servers as they were would serve nobody in a cluster as small as it is to become. */
+  private boolean wouldMissOthers() {
+    return observed.resource().status().appliedSpec().map(ClusterSpec::read).stream()
+        .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
+        .anyMatch(config -> config.leastServers() > observed.resource().spec().size());
   }
 
   private boolean isLeaving(ObservedPod pod) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.concern.Situation;
@@ -12,6 +13,8 @@ import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.reconciliation.Reconciliation;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -28,6 +31,22 @@ class DeletionPolicyTest {
       assertThat(amendment(spec, false, List.of()))
           .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
     }
+  }
+
+  @Test
+  void aClusterIsProtectedAlsoWhileItIsPaused() {
+    ClusterResource paused =
+        Clusters.resource(
+            ClusterSpec.read(kept("true").document().overlaidBy(Doc.of("{paused: true}"))));
+    ObservedCluster bare = Clusters.bare(paused.bearing(new TreeSet<>(), paused.annotations()));
+
+    assertThat(
+            new Reconciliation("test", BreakerPolicy.DEFAULT)
+                .decide(bare, Clusters.NOON)
+                .plan()
+                .steps())
+        .extracting(step -> ((Step.Amend) step).amendment())
+        .containsExactly(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
   }
 
   private static ClusterSpec onClaims(String cascade) {

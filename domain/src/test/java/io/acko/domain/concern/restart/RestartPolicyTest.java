@@ -424,6 +424,26 @@ class RestartPolicyTest {
     assertThat(firstStep(world.joined("A1")).target().name()).isEqualTo("demo-0-1");
   }
 
+  @Test
+  void aPodThatLeavesIsMadeAnewFirstIfItWouldServeNobodyInASmallerCluster() {
+    SmallWorld world =
+        SmallWorld.calm(with(5, "{aerospikeConfig: {service: {min-cluster-size: 4}}}"));
+    world.later(SOON).pass();
+
+    assertThat(takenWithin(world.wanting(Clusters.spec(2)), Duration.ofMinutes(1)))
+        .containsExactly("demo-0-4");
+  }
+
+  @Test
+  void aChangeWhoseWriteLostARaceIsNotCalledCompleted() {
+    SmallWorld world = SmallWorld.calm(3);
+    world.wantingOnly(with(3, "{podSpec: {serviceAccountName: db}}"));
+
+    world.pass(new StepOutcome.Superseded("the StatefulSet is in another version"));
+
+    assertThat(world.status().phase()).contains(Phase.IN_PROGRESS);
+  }
+
   /** Noon is on a Monday. */
   @Test
   void whoWaitsForAWindowIsNotOverdueUntilHalfAnHourOfItIsOver() {

@@ -157,7 +157,8 @@ public final class ApiBudget implements Oracle {
     if (answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
       Said now = Said.in(view.resource());
       Said before = said.put(key, now);
-      if (before != null && now.isNewsTo(before)) {
+      // A force that could not be taken off is not to be told from one that was put there again.
+      if ((before != null && now.isNewsTo(before)) || view.resource().retryToken().isPresent()) {
         patience = Instant.MIN;
       }
     }

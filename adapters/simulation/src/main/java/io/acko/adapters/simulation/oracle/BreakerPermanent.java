@@ -6,6 +6,7 @@ import io.acko.application.reconcile.Call;
 import io.acko.application.reconcile.PassEnd;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Course;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
@@ -17,7 +18,8 @@ import java.util.TreeMap;
 
 /**
  * A spec that can never work opens the breaker on its first attempt, and while the breaker is open
- * nothing is written and no server is asked, but for a pod that waits for its readiness gate.
+ * nothing is written and no server is asked, but for a pod that waits for its readiness gate and
+ * the finalizer of a protection.
  */
 public final class BreakerPermanent implements Oracle {
   private final OperatorClock clock;
@@ -54,7 +56,8 @@ public final class BreakerPermanent implements Oracle {
     if (shut
         && clock.settings() == settingsAtBeginning
         && reachesOut(call)
-        && !isForAGate(key, call)) {
+        && !isForAGate(key, call)
+        && !protects(call)) {
       findings.report(this, "while open: " + call);
     }
     if (call instanceof Call.Publish publish
@@ -116,6 +119,11 @@ public final class BreakerPermanent implements Oracle {
     return waits
         && (call instanceof Call.Probe
             || (call instanceof Call.Write write && write.step() instanceof Step.Vouch));
+  }
+
+  private static boolean protects(Call call) {
+    return call instanceof Call.Write(var owner, Step.Amend(var _, Amendment.AddFinalizer _, var _))
+        && owner.lifecycle().isProtected();
   }
 
   private static boolean reachesOut(Call call) {

@@ -2,12 +2,16 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.client.Ledger.Verdict;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.server.MeshSettings;
 import io.acko.adapters.simulation.world.Seed;
+import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.disruption.Consent;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
@@ -41,6 +45,26 @@ class NamespaceChangeTest {
   }
 
   @Test
+  void othersEvictNobodyWhileOneServerAloneHasIt() {
+    begin("test");
+    Sheet sheet = stage.user().sheet().namespaces(List.of("test", "more"));
+    sheet.whole(sheet.spec().with("lifecycle", MapValue.build().put("canary", true).build()));
+    stage.user().applySheet();
+    stage.world().run(LONG_ENOUGH);
+
+    assertThat(
+            stage
+                .kubernetes()
+                .store()
+                .list(ObjectKind.POD_DISRUPTION_BUDGET.kind())
+                .iterator()
+                .next()
+                .spec()
+                .text("maxUnavailable"))
+        .contains("0");
+  }
+
+  @Test
   void oneWithoutRecordsGoesWithoutAQuestion() {
     begin("test", "more");
     want("test");
@@ -58,7 +82,14 @@ class NamespaceChangeTest {
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason())
-        .contains("namespace more has records and is not in the spec");
+        .contains("namespace more may have records and is not in the spec");
+    for (StoredObject pod : stage.user().pods()) {
+      stage.user().delete(Kinds.POD, pod.key().name());
+      stage.world().run(LONG_ENOUGH);
+    }
+    assertThat(more.client().audit())
+        .as("whoever makes pods anew")
+        .allMatch(Verdict.Kept.class::isInstance);
     stage.user().annotate(Consent.ANNOTATION, "more");
     assertWhole();
   }
