@@ -100,12 +100,14 @@ final class Settling {
    */
   private static boolean changes(Decision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().steps();
+    // Then a budget has its pass for itself, and other writes may be left for the next.
+    boolean announced = decision.ledger().undertaking().isPresent();
     boolean lost = Outcomes.isSuperseded(outcomes);
     return IntStream.range(0, steps.size())
         .filter(i -> i >= outcomes.size() ? lost : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
         .filter(step -> !(step instanceof Step.Vouch))
-        .anyMatch(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
+        .anyMatch(step -> announced || step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
   }
 
   private static boolean isChange(StepOutcome outcome) {

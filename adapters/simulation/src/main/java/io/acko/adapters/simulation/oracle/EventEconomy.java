@@ -5,6 +5,10 @@ import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.World;
+import io.acko.application.port.ClusterObserver.Seen;
+import io.acko.application.reconcile.Answer;
+import io.acko.application.reconcile.Call;
+import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
@@ -31,6 +35,7 @@ public final class EventEconomy implements Oracle {
   private final Map<String, Long> stateWhenTold = new TreeMap<>();
   private final Map<String, Deque<Instant>> lately = new TreeMap<>();
   private long state;
+  private long generation;
 
   public EventEconomy(World world, Findings findings) {
     this.world = world;
@@ -49,6 +54,16 @@ public final class EventEconomy implements Oracle {
         && change.by() == Actor.OPERATOR
         && change.kind() == Change.Kind.ADDED) {
       told(change.after());
+    }
+  }
+
+  /** What the user said before, and the operator sees only now, is another state to it. */
+  @Override
+  public void answered(ClusterKey key, Call call, Answer answer) {
+    if (answer instanceof Answer.Sighted(Seen(var view))
+        && view.resource().generation() != generation) {
+      generation = view.resource().generation();
+      state++;
     }
   }
 

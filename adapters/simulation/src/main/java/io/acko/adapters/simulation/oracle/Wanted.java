@@ -147,6 +147,8 @@ final class Wanted {
         .filter(budget -> budget.owner().equals(Optional.of(cluster.uid())))
         .flatMap(budget -> budget.spec().get("maxUnavailable"))
         .filter(most -> !most.asText().equals(spec.maxUnavailable().asText()))
+        // Fewer, where so many could hold all copies.
+        .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
         // Of a cluster that sleeps there is nobody to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isAsleep())
         .map(most -> "the budget still lets " + most.asText().orElse("") + " be evicted");
