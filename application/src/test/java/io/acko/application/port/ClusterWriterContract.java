@@ -89,7 +89,7 @@ public abstract class ClusterWriterContract {
   void nothingIsRefusedForGoodBecauseOfWhatIsInTheWay() {
     ClusterResource owner = world().createCluster();
     Manifest former = Fixtures.statefulSet(owner);
-    world().create(owner.key(), former);
+    done(create(owner, former));
     MapValue spec = former.body().map("spec").with("podManagementPolicy", Value.of("OrderedReady"));
     Manifest wanted = new Manifest(former.ref(), former.body().with("spec", spec));
 

@@ -36,14 +36,17 @@ class SamplesTest {
           Map.entry("aerospike-acl", List.of("config-security-left-out", "acl-on-community")),
           Map.entry("aerospike-basic", List.of()),
           Map.entry("aerospike-multirack", List.of("racks-hold-no-replicas")),
-          Map.entry("hard-rack", List.of("config-data-size-moved")),
+          Map.entry(
+              "hard-rack", List.of("config-data-size-moved", "template-local-volume-unchecked")),
           Map.entry(
               "hard-rack-cluster", List.of("racks-hold-no-replicas", "config-data-size-left-out")),
           Map.entry("minimal", List.of("template-resources-not-guaranteed")),
           Map.entry("minimal-cluster", List.of("config-data-size-smallest", "memory-near-limit")),
           Map.entry(
               "minimal-cluster-slim", List.of("config-data-size-smallest", "memory-near-limit")),
-          Map.entry("soft-rack", List.of("template-resources-not-guaranteed")),
+          Map.entry(
+              "soft-rack",
+              List.of("template-resources-not-guaranteed", "template-local-volume-unchecked")),
           Map.entry(
               "soft-rack-cluster",
               List.of(

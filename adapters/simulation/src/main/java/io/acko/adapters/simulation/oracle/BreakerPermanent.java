@@ -76,7 +76,7 @@ public final class BreakerPermanent implements Oracle {
         .ifPresent(
             decision -> {
               ClusterResource resource = decision.observed().resource();
-              if (Views.isShut(resource, decision.at())) {
+              if (Views.isShut(resource, decision.at()) && !wantsOtherValues(resource)) {
                 findings.report(
                     this, "tried again while open, generation " + resource.generation());
               }

@@ -84,14 +84,15 @@ public final class EventEconomy implements Oracle {
         findings.report(this, count + " openings told, " + openings.get(uid) + " recorded");
       }
     }
-    Long before = stateWhenTold.put(uid + reason + message, state);
-    if (before != null && before == state) {
-      findings.report(this, reason + " is told again of the same state: " + message);
-    }
     Deque<Instant> times = lately.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
     times.addLast(world.now());
     while (times.getFirst().plus(HOUR).isBefore(world.now())) {
       times.removeFirst();
+    }
+    // Events live for an hour: what happens again after that is news.
+    Long before = stateWhenTold.put(uid + reason + message, state);
+    if (before != null && before == state && times.size() > 1) {
+      findings.report(this, reason + " is told again of the same state: " + message);
     }
     if (times.size() > MOST_OF_ONE_REASON) {
       findings.report(this, reason + " is told " + times.size() + " times within an hour");

@@ -126,8 +126,9 @@ class CrashInAChangeTest {
     private void changed(Change change) {
       if (change.isOf(Kinds.CLUSTER)
           && change.by() == Actor.USER
-          && change.kind() == Change.Kind.MODIFIED) {
-        Stream.of(begun, calls, orders).forEach(one -> one.mark(change.after().terminating()));
+          && change.kind() != Change.Kind.ADDED) {
+        boolean goes = change.after().terminating() || change.kind() == Change.Kind.DELETED;
+        Stream.of(begun, calls, orders).forEach(one -> one.mark(goes));
       }
     }
 

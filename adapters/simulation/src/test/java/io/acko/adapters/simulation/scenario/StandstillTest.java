@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
@@ -28,10 +29,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>What a pass means to do is written down before it is begun, so that the next one may begin it
  * at once: closes the budget before a pod is taken, tells servers another setting. Such a pass is a
- * first one still, and only a few of them may follow one another.
+ * first one still, as is one that finds a pod just taken, and only a few of them may follow one
+ * another.
  */
 class StandstillTest {
-  private static final Duration FIRST = Duration.ofMillis(1_500);
+  private static final Duration FIRST = Duration.ofMillis(100);
   private static final Duration APART = Duration.ofMillis(7_001);
 
   /** Settings are announced, told, and forgotten when all have them. */
@@ -80,26 +82,29 @@ class StandstillTest {
             _ -> {});
     process.seeAtOnce();
     PassMemory memory = PassMemory.EMPTY;
-    Optional<Ledger> before;
+    List<?> before;
     int words = 0;
     do {
-      before = ledger(stage);
+      before = word(stage);
       memory = reconcile(process).run(Stage.CLUSTER, memory).memory();
       process.seeAtOnce();
-    } while (!isSameWord(before, ledger(stage)) && ++words < MOST_WORDS);
+    } while (!before.equals(word(stage)) && ++words < MOST_WORDS);
     int writesOfFirst = writes.size();
     var _ = reconcile(process).run(Stage.CLUSTER, memory);
     process.close();
     return new Standstill(writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
   }
 
-  private static Optional<Ledger> ledger(Stage stage) {
-    return stage.user().cluster().map(cluster -> cluster.clusterStatus().ledger());
-  }
-
-  private static boolean isSameWord(Optional<Ledger> before, Optional<Ledger> after) {
-    return before.flatMap(Ledger::undertaking).equals(after.flatMap(Ledger::undertaking))
-        && before.flatMap(Ledger::live).equals(after.flatMap(Ledger::live));
+  /** What is announced, and who was told to go. */
+  private static List<?> word(Stage stage) {
+    Optional<Ledger> ledger = stage.user().cluster().map(one -> one.clusterStatus().ledger());
+    return List.of(
+        ledger.flatMap(Ledger::undertaking),
+        ledger.flatMap(Ledger::live),
+        stage.user().pods().stream().map(pod -> pod.terminating()).toList(),
+        stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
+            .map(set -> set.spec().get("replicas"))
+            .toList());
   }
 
   private static ReconcileCluster reconcile(OperatorProcess process) {

@@ -6,18 +6,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An ordered list of {@code key=value}, as servers print settings; keys may repeat. */
 public final class KeyValues {
   private final List<String> keys = new ArrayList<>();
-  private final Map<String, List<String>> values = new LinkedHashMap<>();
+  private final TreeMap<String, List<String>> values = new TreeMap<>();
 
   /** The whole as a text, until something changes; lists are read more often than changed. */
   private @Nullable String printed;

@@ -1,10 +1,7 @@
 package io.acko.adapters.simulation.server.info;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The commands a server knows, by name. */
@@ -15,8 +12,8 @@ final class Commands {
   static final String TIMEOUT = "ERROR:9:timeout";
   static final String UNKNOWN_NAMESPACE = "ERROR:20:namespace not found on node";
 
-  private final Map<String, Answer> answers = new LinkedHashMap<>();
-  private final List<String> listed = new ArrayList<>();
+  private final TreeMap<String, Answer> answers = new TreeMap<>();
+  private final TreeSet<String> listed = new TreeSet<>();
 
   Commands add(String name, Answer answer) {
     answers.put(name, answer);
@@ -44,6 +41,6 @@ final class Commands {
 
   /** What {@code help} tells. */
   Iterable<String> names() {
-    return new TreeSet<>(listed);
+    return listed;
   }
 }

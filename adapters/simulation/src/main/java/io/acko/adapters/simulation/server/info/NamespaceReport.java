@@ -7,10 +7,10 @@ import io.acko.adapters.simulation.server.conf.KeyValues;
 import io.acko.adapters.simulation.server.data.Counters;
 import io.acko.adapters.simulation.server.data.Shelf;
 import io.acko.adapters.simulation.server.data.Territory;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The statistics of one namespace on one server. */
 final class NamespaceReport {
@@ -63,7 +63,7 @@ final class NamespaceReport {
 
   /** Statistics, then settings. */
   String text(long now) {
-    Live live = new Live(LinkedHashMap.newLinkedHashMap(template.liveValues()));
+    Live live = new Live(new TreeMap<>());
     cluster(live, now);
     objects(live);
     migrations(live);

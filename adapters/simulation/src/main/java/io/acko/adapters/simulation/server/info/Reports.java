@@ -4,7 +4,6 @@ import io.acko.adapters.simulation.server.Mesh;
 import io.acko.adapters.simulation.server.Server;
 import io.acko.adapters.simulation.server.Standing;
 import io.acko.adapters.simulation.server.data.Shelf;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,7 +59,7 @@ final class Reports {
 
   private String statistics() {
     Standing standing = server.standing();
-    Map<String, String> live = LinkedHashMap.newLinkedHashMap(STATISTICS.liveValues());
+    Map<String, String> live = new TreeMap<>();
     live.put("failed_best_practices", failsBestPractices);
     live.put("cluster_size", Integer.toString(standing.size()));
     live.put("cluster_key", standing.key());

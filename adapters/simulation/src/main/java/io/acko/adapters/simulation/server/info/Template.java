@@ -47,11 +47,6 @@ final class Template {
     length = fixed.stream().mapToInt(String::length).sum() + ROOM * live.size();
   }
 
-  /** How many of its values change. */
-  int liveValues() {
-    return live.size();
-  }
-
   /** The whole with these values, and more behind it. */
   String with(Map<String, String> values, String... rest) {
     int more = Arrays.stream(rest).mapToInt(String::length).sum();
