@@ -323,6 +323,9 @@ public final class ReconcilePass {
       boolean stays = outcome instanceof StepOutcome.Failed;
       memory = memory.handled(new RetryToken(key, value), stays);
       if (stays) {
+        ClusterResource without = seen().resource().withoutAnnotation(key);
+        memory =
+            memory.waiting(Patience.askedBy(List.of(outcome), now, without).or(memory::patience));
         ahead.comeBackBy(now.plus(PassTimes.TAKE_AWAY_AGAIN));
       }
     }

@@ -79,6 +79,15 @@ class LookTest {
   }
 
   @Test
+  void noFileIsChangedOnAViewThatIsNotWhatIsStored() {
+    latest = _ -> new Stored(new Versions(new TreeMap<>()));
+    pass(world.wantingOnly(SmallWorld.changed(world.spec())).view());
+
+    assertThat(asked).noneMatch(Call.Write.class::isInstance);
+    assertThat(remark).contains("is old");
+  }
+
+  @Test
   void aPassThatTakesNobodyAsksForNothingMore() {
     pass(world.view());
 

@@ -24,7 +24,7 @@ public sealed interface Step {
 
   /**
    * Whether it is done only while what was seen is what is stored: it takes a pod, removes an
-   * object for good, or gives orders to servers (ADR 0036).
+   * object for good, changes the file of servers or gives them orders (ADR 0036).
    */
   default boolean restsOnTheView() {
     return disrupts();
@@ -57,6 +57,15 @@ public sealed interface Step {
     @Override
     public ObjectRef target() {
       return manifest.ref();
+    }
+
+    /**
+     * A pod that starts with a file of an old view bears the hash of the new one, and is never
+     * found out.
+     */
+    @Override
+    public boolean restsOnTheView() {
+      return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
     }
   }
 

@@ -69,6 +69,10 @@ public final class ApiBudget implements Oracle {
   private int mostPods = 1;
   private int upheavalsAtLook;
   private int settingsWhenTold;
+
+  /** An overtaken process has not heard what the next one was told. */
+  private boolean late;
+
   private final Map<ClusterKey, Said> said = new TreeMap<>();
 
   public ApiBudget(
@@ -98,6 +102,16 @@ public final class ApiBudget implements Oracle {
     looks.clear();
     changed = world.now();
     patience = Instant.MIN;
+  }
+
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    late = true;
+  }
+
+  @Override
+  public void lateWriteEnded(ClusterKey key) {
+    late = false;
   }
 
   @Override
@@ -133,10 +147,10 @@ public final class ApiBudget implements Oracle {
     boolean tells = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
     boolean answers = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
     boolean sameClock = clock.settings() == settingsWhenTold;
-    if (!tells && !answers && sameClock && world.now().plus(PASS).isBefore(patience)) {
+    if (!late && !tells && !answers && sameClock && world.now().plus(PASS).isBefore(patience)) {
       findings.report(this, verb + " of " + key + " although it was to wait until " + patience);
     }
-    if (answer instanceof ApiAnswer.Refused refused && !tells) {
+    if (answer instanceof ApiAnswer.Refused refused && !tells && !late) {
       refused.retryAfter().ifPresent(this::told);
     }
     int allowed = MOST_WRITES * mostPods * (1 + occasions.size());

@@ -63,6 +63,7 @@ public final class EventEconomy implements Oracle {
     if (answer instanceof Answer.Sighted(Seen(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
+      lately.clear();
       state++;
     }
   }

@@ -154,7 +154,7 @@ public final class Simulation implements OperatorWatch {
     stage.operator().lease().hold(true);
     User user = stage.user();
     user.sheet().enterprise(false).paused(false).asleep(false);
-    stage.world().runUntil(() -> !isGoing(), GOING);
+    stage.world().runUntil(() -> !isGoing(), Bound.of(stage));
     user.applySheet();
   }
 
