@@ -32,6 +32,10 @@ final class StatusWords {
     Arrays.stream(OpenCause.values())
         .forEach(cause -> kinds.put(cause.text(), "why the operator stopped trying"));
     Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
+    meanings
+        .stringPropertyNames()
+        .forEach(
+            key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), "why a change waits"));
   }
 
   /** All words, with what kind of word each is; the kind of an unknown word is missing. */

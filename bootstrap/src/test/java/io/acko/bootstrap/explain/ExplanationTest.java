@@ -33,6 +33,12 @@ class ExplanationTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"RecordsLeftBehind", "RestartFailed", "SecondLook"})
+  void soAreTheCommonestOtherReasonsToWait(String reason) {
+    explains(reason);
+  }
+
+  @ParameterizedTest
   @EnumSource
   void everyConditionIsExplained(ConditionType type) {
     explains(type.text());

@@ -91,7 +91,7 @@ final class SizeRules {
           Rule.telling(
               "max-unavailable-above-copies",
               UNAVAILABLE,
-              "is {}, and the budget allows only {}: so many pods may hold all copies of a record",
+              "is {}, and the budget allows only {}: more pods may hold all copies of a record",
               "write less than the smallest replication-factor, or raise that",
               SizeRules::aboveCopies),
           Rule.telling(

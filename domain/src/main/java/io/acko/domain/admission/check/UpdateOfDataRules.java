@@ -56,7 +56,8 @@ final class UpdateOfDataRules {
               "namespace-removed",
               CONFIG + "namespaces",
               "has no namespace '{}' any more, so its data is not served, and not kept in memory",
-              "write it again unless its data is to go",
+              "write it again; if it has records, nothing is applied until"
+                  + " acko.io/consent-to-data-loss names it",
               UpdateRules.of(UpdateOfDataRules::namespaces)));
 
   private UpdateOfDataRules() {}
