@@ -39,9 +39,7 @@ public record Claim(ObservedObject object, String volume, int rack, String set, 
 
   /** What a spec says of its volume; absent once nothing is said of it any more. */
   public Optional<Volume> volumeIn(ClusterSpec spec) {
-    return spec.racks().stream()
-        .filter(one -> one.id() == rack)
-        .findFirst()
+    return spec.rack(rack)
         .map((Rack one) -> spec.storageOf(one))
         .flatMap(storage -> storage.claim(volume));
   }

@@ -59,10 +59,7 @@ public sealed interface Step {
       return manifest.ref();
     }
 
-    /**
-     * A pod that starts with a file of an old view bears the hash of the new one, and is never
-     * found out.
-     */
+    /** A pod that starts with the file of an old view would have to be restarted once more. */
     @Override
     public boolean restsOnTheView() {
       return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
@@ -71,7 +68,13 @@ public sealed interface Step {
 
   /** A small change of the cluster resource's own metadata. */
   record Amend(ObjectRef target, Amendment amendment, Precondition precondition)
-      implements OnObject {}
+      implements OnObject {
+    /** Without its finalizer a cluster is gone, and nobody deletes a claim that was not seen. */
+    @Override
+    public boolean restsOnTheView() {
+      return amendment instanceof Amendment.RemoveFinalizer;
+    }
+  }
 
   /**
    * Deletion of an object whose loss disrupts nothing more: a PodDisruptionBudget, an empty

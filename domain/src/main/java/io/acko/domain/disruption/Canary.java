@@ -77,7 +77,7 @@ public final class Canary {
 
   private static boolean isTheSame(ClusterSpec before, RackSet set) {
     WantedRevision wanted = WantedRevision.of(set.object());
-    Optional<Rack> rack = before.racks().stream().filter(one -> one.id() == set.id()).findFirst();
+    Optional<Rack> rack = before.rack(set.id());
     return before.image().equals(wanted.image())
         && rack.filter(
                 one ->

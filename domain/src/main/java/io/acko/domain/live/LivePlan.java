@@ -96,10 +96,7 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
   private static Optional<Step> step(ObservedCluster observed, ClusterSpec applied, Rack rack) {
     ClusterSpec spec = observed.resource().spec();
     Optional<ServerConfig> before =
-        applied.racks().stream()
-            .filter(other -> other.id() == rack.id())
-            .findFirst()
-            .map(other -> ServerConfig.of(applied, other));
+        applied.rack(rack.id()).map(other -> ServerConfig.of(applied, other));
     ServerConfig after = ServerConfig.of(spec, rack);
     return before
         .filter(config -> !config.hash().equals(after.hash()))

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param address its IP; empty before it has one
  * @param servicePort the port that the server container names {@code service}
  * @param revision the StatefulSet revision it was made from
+ * @param configHash as {@link ConfigHash} has it
  * @param ready phase Running and condition Ready
  * @param server how the server's container stands
  * @param notReadySince when the Ready condition last became false

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 
 /**
  * In which versions a view shows what a disruption rests on: the resource, with what it says was
- * announced and which nodes left, its StatefulSets, and its pods (ADR 0036).
+ * announced and which nodes left, its StatefulSets, and its pods; of one that is being deleted its
+ * claims too (ADR 0036).
  */
 public record Versions(SortedMap<ObjectRef, ResourceVersion> all) {
   /** Of a cluster that is not there. */
@@ -29,7 +30,8 @@ public record Versions(SortedMap<ObjectRef, ResourceVersion> all) {
     view.objects()
         .forEach(
             (ref, object) -> {
-              if (ref.kind() == ObjectKind.STATEFUL_SET) {
+              if (ref.kind() == ObjectKind.STATEFUL_SET
+                  || (ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM && resource.deleting())) {
                 all.put(ref, object.version());
               }
             });

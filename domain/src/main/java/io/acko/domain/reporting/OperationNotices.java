@@ -1,5 +1,6 @@
 package io.acko.domain.reporting;
 
+import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Notice.Severity;
 import io.acko.domain.ledger.OperationRun;
@@ -7,6 +8,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is told of an operation on demand: that it begins, how it ends, and that it is given up. */
@@ -57,6 +59,19 @@ final class OperationNotices {
             + run.due().size()
             + " to go"
             + (run.message().isEmpty() ? "" : "; " + run.message()),
-        "operation/" + run.id() + "/" + what + "/" + NoticePolicy.written(resource.status()));
+        "operation/" + run.id() + "/" + what + "/" + occasion(run, resource.status()));
+  }
+
+  /**
+   * An end is known by the last pods that were due, whatever status was written while they were
+   * awaited: a process that begins with an old view tells the same end (promise 8016).
+   */
+  private static String occasion(OperationRun run, ClusterStatus before) {
+    return before
+        .ledger()
+        .operation()
+        .filter(was -> !run.isUnderWay() && was.id().equals(run.id()) && !was.due().isEmpty())
+        .map(was -> was.due().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
+        .orElseGet(() -> NoticePolicy.written(before));
   }
 }

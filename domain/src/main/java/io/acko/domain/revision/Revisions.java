@@ -3,12 +3,12 @@ package io.acko.domain.revision;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.RestartReason;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -37,16 +37,12 @@ public record Revisions(
 
   private static Revisions seen(ObservedCluster observed) {
     Formation formation = Formation.of(observed);
-    Map<String, WantedRevision> wanted = new TreeMap<>();
-    for (RackSet set : formation.sets()) {
-      wanted.put(set.name(), WantedRevision.of(set.object()));
-    }
     SortedMap<String, RestartReason> superseded = new TreeMap<>();
     List<String> pending = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
       formation
           .setOf(pod.name())
-          .map(set -> wanted.get(set.name()))
+          .map(set -> wanted(observed, set, pod))
           .ifPresent(
               revision -> {
                 revision.supersedes(pod).ifPresent(why -> superseded.put(pod.name(), why));
@@ -59,6 +55,21 @@ public record Revisions(
         superseded,
         pending,
         formation.sets().stream().filter(set -> !set.isSettled()).map(RackSet::name).toList());
+  }
+
+  /**
+   * While a set and its file are of different wishes every pod that is made has a file that is not
+   * its own. To restart it for that would never end.
+   */
+  private static WantedRevision wanted(ObservedCluster observed, RackSet set, ObservedPod pod) {
+    WantedRevision wanted = WantedRevision.of(set.object());
+    return observed
+        .object(observed.resource().names().configMap(set.id()))
+        .map(file -> ConfigHash.in(file.body().map("data")))
+        .map(file -> ConfigHash.of(wanted.configHash(), file))
+        .filter(pod.configHash()::equals)
+        .map(wanted::withConfigHash)
+        .orElse(wanted);
   }
 
   /** Whether a pod is as the user wants it, as far as can be told. */

@@ -53,6 +53,10 @@ public record WantedRevision(
         .filter(text -> !text.isEmpty());
   }
 
+  WantedRevision withConfigHash(String other) {
+    return new WantedRevision(image, other, podSpecHash, revision, adopted, keepsOff);
+  }
+
   /** Why a pod is not what the user wants any more, if it is not. */
   public Optional<RestartReason> supersedes(ObservedPod pod) {
     if (!pod.image().equals(image)) {

@@ -18,10 +18,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
- * Reads with three requests that name no version, which the API server answers from its store and
- * not from a cache of its own.
+ * Reads with requests that name no version, which the API server answers from its store and not
+ * from a cache of its own.
  */
 final class KubernetesLatestVersions implements LatestVersions {
   private static final int NOT_FOUND = 404;
@@ -49,24 +50,47 @@ final class KubernetesLatestVersions implements LatestVersions {
   }
 
   private Latest withSets(ClusterKey key, MapValue cluster) {
-    return switch (api.get(all(key, ObjectKind.STATEFUL_SET))) {
-      case Accepted(MapValue list) ->
-          withPods(key, cluster, ownedBy(List.of(Optional.of(uid(cluster))), list));
-      case Rejected no -> unread(mapper.outcome(no));
-      case Unanswered none -> unread(mapper.outcome(none));
-    };
+    return listed(
+        key,
+        ObjectKind.STATEFUL_SET,
+        list -> withPods(key, cluster, ownedBy(List.of(Optional.of(uid(cluster))), list)));
   }
 
   private Latest withPods(ClusterKey key, MapValue cluster, List<MapValue> sets) {
     List<Optional<Uid>> owners = sets.stream().map(set -> Optional.of(uid(set))).toList();
-    return switch (api.get(all(key, ObjectKind.POD))) {
-      case Accepted(MapValue list) -> {
-        TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
-        versions.put(new ObjectNames(key).self(), version(cluster));
-        sets.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
-        ownedBy(owners, list).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
-        yield new Stored(new Versions(versions));
-      }
+    return listed(
+        key,
+        ObjectKind.POD,
+        list -> {
+          TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
+          versions.put(new ObjectNames(key).self(), version(cluster));
+          sets.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
+          ownedBy(owners, list)
+              .forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
+          return cluster.text("metadata", "deletionTimestamp").isPresent()
+              ? withClaims(key, versions)
+              : new Stored(new Versions(versions));
+        });
+  }
+
+  private Latest withClaims(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
+    ObjectKind kind = ObjectKind.PERSISTENT_VOLUME_CLAIM;
+    Optional<String> name = Optional.of(key.name());
+    return listed(
+        key,
+        kind,
+        list -> {
+          list.list("items").maps().stream()
+              .filter(
+                  one -> one.text("metadata", "labels", ObjectNames.INSTANCE_LABEL).equals(name))
+              .forEach(claim -> versions.put(ref(kind, claim), version(claim)));
+          return new Stored(new Versions(versions));
+        });
+  }
+
+  private Latest listed(ClusterKey key, ObjectKind kind, Function<MapValue, Latest> then) {
+    return switch (api.get(all(key, kind))) {
+      case Accepted(MapValue list) -> then.apply(list);
       case Rejected no -> unread(mapper.outcome(no));
       case Unanswered none -> unread(mapper.outcome(none));
     };

@@ -3,10 +3,12 @@ package io.acko.adapters.kubernetes;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.VolumePreparation;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -19,10 +21,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads what matters of a pod; never fails, whatever the pod is like. */
 final class PodReading {
   private static final int SERVICE_PORT = 3000;
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
   private static final String REVISION_LABEL = "controller-revision-hash";
 
   private PodReading() {}
@@ -41,7 +46,7 @@ final class PodReading {
         server.flatMap(PodReading::servicePort).orElse(SERVICE_PORT),
         server.map(Container::getImage).orElse(""),
         text(meta.getLabels(), REVISION_LABEL),
-        text(meta.getAnnotations(), ObjectNames.CONFIG_HASH),
+        ConfigHash.of(name -> annotation(meta, name), copiedFile(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
         meta.getDeletionTimestamp() != null,
         status(pod, PodStatus::getPhase).equals("Running")
@@ -53,8 +58,7 @@ final class PodReading {
             .flatMap(condition -> time(condition.getLastTransitionTime())),
         PodTrouble.of(pod),
         process(pod),
-        Optional.of(text(meta.getAnnotations(), ObjectNames.CHANGED_IN))
-            .filter(name -> !name.isEmpty()),
+        annotation(meta, ObjectNames.CHANGED_IN),
         told(pod),
         volumes(pod),
         isGated(pod),
@@ -82,16 +86,30 @@ final class PodReading {
         .map(
             mark ->
                 new VolumePreparation(
-                    mark, text(annotations, ObjectNames.VOLUME_ORDER), hasPrepared(pod)));
+                    mark,
+                    text(annotations, ObjectNames.VOLUME_ORDER),
+                    goodEnd(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
   }
 
-  private static boolean hasPrepared(Pod pod) {
-    return pod.getStatus() != null
-        && pod.getStatus().getInitContainerStatuses().stream()
-            .filter(container -> ObjectNames.VOLUMES_CONTAINER.equals(container.getName()))
-            .flatMap(container -> Optional.ofNullable(container.getState()).stream())
-            .flatMap(state -> Optional.ofNullable(state.getTerminated()).stream())
-            .anyMatch(ended -> Integer.valueOf(0).equals(ended.getExitCode()));
+  private static String copiedFile(Pod pod) {
+    return goodEnd(pod, ObjectNames.INIT_CONTAINER)
+        .map(ContainerStateTerminated::getMessage)
+        .filter(HASH.asMatchPredicate())
+        .orElse("");
+  }
+
+  private static Optional<ContainerStateTerminated> goodEnd(Pod pod, String initContainer) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(status -> status.getInitContainerStatuses().stream())
+        .filter(container -> initContainer.equals(container.getName()))
+        .flatMap(container -> Stream.ofNullable(container.getState()))
+        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+        .filter(ended -> Integer.valueOf(0).equals(ended.getExitCode()))
+        .findFirst();
+  }
+
+  private static Optional<String> annotation(ObjectMeta meta, String name) {
+    return Optional.of(text(meta.getAnnotations(), name)).filter(text -> !text.isEmpty());
   }
 
   private static boolean isGated(Pod pod) {

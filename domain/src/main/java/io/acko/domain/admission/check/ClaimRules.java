@@ -145,8 +145,7 @@ final class ClaimRules {
     ClusterSpec is = ClusterSpec.read(after.spec().map());
     TreeSet<String> late = new TreeSet<>();
     for (Rack rack : is.racks()) {
-      was.racks().stream()
-          .filter(one -> one.id() == rack.id())
+      was.rack(rack.id()).stream()
           .flatMap(one -> was.storageOf(one).claims().stream())
           .filter(volume -> !volume.isEverCleared())
           .map(Volume::name)

@@ -132,10 +132,10 @@ final class UpdateOfDataRules {
           rack.storage().isPresent()
               ? "spec.rackConfig.racks[" + i + "].storage.volumes"
               : "spec.storage.volumes";
-      before.cluster().racks().stream()
-          .filter(old -> old.id() == rack.id())
+      before
+          .cluster()
+          .rack(rack.id())
           .filter(old -> wereMade(claims(before.cluster(), old)))
-          .findFirst()
           .ifPresent(
               old ->
                   changes(claims(before.cluster(), old), claims(after.cluster(), rack))

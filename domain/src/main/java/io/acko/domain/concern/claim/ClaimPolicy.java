@@ -123,7 +123,7 @@ public final class ClaimPolicy implements Concern {
   private static boolean isToldToGo(ClusterSpec spec, Formation formation, Claim claim) {
     Optional<RackSet> set = formation.set(claim.rack());
     return set.map(one -> one.isSettled() && claim.ordinal() >= one.held())
-        .orElseGet(() -> spec.racks().stream().noneMatch(rack -> rack.id() == claim.rack()));
+        .orElseGet(() -> spec.rack(claim.rack()).isEmpty());
   }
 
   private static boolean hasPod(ObservedCluster observed, Claim claim) {

@@ -16,6 +16,7 @@ import io.acko.domain.document.Value;
 import io.acko.domain.failure.Violation;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.sleep.Quorum;
@@ -93,6 +94,9 @@ public final class ConfigurationPolicy implements Concern {
     MapValue data =
         MapValue.build()
             .put("aerospike.conf", file)
+            .put(
+                ConfigHash.KEY,
+                ConfigHash.seal(ServerConfig.of(situation.spec(), rack).hash(), file))
             .put("aerospike-init.sh", InitScript.TEXT)
             .put(
                 "aerospike-volumes.sh",

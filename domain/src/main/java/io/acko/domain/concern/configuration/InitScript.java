@@ -1,5 +1,6 @@
 package io.acko.domain.concern.configuration;
 
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.server.NodeIdentity;
 
 /** What the init container runs before the server starts. */
@@ -12,7 +13,8 @@ final class InitScript {
       # Puts aerospike.conf where the server reads it, with this pod's own addresses and name.
       set -euo pipefail
 
-      source_file=/configmap/aerospike.conf
+      # The kubelet changes all files at once, by a link: file and hash are read behind it.
+      source_file=$(readlink -f /configmap/aerospike.conf)
       target_file=/etc/aerospike/aerospike.conf
 
       if [ ! -f "$source_file" ]; then
@@ -27,6 +29,12 @@ final class InitScript {
       fi
 
       text=$(cat "$source_file")
+      seal=$(cat "${source_file%/*}/HASH_KEY")
+      hash=${seal%% *}
+      # A file that somebody has edited is that of no wish.
+      if digest=$(sha256sum < "$source_file") && [ "${digest:0:16}" != "${seal##* }" ]; then
+        hash=${digest:0:16}
+      fi
 
       # fill NAME VALUE: where the name stands by itself, and not inside a longer one.
       edge='[^[:alnum:]_]'
@@ -60,8 +68,11 @@ final class InitScript {
         fi
       done
       printf '%s\\n' "$text" > "$target_file"
+      # For the operator, which finds it in the pod's status. No server stays down for want of it.
+      printf '%s' "$hash" > /dev/termination-log || true
       echo "aerospike-init: wrote $target_file"
       """
+          .replace("HASH_KEY", ConfigHash.KEY)
           .replace("NODE_ID_FORMAT", NodeIdentity.FORMAT);
 
   private InitScript() {}

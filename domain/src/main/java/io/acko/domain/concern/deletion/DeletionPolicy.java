@@ -4,7 +4,6 @@ import io.acko.domain.claim.Claim;
 import io.acko.domain.claim.ClaimManifest;
 import io.acko.domain.claim.Claims;
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.concern.Concern;
@@ -44,7 +43,7 @@ public final class DeletionPolicy implements Concern {
     if (!held) {
       return new Verdict.Satisfied();
     }
-    return Lifecycle.in(resource.written()).isProtected()
+    return resource.lifecycle().isProtected()
         ? hold("DeletionProtected", PROTECTED)
         : clearing(situation)
             .orElseGet(() -> amend(resource, new Amendment.RemoveFinalizer(ObjectNames.FINALIZER)));
@@ -56,7 +55,7 @@ public final class DeletionPolicy implements Concern {
    */
   private static boolean isNeeded(Situation situation) {
     ClusterSpec spec = situation.spec();
-    return Lifecycle.in(situation.resource().written()).isProtected()
+    return situation.resource().lifecycle().isProtected()
         || spec.racks().stream()
             .flatMap(rack -> spec.storageOf(rack).claims().stream())
             .anyMatch(Volume::cascadeDelete)

@@ -45,7 +45,7 @@ final class Remains {
             : Optional.empty();
     boolean ours = object.owner().equals(Optional.of(situation.resource().uid()));
     return ours
-        && rack.filter(id -> situation.spec().racks().stream().noneMatch(one -> one.id() == id))
+        && rack.filter(id -> situation.spec().rack(id).isEmpty())
             .filter(id -> formation.set(id).isEmpty())
             .isPresent();
   }

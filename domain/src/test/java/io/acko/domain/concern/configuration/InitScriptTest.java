@@ -3,6 +3,8 @@ package io.acko.domain.concern.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.acko.domain.document.MapValue;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.server.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The script as a shell runs it, with its two directories elsewhere. */
 class InitScriptTest {
   private static final Path SHELL = Path.of("/bin/bash");
+  private static final String WISH = "0123456789abcdef";
+  private static final String SEAL = ConfigHash.seal(WISH, "as made\n");
 
   @TempDir Path directory;
 
@@ -29,9 +33,11 @@ class InitScriptTest {
         script,
         InitScript.TEXT
             .replace("/configmap/", directory + "/in-")
+            .replace("/dev/", directory + "/")
             .replace("/advertised/", directory + "/")
             .replace("/etc/aerospike/", directory + "/out-"));
     Files.writeString(directory.resolve("in-aerospike.conf"), text);
+    Files.writeString(directory.resolve(ConfigHash.KEY), SEAL);
     ProcessBuilder shell =
         new ProcessBuilder(SHELL.toString(), script.toString()).redirectErrorStream(true);
     shell
@@ -102,5 +108,17 @@ class InitScriptTest {
       throws IOException, InterruptedException {
     assertThat(filledIn("node-id MY_NODE_ID\n", Map.of("POD_NAME", pod)))
         .isEqualTo("node-id " + new NodeIdentity(rack, ordinal).text() + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"as made,true", "édited,false"})
+  void saysAtItsEndOfWhichWishItsFileIs(String line, boolean ofTheWish)
+      throws IOException, InterruptedException {
+    filledIn(line + "\n", Map.of());
+
+    String said = Files.readString(directory.resolve("termination-log"));
+    MapValue data = MapValue.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
+    assertThat(said).isEqualTo(ConfigHash.in(data));
+    assertThat(said.equals(WISH)).isEqualTo(ofTheWish);
   }
 }

@@ -66,15 +66,22 @@ final class PodPrint {
   }
 
   private static List<Value> initContainers(PodState state) {
-    MapValue ended = MapValue.build().put("exitCode", 0).put("reason", "Completed").build();
-    return state.prepared()
-        ? List.of(
-            MapValue.build()
-                .put("name", ObjectNames.VOLUMES_CONTAINER)
-                .put("ready", true)
-                .put("state", MapValue.EMPTY.with("terminated", ended))
-                .build())
-        : List.of();
+    List<Value> ended = new ArrayList<>();
+    if (!state.copied().isEmpty()) {
+      ended.add(completed(ObjectNames.INIT_CONTAINER, state.copiedHash()));
+    }
+    if (state.prepared()) {
+      ended.add(completed(ObjectNames.VOLUMES_CONTAINER, ""));
+    }
+    return ended;
+  }
+
+  private static MapValue completed(String container, String message) {
+    return MapValue.build()
+        .put("name", container)
+        .put("ready", true)
+        .put("state", ended(new ContainerEnd(0, message)))
+        .build();
   }
 
   private static List<Value> containers(PodState state) {

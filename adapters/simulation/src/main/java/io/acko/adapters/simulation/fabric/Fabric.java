@@ -47,9 +47,6 @@ public final class Fabric implements Change.Listener {
   private final TreeMap<String, Running> running = new TreeMap<>();
   private final AnsweringNodes nodes = new AnsweringNodes(this::reach);
 
-  /** The files that init containers left, by pod: a server that is started again has its old. */
-  private final TreeMap<String, ServerConf> files = new TreeMap<>();
-
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostFacts> machines = _ -> HostFacts.GOOD;
 
@@ -155,7 +152,6 @@ public final class Fabric implements Change.Listener {
     if (!runs) {
       stop(pod);
       if (change.kind() == Change.Kind.DELETED) {
-        files.remove(pod.uid().text());
         mesh.wipe(pod.uid().text());
       }
     } else if (pod.terminating()) {
@@ -180,10 +176,8 @@ public final class Fabric implements Change.Listener {
   }
 
   private void start(StoredObject pod) {
-    Optional<ServerConf> conf =
-        Optional.ofNullable(files.get(pod.uid().text())).or(() -> verdict(pod).accepted());
+    Optional<ServerConf> conf = verdict(pod).accepted();
     if (conf.isPresent()) {
-      files.put(pod.uid().text(), conf.get());
       StartOrder order = new PodOrder(store, pod).order(conf.get(), machine(pod));
       Server server = mesh.start(order, now());
       InfoDesk desk = new InfoDesk(mesh, server, Connections.NONE);

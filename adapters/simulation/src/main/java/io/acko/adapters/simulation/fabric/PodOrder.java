@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.fabric;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.server.Mounts;
@@ -8,7 +9,6 @@ import io.acko.adapters.simulation.server.StartOrder;
 import io.acko.adapters.simulation.server.conf.HostFacts;
 import io.acko.adapters.simulation.server.conf.PodConf;
 import io.acko.adapters.simulation.server.conf.ServerConf;
-import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.MapValue;
 import java.util.List;
@@ -26,7 +26,7 @@ record PodOrder(Store store, StoredObject pod) {
 
   /** The file as the init container leaves it. */
   Optional<String> conf() {
-    return file().map(filling()::filledIn);
+    return PodFiles.of(store, pod).text("aerospike.conf").map(filling()::filledIn);
   }
 
   private PodConf filling() {
@@ -35,14 +35,6 @@ record PodOrder(Store store, StoredObject pod) {
         address(),
         pod.pod().node(),
         pod.annotation(ObjectNames.ADVERTISED).orElse(""));
-  }
-
-  private Optional<String> file() {
-    return volumes("configMap", "name")
-        .map(name -> store.get(pod.key().beside(ObjectKind.CONFIG_MAP.kind(), name)))
-        .flatMap(Optional::stream)
-        .flatMap(map -> map.body().map("data").text("aerospike.conf").stream())
-        .findFirst();
   }
 
   /** Any address will do to judge a file by; the simulated kubelet tells it with the start. */
@@ -115,11 +107,5 @@ record PodOrder(Store store, StoredObject pod) {
         .flatMap(one -> Stream.of(one.list("volumeMounts"), one.list("volumeDevices")))
         .flatMap(list -> list.maps().stream())
         .toList();
-  }
-
-  private Stream<String> volumes(String source, String key) {
-    return pod.spec().list("volumes").maps().stream()
-        .map(volume -> volume.text(source, key))
-        .flatMap(Optional::stream);
   }
 }

@@ -84,7 +84,9 @@ final class Kubelet implements Change.Listener {
                 return;
               }
               String ip = "10.0." + ++addresses / 250 + "." + (addresses % 250 + 1);
-              update(pod, state -> state.started(ip, world.now()));
+              update(
+                  pod,
+                  state -> state.initialised(PodFiles.of(store, pod)).started(ip, world.now()));
               Duration warming = chance.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
               world.after(warming, () -> probe(pod));
             });
@@ -119,7 +121,7 @@ final class Kubelet implements Change.Listener {
             + ": back-off "
             + wait.toSeconds()
             + "s restarting";
-    update(pod, state -> state.failing(why, end, world.now()));
+    update(pod, state -> state.initialised(PodFiles.of(store, pod)).failing(why, end, world.now()));
     Duration doubled = wait.multipliedBy(2);
     Duration next = doubled.compareTo(LONGEST_CRASH_WAIT) > 0 ? LONGEST_CRASH_WAIT : doubled;
     world.after(wait, () -> start(pod, next));

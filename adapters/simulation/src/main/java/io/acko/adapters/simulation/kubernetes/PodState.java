@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.domain.document.MapValue;
+import io.acko.domain.observation.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param lastEnd how the server's container last ended by itself, if it ever did
  * @param lost whether its kubelet is not heard of any more, so that nobody knows what runs
  * @param prepared whether the init container that empties volumes has ended well
+ * @param copied the files of its ConfigMap when its init container ran; none before
  */
 public record PodState(
     String node,
@@ -29,7 +32,8 @@ public record PodState(
     String trouble,
     Optional<ContainerEnd> lastEnd,
     boolean lost,
-    boolean prepared)
+    boolean prepared,
+    MapValue copied)
     implements ObjectStatus {
   /** A pod that nobody has looked at yet. */
   public static final PodState PENDING =
@@ -56,7 +60,8 @@ public record PodState(
         trouble,
         Optional.empty(),
         false,
-        false);
+        false,
+        MapValue.EMPTY);
   }
 
   PodState boundTo(String chosen) {
@@ -71,12 +76,24 @@ public record PodState(
         trouble,
         lastEnd,
         lost,
-        prepared);
+        prepared,
+        copied);
   }
 
   PodState started(String ip, Instant now) {
     return new PodState(
-        node, ip, true, false, gateOpen, false, Optional.of(now), "", lastEnd, false, prepared);
+        node,
+        ip,
+        true,
+        false,
+        gateOpen,
+        false,
+        Optional.of(now),
+        "",
+        lastEnd,
+        false,
+        prepared,
+        copied);
   }
 
   PodState failing(String why, ContainerEnd end, Instant now) {
@@ -91,7 +108,8 @@ public record PodState(
         why,
         Optional.of(end),
         false,
-        prepared);
+        prepared,
+        copied);
   }
 
   /** The state with the probe's result; the gates decide too whether the pod is ready. */
@@ -100,7 +118,30 @@ public record PodState(
     Optional<Instant> since =
         all ? Optional.empty() : Optional.of(notReadySince.filter(_ -> !ready).orElse(now));
     return new PodState(
-        node, address, running, succeeds, gateOpen, all, since, trouble, lastEnd, lost, prepared);
+        node, address, running, succeeds, gateOpen, all, since, trouble, lastEnd, lost, prepared,
+        copied);
+  }
+
+  /** Its init container has copied these files. */
+  PodState initialised(MapValue files) {
+    return new PodState(
+        node,
+        address,
+        running,
+        containersReady,
+        gateOpen,
+        ready,
+        notReadySince,
+        trouble,
+        lastEnd,
+        lost,
+        prepared,
+        files);
+  }
+
+  /** What its init container said at its end; empty before. */
+  public String copiedHash() {
+    return ConfigHash.in(copied);
   }
 
   /** Its volumes were emptied as it was told. */
@@ -116,7 +157,8 @@ public record PodState(
         trouble,
         lastEnd,
         lost,
-        true);
+        true,
+        copied);
   }
 
   /** The state once whoever owns the readiness gate has given his word, or taken it back. */
@@ -132,7 +174,8 @@ public record PodState(
         trouble,
         lastEnd,
         lost,
-        prepared);
+        prepared,
+        copied);
   }
 
   /** What the control plane says of a pod whose kubelet is silent. */
@@ -148,6 +191,7 @@ public record PodState(
         trouble,
         lastEnd,
         true,
-        prepared);
+        prepared,
+        copied);
   }
 }

@@ -84,7 +84,7 @@ final class CachedClusterObserver implements ClusterObserver {
   }
 
   /** Claims have no owner, or they would go with it. */
-  private static boolean belongs(StoredObject part, StoredObject cluster) {
+  static boolean belongs(StoredObject part, StoredObject cluster) {
     return part.key().kind().equals(Kinds.CLAIM)
         ? part.key().namespace().equals(cluster.key().namespace())
             && part.label(ObjectNames.INSTANCE_LABEL).equals(Optional.of(cluster.key().name()))

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.observation.VolumePreparation;
@@ -35,7 +36,7 @@ final class PodView {
         servicePort(server),
         server.text("image").orElse(""),
         pod.label("controller-revision-hash").orElse(""),
-        pod.annotation(ObjectNames.CONFIG_HASH).orElse(""),
+        ConfigHash.of(pod::annotation, state.copiedHash()),
         pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
         pod.terminating(),
         state.ready(),

@@ -38,6 +38,9 @@ final class StoreLatestVersions implements LatestVersions {
     sets.forEach(set -> put(all, ObjectKind.STATEFUL_SET, set));
     Set<Uid> owners = sets.stream().map(StoredObject::uid).collect(Collectors.toSet());
     ownedBy(owners, Kinds.POD).forEach(pod -> put(all, ObjectKind.POD, pod));
+    store.list(Kinds.CLAIM).stream()
+        .filter(claim -> cluster.terminating() && CachedClusterObserver.belongs(claim, cluster))
+        .forEach(claim -> put(all, ObjectKind.PERSISTENT_VOLUME_CLAIM, claim));
     return new Versions(all);
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.wire.kubelet;
 
+import io.acko.domain.cluster.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
@@ -103,7 +104,10 @@ final class ContainerReport {
   }
 
   /** A container's log gets into its status only if its maker asked for that. */
-  private static @Nullable String lastWords(Stage.End end, Container container) {
+  private @Nullable String lastWords(Stage.End end, Container container) {
+    if (ObjectNames.INIT_CONTAINER.equals(container.getName())) {
+      return progress.copiedHash();
+    }
     boolean shown =
         end.exitCode() != 0
             && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());

@@ -6,12 +6,13 @@ import io.acko.adapters.simulation.server.conf.ServerConf;
 import io.acko.adapters.simulation.server.conf.StartRefusal;
 import io.acko.adapters.simulation.wire.server.ServerProfile;
 import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.observation.ConfigHash;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class PodLife {
   private final Instant born;
   private Stage stage = INITIALIZING;
   private Optional<Stage.End> lastEnd = Optional.empty();
+  private MapValue copied = MapValue.EMPTY;
   private int restarts;
   private boolean powerLost;
   private boolean prepared;
@@ -107,7 +109,8 @@ final class PodLife {
         address,
         nodeAddress,
         Times.text(born),
-        prepared);
+        prepared,
+        ConfigHash.in(copied));
   }
 
   Optional<ServerProcess> process() {
@@ -129,16 +132,19 @@ final class PodLife {
       stage = new Stage.Running(now);
       return;
     }
-    Optional<Map<String, String>> files = conf.files(pod);
+    Optional<MapValue> files =
+        copied.isEmpty() ? conf.files(pod).map(MapValue::ofTexts) : Optional.of(copied);
     if (files.isEmpty()) {
       stage = new Stage.Creating("ContainerCreating", "no ConfigMap can be mounted");
       return;
     }
-    Optional<String> file = Optional.ofNullable(files.get().get(MountedConf.FILE));
+    Optional<String> file = files.get().text(MountedConf.FILE);
     if (file.filter(placeholders(pod)::isWaiting).isPresent()) {
       stage = INITIALIZING;
       return;
     }
+    // An init container runs once: a server that is started again has the same file.
+    copied = pod.getSpec().getInitContainers().isEmpty() ? MapValue.EMPTY : files.get();
     startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
   }
 

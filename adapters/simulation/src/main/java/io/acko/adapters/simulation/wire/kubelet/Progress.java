@@ -12,4 +12,5 @@ record Progress(
     String address,
     String nodeAddress,
     String startTime,
-    boolean prepared) {}
+    boolean prepared,
+    String copiedHash) {}

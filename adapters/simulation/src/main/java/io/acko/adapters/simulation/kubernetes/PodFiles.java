@@ -1,0 +1,23 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.document.MapValue;
+
+/** The files that the server of a pod starts with. */
+public final class PodFiles {
+  private PodFiles() {}
+
+  /** Those of its ConfigMap; but its init container runs once, and then they stay. */
+  public static MapValue of(Store store, StoredObject pod) {
+    if (!pod.pod().copied().isEmpty()) {
+      return pod.pod().copied();
+    }
+    return pod.spec().list("volumes").maps().stream()
+        .flatMap(volume -> volume.text("configMap", "name").stream())
+        .flatMap(name -> store.get(pod.key().beside(ObjectKind.CONFIG_MAP.kind(), name)).stream())
+        .map(map -> map.body().map("data"))
+        .filter(data -> data.get("aerospike.conf").isPresent())
+        .findFirst()
+        .orElse(MapValue.EMPTY);
+  }
+}
