@@ -60,11 +60,7 @@ public record ConfigurationOutlook(int rack, List<String> pods, Optional<Running
     List<ClusterSpec> known = new ArrayList<>(List.of(stored.spec()));
     stored.status().appliedSpec().map(ClusterSpec::read).ifPresent(known::add);
     return known.stream()
-        .flatMap(
-            spec ->
-                spec.racks().stream()
-                    .filter(one -> one.id() == rack)
-                    .map(one -> ServerConfig.of(spec, one)))
+        .flatMap(spec -> spec.rack(rack).stream().map(one -> ServerConfig.of(spec, one)))
         .filter(config -> config.hash().equals(hash))
         .findFirst();
   }

@@ -106,7 +106,7 @@ final class NamespaceRules {
 
   /** A restart counts as the loss of a copy: what is kept in memory is gone with the process. */
   static List<String> copies(Scene scene) {
-    return tooFew(scene, ObservedNamespace::replicationFactor);
+    return tooFew(scene, names(scene), ObservedNamespace::replicationFactor);
   }
 
   /** Whoever keeps records for the others stops with them. */
@@ -123,13 +123,17 @@ final class NamespaceRules {
   }
 
   static List<String> losses(Scene scene) {
-    return tooFew(scene, ObservedNamespace::wantedReplicationFactor);
+    Set<String> names = names(scene);
+    if (!names.isEmpty() && Namespaces.subjectMayHaveOthers(scene)) {
+      names.addAll(Factors.of(scene.spec()).namespaces());
+    }
+    return tooFew(scene, names, ObservedNamespace::wantedReplicationFactor);
   }
 
   private static List<String> tooFew(
-      Scene scene, Function<ObservedNamespace, Reading<Integer>> factor) {
+      Scene scene, Set<String> names, Function<ObservedNamespace, Reading<Integer>> factor) {
     List<String> against = new ArrayList<>();
-    for (String name : names(scene)) {
+    for (String name : names) {
       Optional<String> danger =
           Namespaces.isWanted(scene, name) ? lastCopy(scene, name, factor) : givenUp(scene, name);
       danger

@@ -3,10 +3,12 @@ package io.acko.domain.disruption;
 import io.acko.domain.live.Factors;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
+import io.acko.domain.observation.ObservedPod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Which server has which namespace. One that is added or taken away reaches the servers one restart
@@ -47,6 +49,19 @@ public final class Namespaces {
             .anyMatch(names -> !names.equals(wanted(observed)));
   }
 
+  /** Whether one that does not answer may run with a file that no member has, as a roll's first. */
+  static boolean subjectMayHaveOthers(Scene scene) {
+    List<String> known =
+        hashes(
+            scene, scene.members().stream().filter(pod -> of(scene.observed(), pod).isPresent()));
+    return !known.containsAll(
+        hashes(scene, scene.subjects().stream().filter(scene::mayHoldRecords)));
+  }
+
+  private static List<String> hashes(Scene scene, Stream<String> pods) {
+    return pods.flatMap(pod -> scene.pod(pod).stream()).map(ObservedPod::runningHash).toList();
+  }
+
   private static boolean lacks(ObservedCluster observed, String pod, String name) {
     return of(observed, pod).filter(names -> !names.contains(name)).isPresent();
   }
@@ -56,6 +71,6 @@ public final class Namespaces {
   }
 
   private static Set<String> wanted(ObservedCluster observed) {
-    return Factors.of(observed.resource().spec()).byNamespace().keySet();
+    return Factors.of(observed.resource().spec()).namespaces();
   }
 }

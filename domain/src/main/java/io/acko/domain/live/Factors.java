@@ -16,9 +16,11 @@ import io.acko.domain.server.info.NodeOrder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Replication factors by namespace: those that are wanted, those a server is set to, or those a
@@ -115,6 +117,17 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
    */
   public int evictable() {
     return Math.max(1, byNamespace.values().stream().min(Integer::compare).orElse(1) - 1);
+  }
+
+  public Set<String> namespaces() {
+    return byNamespace.keySet();
+  }
+
+  /** The namespaces that have one copy here and several there. */
+  public Stream<String> singleUnlike(Factors others) {
+    return byNamespace.entrySet().stream()
+        .filter(one -> one.getValue() == 1 && others.byNamespace.getOrDefault(one.getKey(), 1) > 1)
+        .map(Map.Entry::getKey);
   }
 
   /** Whether a namespace that both have has another factor there. */

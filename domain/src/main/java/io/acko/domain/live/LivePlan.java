@@ -6,6 +6,7 @@ import io.acko.domain.document.Digest;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.RestartReason;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainer;
@@ -135,12 +136,15 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
       return targets;
     }
 
-    /** Pods whose servers run and are known to have started with the former configuration. */
+    /**
+     * Pods whose servers run and are known to have the former configuration, or to be between both.
+     */
     private Collection<ObservedPod> pods(ObservedCluster observed, RackSet set) {
+      List<String> started = List.of(from, ConfigHash.of(from, to), ConfigHash.of(to, from));
       return observed.pods().stream()
           .filter(pod -> set.pods().contains(pod.name()))
           .filter(pod -> pod.server() == ServerContainer.READY && !pod.terminating())
-          .filter(pod -> pod.configHash().equals(from) && !pod.hasLostSettings())
+          .filter(pod -> started.contains(pod.configHash()) && !pod.hasLostSettings())
           .toList();
     }
 

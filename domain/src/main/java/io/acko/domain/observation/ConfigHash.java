@@ -14,6 +14,8 @@ public final class ConfigHash {
   /** The key of a ConfigMap under which the {@link #seal} of its file stands. */
   public static final String KEY = "config-hash";
 
+  static final char AND = '+';
+
   private static final Function<MapValue, String> IN_DATA = ConfigHash::read;
 
   private ConfigHash() {}
@@ -44,7 +46,7 @@ public final class ConfigHash {
    * @param copied what its init container said of the file; empty if it said nothing
    */
   public static String of(String madeFor, String copied) {
-    return copied.isEmpty() || copied.equals(madeFor) ? madeFor : madeFor + "+" + copied;
+    return copied.isEmpty() || copied.equals(madeFor) ? madeFor : madeFor + AND + copied;
   }
 
   /** The same by a pod's annotations; what was changed while it ran is newer than its file. */

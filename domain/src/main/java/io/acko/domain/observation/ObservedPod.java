@@ -213,6 +213,11 @@ public record ObservedPod(
     return changedIn.filter(changed -> !changed.equals(process)).isPresent();
   }
 
+  /** The hash of the configuration that its server has, whatever the pod was made for. */
+  public String runningHash() {
+    return configHash.substring(configHash.lastIndexOf(ConfigHash.AND) + 1);
+  }
+
   /** Whether its server serves as far as Kubernetes knows, and nobody has told the pod to go. */
   public boolean serves() {
     return server == ServerContainer.READY && !terminating;

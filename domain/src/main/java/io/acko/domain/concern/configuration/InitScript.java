@@ -29,10 +29,11 @@ final class InitScript {
       fi
 
       text=$(cat "$source_file")
-      seal=$(cat "${source_file%/*}/HASH_KEY")
+      seal=$(cat "${source_file%/*}/HASH_KEY" || true)
       hash=${seal%% *}
       # A file that somebody has edited is that of no wish.
-      if digest=$(sha256sum < "$source_file") && [ "${digest:0:16}" != "${seal##* }" ]; then
+      if [ -n "$seal" ] && digest=$(sha256sum < "$source_file") &&
+        [ "${digest:0:16}" != "${seal##* }" ]; then
         hash=${digest:0:16}
       fi
 

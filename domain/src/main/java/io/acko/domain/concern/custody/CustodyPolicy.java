@@ -20,29 +20,32 @@ import java.util.stream.Stream;
 
 /** Holds back a spec with which servers would start without the records that they have. */
 public final class CustodyPolicy implements Concern {
+  private static final String DROPPED =
+      "may have records and is not in the spec any more; write it again";
+  private static final String MOVED =
+      "may not wake where its records are; change its storage only while the cluster is awake,"
+          + " and let that roll end before it hibernates";
+  private static final String THINNED =
+      "is to have one copy and fewer pods, so each pod that leaves takes its share of the"
+          + " records along; keep two copies and two pods";
 
   @Override
   public Verdict examine(Situation situation) {
     if (!situation.judged().subject().isWhole()) {
       return new Verdict.Satisfied();
     }
-    Consent consent = Consent.in(situation.resource().annotations());
-    return dropped(situation)
-        .filter(name -> !consent.covers(name))
-        .findFirst()
-        .map(name -> hold(name, "may have records and is not in the spec any more; write it again"))
-        .or(
-            () ->
-                moved(situation)
-                    .filter(name -> !consent.covers(name))
-                    .findFirst()
-                    .map(
-                        name ->
-                            hold(
-                                name,
-                                "may not wake where its records are; change its storage only while the cluster is"
-                                    + " awake, and let that roll end before it hibernates")))
+    return unlessGivenUp(situation, dropped(situation), DROPPED)
+        .or(() -> unlessGivenUp(situation, moved(situation), MOVED))
+        .or(() -> unlessGivenUp(situation, thinned(situation), THINNED))
         .orElseGet(Verdict.Satisfied::new);
+  }
+
+  private static Optional<Verdict> unlessGivenUp(
+      Situation situation, Stream<String> namespaces, String why) {
+    return namespaces
+        .filter(name -> !Consent.in(situation.resource().annotations()).covers(name))
+        .findFirst()
+        .map(name -> hold(name, why));
   }
 
   private static Verdict hold(String namespace, String why) {
@@ -55,10 +58,24 @@ public final class CustodyPolicy implements Concern {
   /** Those that a file still has. */
   private static Stream<String> dropped(Situation situation) {
     Set<String> wanted = names(situation.spec());
+    return files(situation)
+        .flatMap(file -> file.namespaces().stream())
+        .filter(name -> !wanted.contains(name) && mayHaveRecords(situation, name));
+  }
+
+  /** The gate would ask too, but only when the second copies are gone already. */
+  private static Stream<String> thinned(Situation situation) {
+    return Formation.of(situation.observed()).pods().size() <= situation.spec().size()
+        ? Stream.empty()
+        : files(situation)
+            .flatMap(Factors.of(situation.spec())::singleUnlike)
+            .filter(name -> mayHaveRecords(situation, name));
+  }
+
+  private static Stream<Factors> files(Situation situation) {
     return Formation.of(situation.observed()).sets().stream()
         .flatMap(set -> situation.owned(situation.names().configMap(set.id())).stream())
-        .flatMap(file -> Factors.inFile(file.body().map("data")).byNamespace().keySet().stream())
-        .filter(name -> !wanted.contains(name) && mayHaveRecords(situation, name));
+        .map(file -> Factors.inFile(file.body().map("data")));
   }
 
   /** Where nobody tells, one has records if it was ever brought about. */
@@ -101,7 +118,7 @@ public final class CustodyPolicy implements Concern {
             .toList();
     return situation.ledger().sleep().isEmpty()
         && situation.observed().pods().stream()
-            .anyMatch(pod -> pod.serves() && !known.contains(pod.configHash()));
+            .anyMatch(pod -> pod.serves() && !known.contains(pod.runningHash()));
   }
 
   private static Optional<ClusterSpec> reached(Situation situation) {
@@ -109,6 +126,6 @@ public final class CustodyPolicy implements Concern {
   }
 
   private static Set<String> names(ClusterSpec spec) {
-    return Factors.of(spec).byNamespace().keySet();
+    return Factors.of(spec).namespaces();
   }
 }

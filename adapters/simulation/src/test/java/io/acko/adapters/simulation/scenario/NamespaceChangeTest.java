@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.client.Ledger.Verdict;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.PodFate;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.server.MeshSettings;
@@ -16,6 +17,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Namespaces come and go by a roll, during which the servers do not have the same ones. */
@@ -91,6 +93,55 @@ class NamespaceChangeTest {
         .as("whoever makes pods anew")
         .allMatch(Verdict.Kept.class::isInstance);
     stage.user().annotate(Consent.ANNOTATION, "more");
+    assertWhole();
+  }
+
+  @Test
+  void itsOnlyServerIsNotRepairedAwayWhileOnlyItsProbeFails() {
+    begin("test");
+    AtomicBoolean answers = new AtomicBoolean();
+    stage
+        .kubernetes()
+        .decideFatesBy(
+            new PodFate() {
+              @Override
+              public boolean crashes(StoredObject pod) {
+                return false;
+              }
+
+              @Override
+              public boolean answersProbes(StoredObject pod) {
+                return answers.get();
+              }
+            });
+    want("test", "more");
+    stage.world().run(LONG_ENOUGH);
+    List<Uid> before = pods();
+
+    stage.user().sheet().image("aerospike:ce-8.1.2.0");
+    stage.user().applySheet();
+    stage.world().run(LONG_ENOUGH);
+
+    assertThat(pods()).isEqualTo(before);
+    assertThat(status().phaseReason()).contains("namespace more has nobody knows how many copies");
+    answers.set(true);
+    assertWhole();
+  }
+
+  @Test
+  void aShrinkToOnePodDropsNoSecondCopyBeforeItHasAsked() {
+    begin("test");
+    load.fill();
+
+    stage.user().sheet().size(1);
+    stage.user().applySheet();
+    stage.world().run(LONG_ENOUGH);
+    stage.user().delete(Kinds.POD, "demo-0-1");
+    stage.world().run(LONG_ENOUGH);
+
+    assertThat(status().phaseReason()).contains("one copy and fewer pods");
+    stage.user().sheet().size(4);
+    stage.user().applySheet();
     assertWhole();
   }
 
