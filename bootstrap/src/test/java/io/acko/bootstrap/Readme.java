@@ -27,11 +27,17 @@ public final class Readme {
 
   /** The one that installs the chart. */
   public static String helmInstall() {
-    return text()
-        .lines()
-        .filter(line -> line.startsWith("helm install "))
+    return command("helm install acko ");
+  }
+
+  /** The first that begins so, be it a line of a block or within a sentence. */
+  public static String command(String beginning) {
+    return Pattern.compile("(?m)(?:^|`)(" + Pattern.quote(beginning) + "[^`\n]*)")
+        .matcher(text())
+        .results()
         .findFirst()
-        .orElseThrow();
+        .orElseThrow(() -> new AssertionError("the README has no " + beginning))
+        .group(1);
   }
 
   /** Those that need no cluster. */

@@ -8,7 +8,6 @@ import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.bootstrap.Readme;
 import io.acko.bootstrap.manifest.DeployedSettings;
 import io.acko.bootstrap.manifest.RenderedChart;
 import io.acko.bootstrap.settings.Setting;
@@ -87,30 +86,6 @@ class ChartOnTheApiServerTest {
             .filter(one -> one.getKind().startsWith("ClusterRole"))
             .forEach(one -> rig.client.resource(one).delete());
       }
-    }
-  }
-
-  @Test
-  void theReadmesCommandInstallsAnOperatorWithItsWebhookUnderWhichTheSampleBecomesReady(
-      ControlPlane controlPlane) {
-    try (Rig rig = new Rig(controlPlane);
-        Release release = new Release(rig, folder)) {
-      rig.stopOperator();
-      AuditLog.Mark begin = controlPlane.auditLog().mark();
-
-      release.install(Readme.helmInstall());
-      rig.apply(Path.of("samples/memory-3.yaml"));
-
-      rig.awaitStatus(
-          "memory-3", "Ready", r -> r.condition("memory-3", "Ready").startsWith("True"));
-      var configurations =
-          rig.client.admissionRegistration().v1().validatingWebhookConfigurations();
-      assertThat(configurations.withName(release.name() + "-validating").get().getWebhooks())
-          .allSatisfy(one -> assertThat(one.getClientConfig().getCaBundle()).isNotBlank());
-      assertThat(rig.requests(begin))
-          .filteredOn(one -> one.user().endsWith(":" + release.name()))
-          .anyMatch(AuditEntry::isWrite)
-          .noneMatch(one -> one.responseCode() == FORBIDDEN);
     }
   }
 

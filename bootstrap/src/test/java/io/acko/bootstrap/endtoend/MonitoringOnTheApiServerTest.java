@@ -124,7 +124,7 @@ class MonitoringOnTheApiServerTest {
   }
 
   /** A kind that takes anything. */
-  private static CustomResourceDefinition definition(String kind) {
+  static CustomResourceDefinition definition(String kind) {
     String singular = kind.toLowerCase(Locale.ROOT);
     return new CustomResourceDefinitionBuilder()
         .withNewMetadata()

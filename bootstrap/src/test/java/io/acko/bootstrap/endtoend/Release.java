@@ -28,13 +28,14 @@ import java.util.regex.Pattern;
 final class Release implements AutoCloseable {
   private static final Pattern INSTALL =
       Pattern.compile(
-          "helm install (\\S+) \\S*acko-chart --namespace \\S+ --create-namespace(?: --wait)? --set (\\S+)");
+          "helm install (\\S+) \\S*acko-chart (--namespace \\S+) --create-namespace(?: --wait)? --set (\\S+)");
 
   private final Rig rig;
   private final Path folder;
   private final int port = WebhookRig.freePort();
   private final String url = "https://127.0.0.1:" + port;
   private List<HasMetadata> objects = List.of();
+  private String removal = "";
 
   Release(Rig rig, Path folder) {
     this.rig = rig;
@@ -45,8 +46,9 @@ final class Release implements AutoCloseable {
   void install(String command) {
     Matcher words = INSTALL.matcher(command);
     assertThat(words.matches()).as(command).isTrue();
+    removal = "helm uninstall " + words.group(1) + " " + words.group(2);
     String values =
-        "{" + words.group(2).replaceAll("(\\w+)\\.(\\w+)=([^,]+)", "$1: {$2: $3}") + "}";
+        "{" + words.group(3).replaceAll("(\\w+)\\.(\\w+)=([^,]+)", "$1: {$2: $3}") + "}";
     String text =
         RenderedChart.in(folder)
             .text(words.group(1), rig.namespace.name(), values)
@@ -60,6 +62,20 @@ final class Release implements AutoCloseable {
     await("a refusal by the webhook")
         .atMost(Rig.PATIENCE)
         .untilAsserted(() -> assertThat(refusalOfAMistake()).contains("denied the request"));
+  }
+
+  /** As Helm does it: all that was installed goes, but for what asks to be kept. */
+  void uninstall(String command) {
+    assertThat(command).isEqualTo(removal);
+    rig.stopOperator();
+    objects.stream()
+        .filter(
+            one ->
+                !"keep".equals(one.getMetadata().getAnnotations().get("helm.sh/resource-policy")))
+        .forEach(one -> rig.client.resource(one).delete());
+    await("nobody who is asked")
+        .atMost(Rig.PATIENCE)
+        .untilAsserted(() -> assertThat(refusalOfAMistake()).isEmpty());
   }
 
   /** What its objects' names begin with, and its account's name. */
@@ -106,7 +122,10 @@ final class Release implements AutoCloseable {
 
   /** One server for two copies. */
   private String refusalOfAMistake() throws IOException {
-    String text = Files.readString(Path.of("samples/memory-3.yaml")).replace("size: 3", "size: 1");
+    String text =
+        Files.readString(Path.of("samples/memory-3.yaml"))
+            .replace("size: 3", "size: 1")
+            .replace("memory-3", "mistake");
     return WebhookRig.refusal(
         () -> rig.client.resource(text).inNamespace(rig.namespace.name()).dryRun().create());
   }

@@ -53,6 +53,11 @@ final class BuiltControlPlane implements ControlPlane {
   }
 
   @Override
+  public ControlPlane another() {
+    return start(programs);
+  }
+
+  @Override
   public String description() {
     return "the built control plane at " + address;
   }

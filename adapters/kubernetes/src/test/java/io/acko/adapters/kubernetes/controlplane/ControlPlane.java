@@ -31,6 +31,11 @@ public interface ControlPlane extends AutoCloseable {
   /** The command line client, where one is at hand. */
   Optional<Path> kubectl();
 
+  /** An empty one, to be closed by the caller: for a test that destroys what others need. */
+  default ControlPlane another() {
+    throw Missing.feature("a second control plane", this);
+  }
+
   /** Every request the API server has answered. */
   default AuditLog auditLog() {
     throw Missing.feature("an audit log", this);

@@ -1,0 +1,65 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.kubernetes.controlplane.AuditEntry;
+import io.acko.adapters.kubernetes.controlplane.AuditLog;
+import io.acko.adapters.kubernetes.controlplane.ControlPlane;
+import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.bootstrap.Readme;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The chart with its webhook, installed and uninstalled as the README says. */
+@WithControlPlane
+class ReleaseOnTheApiServerTest {
+  private static final int FORBIDDEN = 403;
+
+  @TempDir private Path folder;
+
+  @Test
+  void theSampleBecomesReadyUnderTheReadmesReleaseAndOutlivesIt(ControlPlane controlPlane) {
+    try (Rig rig = new Rig(controlPlane);
+        Release release = new Release(rig, folder)) {
+      rig.stopOperator();
+      AuditLog.Mark begin = controlPlane.auditLog().mark();
+
+      release.install(Readme.helmInstall());
+      rig.apply(Path.of("samples/memory-3.yaml"));
+
+      rig.awaitStatus(
+          "memory-3", "Ready", r -> r.condition("memory-3", "Ready").startsWith("True"));
+      var configurations =
+          rig.client.admissionRegistration().v1().validatingWebhookConfigurations();
+      assertThat(configurations.withName(release.name() + "-validating").get().getWebhooks())
+          .allSatisfy(one -> assertThat(one.getClientConfig().getCaBundle()).isNotBlank());
+      assertThat(rig.requests(begin))
+          .filteredOn(one -> one.user().endsWith(":" + release.name()))
+          .anyMatch(AuditEntry::isWrite)
+          .noneMatch(one -> one.responseCode() == FORBIDDEN);
+
+      theSampleOutlives(release, rig);
+    }
+  }
+
+  private static void theSampleOutlives(Release release, Rig rig) {
+    Map<String, String> before = Identities.of(rig, rig.namespace.name());
+    before.keySet().removeIf(object -> !object.contains("memory-3"));
+
+    release.uninstall(Readme.command("helm uninstall "));
+
+    assertThat(CustomResourceDefinitions.all())
+        .allMatch(one -> !rig.client.resource(one.parsed()).require().isMarkedForDeletion());
+    var sample = rig.clusters().inNamespace(rig.namespace.name()).withName("memory-3");
+    sample.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"size\": 4}}");
+    assertThat(before).hasSizeGreaterThan(3);
+    assertThat(Identities.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
+    sample.delete();
+    rig.awaitGone("memory-3");
+  }
+}
