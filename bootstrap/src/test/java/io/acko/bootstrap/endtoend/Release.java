@@ -106,7 +106,7 @@ final class Release implements AutoCloseable {
           .ignoreExceptions()
           .until(() -> own.pods().inAnyNamespace().list() != null);
     }
-    rig.startOperator(
+    Map<Setting, String> settings =
         DeployedSettings.of(
             objects,
             Map.of(
@@ -117,7 +117,13 @@ final class Release implements AutoCloseable {
                 Setting.WEBHOOK_PORT,
                 String.valueOf(port),
                 Setting.WEBHOOK_URL,
-                url)));
+                url));
+    settings.computeIfPresent(
+        Setting.WEBHOOK_CERTIFICATES,
+        (_, path) ->
+            MountedSecret.at(path, DeployedSettings.deployment(objects), rig.client, folder)
+                .toString());
+    rig.startOperator(settings);
   }
 
   /** One server for two copies. */

@@ -8,10 +8,14 @@ import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.Readme;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,10 +38,7 @@ class ReleaseOnTheApiServerTest {
 
       rig.awaitStatus(
           "memory-3", "Ready", r -> r.condition("memory-3", "Ready").startsWith("True"));
-      var configurations =
-          rig.client.admissionRegistration().v1().validatingWebhookConfigurations();
-      assertThat(configurations.withName(release.name() + "-validating").get().getWebhooks())
-          .allSatisfy(one -> assertThat(one.getClientConfig().getCaBundle()).isNotBlank());
+      assertThat(trusted(rig, release)).allSatisfy(bundle -> assertThat(bundle).isNotBlank());
       assertThat(rig.requests(begin))
           .filteredOn(one -> one.user().endsWith(":" + release.name()))
           .anyMatch(AuditEntry::isWrite)
@@ -45,6 +46,45 @@ class ReleaseOnTheApiServerTest {
 
       theSampleOutlives(release, rig);
     }
+  }
+
+  /** A first release stands in for cert-manager. */
+  @Test
+  void theWebhookAnswersWithAnExistingSecretAndMakesNoKeysOfItsOwn(ControlPlane controlPlane) {
+    try (Rig rig = new Rig(controlPlane);
+        Release release = new Release(rig, folder)) {
+      rig.stopOperator();
+      release.install(Readme.helmInstall());
+      release.uninstall(Readme.command("helm uninstall "));
+      var secrets = rig.client.secrets().inNamespace(rig.namespace.name());
+      var own = secrets.withName(release.name() + "-webhook-keys");
+      Secret issued = secrets.resource(issued(own.require())).create();
+      own.delete();
+
+      release.install(Readme.helmInstall() + ",webhook.existingSecret=issued");
+
+      assertThat(trusted(rig, release)).containsOnly(issued.getData().get("ca.crt"));
+      assertThat(secrets.list().getItems()).containsExactly(issued);
+    }
+  }
+
+  private static Secret issued(Secret keys) {
+    Map<String, String> data = new TreeMap<>(keys.getData());
+    data.keySet().retainAll(List.of("tls.crt", "tls.key", "ca.crt"));
+    return new SecretBuilder()
+        .withNewMetadata()
+        .withName("issued")
+        .endMetadata()
+        .withType("kubernetes.io/tls")
+        .withData(data)
+        .build();
+  }
+
+  private static List<String> trusted(Rig rig, Release release) {
+    var configurations = rig.client.admissionRegistration().v1().validatingWebhookConfigurations();
+    return configurations.withName(release.name() + "-validating").require().getWebhooks().stream()
+        .map(one -> one.getClientConfig().getCaBundle())
+        .toList();
   }
 
   private static void theSampleOutlives(Release release, Rig rig) {

@@ -1,0 +1,47 @@
+package io.acko.bootstrap.endtoend;
+
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+
+/** The kubelet's part in a Secret that a Deployment mounts. */
+final class MountedSecret {
+  private MountedSecret() {}
+
+  /** A new folder within the given one, with what the container would find at a path. */
+  static Path at(String path, Deployment deployment, KubernetesClient client, Path within) {
+    String name = name(path, deployment.getSpec().getTemplate().getSpec());
+    Secret secret =
+        client
+            .secrets()
+            .inNamespace(deployment.getMetadata().getNamespace())
+            .withName(name)
+            .require();
+    try {
+      Path folder = Files.createTempDirectory(within, name);
+      for (Map.Entry<String, String> entry : secret.getData().entrySet()) {
+        Files.write(folder.resolve(entry.getKey()), Base64.getDecoder().decode(entry.getValue()));
+      }
+      return folder;
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
+  private static String name(String path, PodSpec pod) {
+    return pod.getContainers().getFirst().getVolumeMounts().stream()
+        .filter(mount -> mount.getMountPath().equals(path))
+        .flatMap(
+            mount -> pod.getVolumes().stream().filter(one -> one.getName().equals(mount.getName())))
+        .map(volume -> volume.getSecret().getSecretName())
+        .findFirst()
+        .orElseThrow();
+  }
+}
