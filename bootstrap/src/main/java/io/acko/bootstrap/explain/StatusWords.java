@@ -14,28 +14,33 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The words of a cluster's status: conditions, reasons of the gate, causes of an open breaker. */
+/** The words of a cluster's status: conditions, phases, and reasons of every kind. */
 final class StatusWords {
-  private static final String FILE = "words.properties";
-
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
   StatusWords() {
-    try (InputStream file = Objects.requireNonNull(StatusWords.class.getResourceAsStream(FILE))) {
-      meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    read("words.properties", "why a change waits");
+    read("reasons.properties", "why a condition is as it is");
+    read("failures.properties", "why a pass failed");
+    read("phases.properties", "a phase");
     Arrays.stream(GateRule.values())
         .forEach(rule -> kinds.put(rule.reason(), "why a pod is not taken"));
     Arrays.stream(OpenCause.values())
         .forEach(cause -> kinds.put(cause.text(), "why the operator stopped trying"));
     Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
+  }
+
+  /** Its words are of this kind, unless an enumeration knows better. */
+  private void read(String name, String kind) {
+    try (InputStream file = Objects.requireNonNull(StatusWords.class.getResourceAsStream(name))) {
+      meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
     meanings
         .stringPropertyNames()
-        .forEach(
-            key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), "why a change waits"));
+        .forEach(key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), kind));
   }
 
   /** All words, with what kind of word each is; the kind of an unknown word is missing. */

@@ -14,6 +14,7 @@ public final class Pages {
   public static final Path FOLDER = Path.of("docs").toAbsolutePath();
 
   private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]{3,})`");
 
   private Pages() {}
 
@@ -56,6 +57,12 @@ public final class Pages {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** The conditions, phases and reasons that the page on troubleshooting names. */
+  public static List<String> wordsOfTrouble() {
+    String text = read(FOLDER.resolve("troubleshooting.md")).text();
+    return NAMED.matcher(text).results().map(found -> found.group(1)).distinct().toList();
   }
 
   static Page read(Path file) {

@@ -28,11 +28,6 @@ class TroubleshootingTest {
   private static final Pattern REASON = Pattern.compile("\"([A-Z][a-z]+(?:[A-Z][a-zA-Z]*)?)\"");
 
   private static final Pattern AWAITED = Pattern.compile("Awaited\\(\\s*\"([A-Z]\\w+)\"");
-  private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]{3,})`");
-
-  private static SortedSet<String> named() {
-    return words(Pages.read(Pages.FOLDER.resolve("troubleshooting.md")).text(), NAMED);
-  }
 
   private static SortedSet<String> words(String text, Pattern pattern) {
     return pattern
@@ -64,7 +59,7 @@ class TroubleshootingTest {
 
   @Test
   void everyConditionAndReasonIsExplained() throws IOException {
-    assertThat(named()).containsAll(told());
+    assertThat(Pages.wordsOfTrouble()).containsAll(told());
     assertThat(told()).hasSizeGreaterThan(90);
   }
 
@@ -89,6 +84,7 @@ class TroubleshootingTest {
               .map(one -> Pages.read(one).text())
               .collect(Collectors.joining());
     }
-    assertThat(named()).allSatisfy(word -> assertThat(core).contains("\"" + word + "\""));
+    assertThat(Pages.wordsOfTrouble())
+        .allSatisfy(word -> assertThat(core).contains("\"" + word + "\""));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.Field;
 import io.acko.adapters.crd.schema.Fields;
+import io.acko.bootstrap.docs.Pages;
 import io.acko.bootstrap.page.Paper;
 import io.acko.domain.admission.check.Rules;
 import io.acko.domain.admission.rule.Rule;
@@ -32,10 +33,10 @@ class ExplanationTest {
     explains(rule.reason());
   }
 
-  @ParameterizedTest
-  @CsvSource({"RecordsLeftBehind", "RestartFailed", "SecondLook"})
-  void soAreTheCommonestOtherReasonsToWait(String reason) {
-    explains(reason);
+  @Test
+  void theWordsOfThePageOnTroubleAreExplainedAndNoOthers() {
+    assertThat(new StatusWords().kinds()).containsOnlyKeys(Pages.wordsOfTrouble());
+    Pages.wordsOfTrouble().forEach(ExplanationTest::explains);
   }
 
   @ParameterizedTest
@@ -56,7 +57,7 @@ class ExplanationTest {
         .matches(
             "(?s)"
                 + word
-                + "\\n  (a condition|why [a-z ]+)\\n\\n +says +[a-z].{20,}\\n +fix +[A-Za-z].{4,}");
+                + "\\n  (a condition|a phase|why [a-z ]+)\\n\\n +says +[a-z].{20,}\\n +fix +[A-Za-z].{4,}");
   }
 
   @ParameterizedTest
