@@ -45,6 +45,12 @@ final class ChartCommand implements Callable<Integer> {
           .println("cannot write the chart to " + folder + ": " + unwritable.getMessage());
       return 1;
     }
+    spec.commandLine()
+        .getOut()
+        .println(
+            "wrote the chart to "
+                + folder
+                + "; its values.yaml tells what can be chosen for helm install");
     return 0;
   }
 

@@ -14,6 +14,13 @@ class WrittenFilesTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
+  void whoWritesTheChartIsToldWhereItIs() {
+    assertThat(new Acko().run("chart", folder.toString()).out())
+        .hasLineCount(1)
+        .contains("wrote the chart to " + folder, "values.yaml");
+  }
+
+  @Test
   void anEditedChartStaysAsItIsUnlessItMayBeWrittenOver() throws IOException {
     String chart = folder.resolve("chart").toString();
     Path values = folder.resolve("chart/values.yaml");

@@ -63,16 +63,7 @@ final class PlanPods {
   private void change(Paper paper, ConfigurationChange change) {
     for (Change one : change.changes()) {
       paper.item(
-          "  ",
-          one.where()
-              + ": "
-              + one.before().orElse("(default)")
-              + " → "
-              + one.after().orElse("(default)")
-              + ", "
-              + word(one.kind())
-              + ": "
-              + one.why());
+          "  ", one.where() + ": " + difference(one) + ", " + word(one.kind()) + ": " + one.why());
     }
     if (change.changes().isEmpty()) {
       paper.line("  servers behave the same");
@@ -88,6 +79,15 @@ final class PlanPods {
       change.commands().stream().map(LiveCommand::text).forEach(text -> paper.line("    " + text));
       change.afterwards().forEach(last -> paper.line("    and then once: " + last.text()));
     }
+  }
+
+  private static String difference(Change change) {
+    String before = change.before().orElse("(default)");
+    String after = change.after().orElse("(default)");
+    if (before.equals(Change.SECTION)) {
+      return "removed";
+    }
+    return after.equals(Change.SECTION) ? "added" : before + " → " + after;
   }
 
   private static String word(ChangeClass kind) {

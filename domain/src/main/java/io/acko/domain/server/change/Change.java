@@ -21,6 +21,8 @@ public record Change(
     String why,
     List<LiveCommand> commands,
     boolean together) {
+  /** Stands for the value of a whole section, on the only side that has it. */
+  public static final String SECTION = "(a section)";
 
   public Change {
     commands = List.copyOf(commands);

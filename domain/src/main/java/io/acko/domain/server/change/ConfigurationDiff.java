@@ -65,8 +65,8 @@ public final class ConfigurationDiff {
         changes.add(
             new Change(
                 spot.words(),
-                gone ? Optional.of("there") : Optional.empty(),
-                gone ? Optional.empty() : Optional.of("there"),
+                gone ? Optional.of(Change.SECTION) : Optional.empty(),
+                gone ? Optional.empty() : Optional.of(Change.SECTION),
                 gone || device ? ChangeClass.NEW_VOLUME_OR_WIPE : ChangeClass.RESTART,
                 gone
                     ? "its data is no longer served"

@@ -1,0 +1,26 @@
+apiVersion: acko.io/v1alpha1
+kind: AerospikeCluster
+metadata:
+  name: memory-3
+  annotations: {acko.io/consent-to-data-loss: test}
+spec:
+  size: 3
+  image: aerospike:ce-8.1.1.1
+  podSpec:
+    aerospikeContainer:
+      resources:
+        requests: {memory: 1Gi, cpu: 500m}
+        limits: {memory: 2Gi}
+  aerospikeConfig:
+    service:
+      cluster-name: memory-3
+    network:
+      service: {address: any, port: 3000}
+      heartbeat: {mode: mesh, port: 3002}
+      fabric: {address: any, port: 3001}
+    namespaces:
+      - name: other
+        replication-factor: 2
+        storage-engine: {type: memory, data-size: 1073741824}
+    logging:
+      - {name: console, context: any info}
