@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Versions;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link LatestVersions} does alike. */
@@ -71,6 +73,17 @@ public abstract class LatestVersionsContract {
     world().deleteCluster(cluster.key());
 
     assertThat(read(cluster)).isEqualTo(Versions.NONE);
+  }
+
+  @Test
+  void claimsCountOnceTheClusterIsBeingDeleted() {
+    ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
+    ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
+    assertThat(read(cluster).all()).doesNotContainKey(claim.ref());
+
+    world().deleteCluster(cluster.key());
+
+    assertThat(read(cluster).all()).containsKey(claim.ref());
   }
 
   private Versions read(ClusterResource cluster) {

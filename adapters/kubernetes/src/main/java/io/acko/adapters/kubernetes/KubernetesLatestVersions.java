@@ -14,9 +14,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.Versions;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -26,6 +24,9 @@ import java.util.function.Function;
  */
 final class KubernetesLatestVersions implements LatestVersions {
   private static final int NOT_FOUND = 404;
+
+  /** The label by which the informers select too. */
+  private static final String OURS = ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
 
   private final ApiServer api;
   private final KubernetesFailureMapper mapper;
@@ -39,7 +40,8 @@ final class KubernetesLatestVersions implements LatestVersions {
   public Latest of(ClusterKey key) {
     try {
       return switch (api.get(ApiPath.of(key))) {
-        case Accepted(MapValue cluster) -> withSets(key, cluster);
+        case Accepted(MapValue cluster) ->
+            listed(named(key, ObjectKind.POD), pods -> withSets(key, cluster, pods));
         case Rejected gone when gone.code() == NOT_FOUND -> new Stored(Versions.NONE);
         case Rejected no -> unread(mapper.outcome(no));
         case Unanswered none -> unread(mapper.outcome(none));
@@ -49,63 +51,65 @@ final class KubernetesLatestVersions implements LatestVersions {
     }
   }
 
-  private Latest withSets(ClusterKey key, MapValue cluster) {
+  /** A set whose label somebody took off is still its cluster's; its pods tell of it. */
+  private Latest withSets(ClusterKey key, MapValue cluster, List<MapValue> pods) {
+    ObjectKind kind = ObjectKind.STATEFUL_SET;
+    List<MapValue> staying = pods.stream().filter(pod -> !isGoing(pod)).toList();
     return listed(
-        key,
-        ObjectKind.STATEFUL_SET,
-        list -> withPods(key, cluster, ownedBy(List.of(Optional.of(uid(cluster))), list)));
+        named(key, kind),
+        sets ->
+            ownedBy(sets, staying).size() == staying.size()
+                ? stored(key, cluster, sets, pods)
+                : listed(labelled(key, kind, OURS), all -> stored(key, cluster, all, pods)));
   }
 
-  private Latest withPods(ClusterKey key, MapValue cluster, List<MapValue> sets) {
-    List<Optional<Uid>> owners = sets.stream().map(set -> Optional.of(uid(set))).toList();
-    return listed(
-        key,
-        ObjectKind.POD,
-        list -> {
-          TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
-          versions.put(new ObjectNames(key).self(), version(cluster));
-          sets.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
-          ownedBy(owners, list)
-              .forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
-          return cluster.text("metadata", "deletionTimestamp").isPresent()
-              ? withClaims(key, versions)
-              : new Stored(new Versions(versions));
-        });
+  private Latest stored(
+      ClusterKey key, MapValue cluster, List<MapValue> sets, List<MapValue> pods) {
+    List<MapValue> own = ownedBy(List.of(cluster), sets);
+    TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
+    versions.put(new ObjectNames(key).self(), version(cluster));
+    own.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
+    ownedBy(own, pods).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
+    return isGoing(cluster) ? withClaims(key, versions) : new Stored(new Versions(versions));
   }
 
   private Latest withClaims(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
     ObjectKind kind = ObjectKind.PERSISTENT_VOLUME_CLAIM;
-    Optional<String> name = Optional.of(key.name());
     return listed(
-        key,
-        kind,
-        list -> {
-          list.list("items").maps().stream()
-              .filter(
-                  one -> one.text("metadata", "labels", ObjectNames.INSTANCE_LABEL).equals(name))
-              .forEach(claim -> versions.put(ref(kind, claim), version(claim)));
+        named(key, kind),
+        claims -> {
+          claims.forEach(claim -> versions.put(ref(kind, claim), version(claim)));
           return new Stored(new Versions(versions));
         });
   }
 
-  private Latest listed(ClusterKey key, ObjectKind kind, Function<MapValue, Latest> then) {
-    return switch (api.get(all(key, kind))) {
-      case Accepted(MapValue list) -> then.apply(list);
+  private Latest listed(ApiPath path, Function<List<MapValue>, Latest> then) {
+    return switch (api.get(path)) {
+      case Accepted(MapValue list) -> then.apply(list.list("items").maps());
       case Rejected no -> unread(mapper.outcome(no));
       case Unanswered none -> unread(mapper.outcome(none));
     };
   }
 
-  private static List<MapValue> ownedBy(Collection<Optional<Uid>> owners, MapValue list) {
-    return list.list("items").maps().stream()
-        .filter(item -> owners.contains(ControllingOwner.uid(item)))
+  private static boolean isGoing(MapValue object) {
+    return object.text("metadata", "deletionTimestamp").isPresent();
+  }
+
+  private static List<MapValue> ownedBy(List<MapValue> owners, List<MapValue> items) {
+    List<Uid> uids = owners.stream().map(KubernetesLatestVersions::uid).toList();
+    return items.stream()
+        .filter(item -> ControllingOwner.uid(item).filter(uids::contains).isPresent())
         .toList();
   }
 
-  /** By the label by which the informers select too. */
-  private static ApiPath all(ClusterKey key, ObjectKind kind) {
+  /** Not those of its neighbours: after an upgrade all ask at once, and 200 took gigabytes. */
+  private static ApiPath named(ClusterKey key, ObjectKind kind) {
+    return labelled(key, kind, OURS + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name());
+  }
+
+  private static ApiPath labelled(ClusterKey key, ObjectKind kind, String selector) {
     return ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural())
-        .with("labelSelector", ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION);
+        .with("labelSelector", selector);
   }
 
   private static Latest unread(StepOutcome outcome) {

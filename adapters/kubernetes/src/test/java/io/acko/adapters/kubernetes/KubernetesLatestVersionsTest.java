@@ -10,13 +10,22 @@ import io.acko.application.port.LatestVersions;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.application.port.LatestVersionsContract;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Versions;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +63,52 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
 
     assertThat(((Seen) observer.observe(cluster.key())).cluster())
         .satisfies(view -> assertThat(Versions.of(view)).isEqualTo(latest));
+  }
+
+  /** With 200 clusters in a namespace, all of which ask after an upgrade, that took gigabytes. */
+  @Test
+  void itListsNothingOfTheNeighbours() {
+    ClusterResource cluster = world.createCluster();
+    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    List<String> queries = new CopyOnWriteArrayList<>();
+    Interceptor noting =
+        new Interceptor() {
+          @Override
+          public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            Optional.ofNullable(request.uri().getQuery()).ifPresent(queries::add);
+          }
+        };
+
+    try (KubernetesClient noted =
+        new KubernetesClientBuilder()
+            .withConfig(world.client().getConfiguration())
+            .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("noting", noting))
+            .build()) {
+      assertThat(latest(noted).of(cluster.key())).isInstanceOf(LatestVersions.Stored.class);
+    }
+
+    assertThat(queries)
+        .hasSize(2)
+        .allMatch(query -> query.endsWith(ObjectNames.INSTANCE_LABEL + "=" + cluster.key().name()));
+  }
+
+  @Test
+  void aSetWhoseLabelSomebodyChangedIsReadAllTheSame() {
+    ClusterResource cluster = world.createCluster();
+    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    MapValue labels = MapValue.ofTexts(Map.of(ObjectNames.INSTANCE_LABEL, "other"));
+    MapValue patch = MapValue.EMPTY.with("metadata", MapValue.EMPTY.with("labels", labels));
+
+    assertThat(
+            api(world.client())
+                .patch(ApiPath.of(cluster.key(), set.ref()), ApiServer.Form.MERGE_PATCH, patch))
+        .isInstanceOf(ApiAnswer.Accepted.class);
+
+    assertThat(((LatestVersions.Stored) latest().of(cluster.key())).versions().all())
+        .containsKey(set.ref())
+        .hasSize(3);
   }
 
   @Test
