@@ -10,9 +10,11 @@ import io.acko.bootstrap.command.Commands;
 import io.acko.bootstrap.command.Surroundings;
 import io.acko.bootstrap.command.WrongInput;
 import io.acko.bootstrap.life.SystemTimekeeper;
+import io.acko.bootstrap.life.TlsWarmUp;
 import io.acko.bootstrap.settings.Setting;
 import io.acko.bootstrap.settings.WrongSetting;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +32,6 @@ import picocli.CommandLine;
     description = "An operator for Aerospike Community Edition.",
     mixinStandardHelpOptions = true,
     version = "acko 0.1.0-SNAPSHOT",
-    subcommands = {
-      RunCommand.class,
-      CrdsCommand.class,
-      RoleCommand.class,
-      AlertsCommand.class,
-      DashboardCommand.class,
-      ChartCommand.class,
-      TrainCommand.class
-    },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:it went as asked",
@@ -56,7 +49,14 @@ public final class Main {
   public static void main(String[] args) {
     LINE_NUMBERS.setLevel(Level.OFF);
     System.setProperty("guice_bytecode_gen_option", "DISABLED");
-    System.exit(commandLine().execute(args));
+    boolean runs = args.length > 0 && args[0].equals("run");
+    System.exit((runs ? ofTheOperator() : commandLine()).execute(args));
+  }
+
+  /** To read the options of all other commands would only hold its start up. */
+  private static CommandLine ofTheOperator() {
+    TlsWarmUp.begin();
+    return withCommands(List.of(new RunCommand()));
   }
 
   static CommandLine commandLine() {
@@ -74,9 +74,24 @@ public final class Main {
   }
 
   static CommandLine commandLine(Surroundings around) {
+    List<Object> commands =
+        new ArrayList<>(
+            List.of(
+                new RunCommand(),
+                new CrdsCommand(),
+                new RoleCommand(),
+                new AlertsCommand(),
+                new DashboardCommand(),
+                new ChartCommand(),
+                new TrainCommand(),
+                new WebhookCommand(around.time())));
+    commands.addAll(Commands.all(around));
+    return withCommands(commands);
+  }
+
+  private static CommandLine withCommands(List<Object> commands) {
     CommandLine line = new CommandLine(new Main());
-    line.addSubcommand(new WebhookCommand(around.time()));
-    Commands.all(around).forEach(line::addSubcommand);
+    commands.forEach(line::addSubcommand);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // As a plugin it is typed otherwise, and its help has to say what to type.
     line.setCommandName(System.getProperty("acko.command", line.getCommandName()));

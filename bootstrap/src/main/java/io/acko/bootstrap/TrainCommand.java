@@ -3,6 +3,7 @@ package io.acko.bootstrap;
 import io.acko.adapters.simulation.wire.door.TrainingGround;
 import io.acko.bootstrap.life.Operator;
 import io.acko.bootstrap.life.SystemTimekeeper;
+import io.acko.bootstrap.life.TlsWarmUp;
 import io.acko.bootstrap.profile.OperatorModule;
 import io.acko.bootstrap.settings.OperatorSettings;
 import io.acko.bootstrap.settings.Setting;
@@ -27,6 +28,7 @@ final class TrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    TlsWarmUp.begin();
     LogSetup.apply(OperatorSettings.read(Map.of(Setting.LOG_LEVEL, "error")));
     try (TrainingGround ground = TrainingGround.open()) {
       OperatorSettings settings =

@@ -44,6 +44,12 @@ public final class ReconcileLoop {
     dispatch();
   }
 
+  /** A cluster that has waited for this process to lead: there is nothing more to gather. */
+  public synchronized void takeUp(ClusterKey key) {
+    queue.changed(key, time.now().minus(WorkQueue.GATHERING));
+    dispatch();
+  }
+
   /** Starts no more passes; those under way go on to their end. */
   public synchronized void stop() {
     stopped = true;

@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.wire.bench.ProvingGround;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -55,10 +56,10 @@ public final class Benchmark {
    */
   public BenchmarkPage measure() {
     try (ProvingGround ground = ProvingGround.open(kubeconfig)) {
-      Duration start =
+      Figures.Start start =
           IntStream.range(0, STARTS)
               .mapToObj(number -> start(ground, "first-" + number))
-              .sorted()
+              .sorted(Comparator.comparing(Figures.Start::firstPass))
               .toList()
               .get(STARTS / 2);
       try (MeasuredOperator operator = operator(ground)) {
@@ -78,14 +79,16 @@ public final class Benchmark {
   }
 
   /** With a cluster that is there already, as after a node took the operator's pod away. */
-  private Duration start(ProvingGround ground, String cluster) {
+  private Figures.Start start(ProvingGround ground, String cluster) {
     ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
       ProvingGround.await("a first status", PATIENCE, () -> ground.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
+      // The next pass is a second away; should it have come, only the status is vouched for.
+      Cost first = operator.cost();
       ground.removeAll(PATIENCE);
-      return start;
+      return new Figures.Start(first.passes() == 1 ? start.minus(first.passTime()) : start, start);
     }
   }
 

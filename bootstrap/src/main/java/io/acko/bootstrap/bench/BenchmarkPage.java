@@ -31,7 +31,9 @@ public final class BenchmarkPage {
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "From the process's start to the first word in a status: " + seconds(figures.start()));
+        "From the process's start to the first reconcile: %s, to its status: %s"
+            .formatted(
+                seconds(figures.start().firstPass()), seconds(figures.start().firstStatus())));
     lines.add("");
     lines.add(machine());
     lines.add("");

@@ -47,7 +47,7 @@ public final class LeaderIntake implements DirtyListener {
   /** This process leads from now on: every cluster heard of is looked at. */
   public void lead() {
     leading.set(true);
-    known.forEach(loop::changed);
+    known.forEach(loop::takeUp);
   }
 
   public boolean isLeading() {

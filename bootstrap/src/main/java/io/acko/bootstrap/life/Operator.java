@@ -6,9 +6,14 @@ import io.acko.adapters.kubernetes.LeaseCampaign;
 import io.acko.adapters.observability.TelemetryEndpoint;
 import io.acko.adapters.webhook.WebhookServer;
 import io.acko.application.reconcile.ReconcileLoop;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** The life of the process: follow, lead, reconcile, and leave without a trace. */
 public final class Operator implements AutoCloseable {
+  private static final Duration LISTING = Duration.ofSeconds(1);
+  private static final Duration GLANCE = Duration.ofMillis(20);
+
   private final ReconcileLoop loop;
   private final VirtualThreadExecution execution;
   private final LeaderIntake intake;
@@ -46,7 +51,19 @@ public final class Operator implements AutoCloseable {
     endpoint.start();
     watch.start(intake);
     webhook.start();
-    campaign.begin(intake::lead, lost);
+    campaign.begin(() -> Thread.ofVirtual().name("lead").start(this::leadOnceListed), lost);
+  }
+
+  /** A pass before that is only put off; if lists do not come, it is the passes that say so. */
+  private void leadOnceListed() {
+    long end = System.nanoTime() + LISTING.toNanos();
+    try {
+      while (!watch.synced() && System.nanoTime() - end < 0) {
+        LockSupport.parkNanos(GLANCE.toNanos());
+      }
+    } finally {
+      intake.lead();
+    }
   }
 
   /** Lets passes end, gives the lease up, and closes what is open. */

@@ -8,24 +8,21 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One virtual thread a pass, and one thread that wakes the queue.
  *
- * <p>The clock is looked at several times a second instead of being trusted with a long wait: it
- * may be set, and a machine may have slept.
+ * <p>The clock is looked at every second instead of being trusted with a long wait: it may be set,
+ * and a machine may have slept.
  */
 public final class VirtualThreadExecution implements Execution, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadExecution.class);
-  private static final long LOOK_EVERY_MS = 100;
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   /** Once interrupted, a pass still has to write its status. */
   private static final Duration INTERRUPT_AGAIN = Duration.ofSeconds(30);
@@ -35,12 +32,9 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
   private final Timekeeper time;
   private final Duration passTimeout;
   private final Duration drainTime;
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("acko-clock").factory());
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
   private final Set<Pass> passes = ConcurrentHashMap.newKeySet();
-  private final Future<?> looking;
+  private final Thread clock;
   private Instant looked = Instant.MIN;
 
   /** What is to be done when. */
@@ -57,9 +51,8 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
     this.time = time;
     this.passTimeout = passTimeout;
     this.drainTime = drainTime;
-    looking =
-        clock.scheduleWithFixedDelay(
-            this::look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+    clock = Thread.ofPlatform().daemon().name("acko-clock").unstarted(this::keepLooking);
+    clock.start();
   }
 
   @Override
@@ -71,7 +64,10 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
 
   @Override
   public void wakeAt(Instant at, Runnable wake) {
-    alarm.set(Optional.of(new Alarm(at, wake)));
+    Optional<Alarm> before = alarm.getAndSet(Optional.of(new Alarm(at, wake)));
+    if (before.filter(earlier -> !earlier.at().isAfter(at)).isEmpty()) {
+      LockSupport.unpark(clock);
+    }
   }
 
   /** How many passes are under way. */
@@ -79,11 +75,9 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
     return passes.size();
   }
 
-  /**
-   * Whether the queue is still woken: an {@link Error} ends that for good, though not the thread.
-   */
+  /** Whether the queue is still woken: an {@link Error} ends that for good. */
   public boolean ticking() {
-    return !clock.isShutdown() && !looking.isDone();
+    return clock.isAlive() && !clock.isInterrupted();
   }
 
   private void run(ClusterKey key, Runnable work) {
@@ -94,6 +88,22 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
     } finally {
       passes.removeIf(pass -> pass.thread().equals(Thread.currentThread()));
     }
+  }
+
+  private void keepLooking() {
+    while (!clock.isInterrupted()) {
+      look();
+      LockSupport.parkNanos(untilNextLook().toNanos());
+    }
+  }
+
+  private Duration untilNextLook() {
+    return alarm
+        .get()
+        .map(next -> Duration.between(time.now(), next.at()))
+        .filter(left -> left.compareTo(LOOK_EVERY) < 0)
+        .map(left -> left.isNegative() ? Duration.ZERO : left)
+        .orElse(LOOK_EVERY);
   }
 
   private void look() {
@@ -127,7 +137,7 @@ public final class VirtualThreadExecution implements Execution, AutoCloseable {
   /** Lets the passes under way come to their end, and interrupts those that do not in time. */
   @Override
   public void close() {
-    clock.shutdownNow();
+    clock.interrupt();
     await(drainTime);
     passes.forEach(pass -> pass.thread().interrupt());
     await(AFTER_INTERRUPT);

@@ -47,7 +47,7 @@ class BenchmarkTest {
     assertThat(writes(figures, "idle for " + IDLE_SECONDS + " s")).isZero();
     assertThat(figures.fleets()).allMatch(fleet -> fleet.idle().cost().writes() == 0);
     assertThat(figures.fleets()).allMatch(fleet -> fleet.creation().cost().writes() > 0);
-    assertThat(figures.start()).isPositive();
+    assertThat(figures.start().firstPass()).isPositive();
     assertThat(page.lines()).anyMatch(line -> line.startsWith("| create three nodes |"));
   }
 

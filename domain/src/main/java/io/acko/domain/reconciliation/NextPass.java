@@ -36,6 +36,9 @@ final class NextPass {
   /** How often the servers of a settled cluster are asked. */
   static final Duration SERVERS_SETTLED = Duration.ofMinutes(1);
 
+  /** Settled clusters are looked at together, at multiples of this. */
+  private static final Duration ROUND = Duration.ofSeconds(15);
+
   private NextPass() {}
 
   static Requeue of(
@@ -128,11 +131,17 @@ final class NextPass {
 
   private static Requeue servers(Decision decision, ClusterStatus status, Instant now) {
     if (StatusPolicy.isSettled(status, decision.observed().resource().spec(), decision.course())) {
-      return Requeue.at(now.plus(SERVERS_SETTLED));
+      return Requeue.at(inCompany(now.plus(SERVERS_SETTLED)));
     }
     boolean anyServes =
         decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.serves());
     return anyServes ? Requeue.at(now.plus(settlingWait(status, now))) : Requeue.ON_CHANGE;
+  }
+
+  /** To wake a processor for one cluster costs several times what its pass does. */
+  private static Instant inCompany(Instant latest) {
+    long second = latest.getEpochSecond();
+    return Instant.ofEpochSecond(second - Math.floorMod(second, ROUND.toSeconds()));
   }
 
   /**

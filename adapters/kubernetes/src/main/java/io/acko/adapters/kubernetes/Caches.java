@@ -99,8 +99,9 @@ final class Caches {
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
     Function<PersistentVolumeClaim, List<String>> instance = Caches::instance;
     claims.addIndexers(Map.of(BY_INSTANCE, instance));
-    informers.keySet().stream().filter(served::isServed).forEach(this::begin);
+    // First and alone: the lists then share its connection instead of making one each.
     invite(handler);
+    informers.keySet().stream().filter(served::isServed).forEach(this::begin);
   }
 
   private void begin(ObjectKind kind) {

@@ -1,33 +1,55 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.ClusterMapping;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Turns cached objects into observed ones, each version of an object once. */
 final class ConversionCache {
   private final Documents documents;
-  private final Map<String, ObservedObject> latest = new ConcurrentHashMap<>();
+  private final Map<String, Converted> latest = new ConcurrentHashMap<>();
+
+  private record Converted(String version, Object value) {}
 
   ConversionCache(Documents documents) {
     this.documents = documents;
   }
 
   ObservedObject read(ObjectKind kind, HasMetadata object) {
+    return once(object, ObservedObject.class, () -> convert(kind, object));
+  }
+
+  ClusterResource cluster(GenericKubernetesResource cluster) {
+    return once(cluster, ClusterResource.class, () -> ClusterMapping.read(cluster));
+  }
+
+  ObservedPod pod(Pod pod) {
+    return once(pod, ObservedPod.class, () -> PodReading.of(pod));
+  }
+
+  private <T> T once(HasMetadata object, Class<T> type, Supplier<T> conversion) {
     ObjectMeta meta = object.getMetadata();
-    ObservedObject known = latest.get(meta.getUid());
-    if (known != null && known.version().text().equals(meta.getResourceVersion())) {
-      return known;
+    Converted known = latest.get(meta.getUid());
+    if (known != null
+        && known.version().equals(meta.getResourceVersion())
+        && type.isInstance(known.value())) {
+      return type.cast(known.value());
     }
-    ObservedObject read = convert(kind, object);
-    latest.put(meta.getUid(), read);
+    T read = conversion.get();
+    latest.put(meta.getUid(), new Converted(meta.getResourceVersion(), read));
     return read;
   }
 

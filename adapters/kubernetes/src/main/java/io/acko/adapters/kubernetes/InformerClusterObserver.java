@@ -1,6 +1,5 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.crd.ClusterMapping;
 import io.acko.application.port.ClusterObserver;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;
@@ -59,19 +58,20 @@ final class InformerClusterObserver implements ClusterObserver {
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
     return caches
         .cluster(key)
-        .map(ClusterMapping::read)
+        .map(conversions::cluster)
         .map(resource -> resource.withSizeWrites(caches.sizeWrites(resource.uid())))
         .<Sighting>map(resource -> new Seen(view(resource, caches, seenUpTo)))
         .orElseGet(Gone::new);
   }
 
   /** A cluster with its pods alone. */
-  static ObservedCluster glance(GenericKubernetesResource cluster, Caches caches) {
-    ClusterResource resource = ClusterMapping.read(cluster);
+  static ObservedCluster glance(
+      GenericKubernetesResource cluster, Caches caches, ConversionCache conversions) {
+    ClusterResource resource = conversions.cluster(cluster);
     return new ObservedCluster(
         resource,
         Collections.emptySortedMap(),
-        pods(resource.uid(), caches),
+        pods(resource.uid(), caches, conversions),
         Collections.emptySortedMap(),
         Map.of());
   }
@@ -81,7 +81,7 @@ final class InformerClusterObserver implements ClusterObserver {
     return new ObservedCluster(
             resource,
             objects(resource, caches),
-            pods(resource.uid(), caches),
+            pods(resource.uid(), caches, conversions),
             Collections.emptySortedMap(),
             seenUpTo)
         .withUnserved(caches.unserved())
@@ -103,10 +103,10 @@ final class InformerClusterObserver implements ClusterObserver {
     return objects;
   }
 
-  private static List<ObservedPod> pods(Uid cluster, Caches caches) {
+  private static List<ObservedPod> pods(Uid cluster, Caches caches, ConversionCache conversions) {
     return caches
         .podsOf(cluster)
-        .map(PodReading::of)
+        .map(conversions::pod)
         .sorted(Comparator.comparing(ObservedPod::name))
         .toList();
   }

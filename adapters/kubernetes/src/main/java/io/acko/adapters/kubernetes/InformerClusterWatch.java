@@ -98,7 +98,10 @@ final class InformerClusterWatch implements ClusterWatch {
   public List<ObservedCluster> clusters() {
     return all().stream()
         .flatMap(
-            caches -> caches.clusters().map(one -> InformerClusterObserver.glance(one, caches)))
+            caches ->
+                caches
+                    .clusters()
+                    .map(one -> InformerClusterObserver.glance(one, caches, conversions)))
         .filter(cluster -> isSelected(cluster.resource().key()))
         .toList();
   }

@@ -19,6 +19,7 @@ record Meters(PrometheusRegistry registry) {
         .name(stem(metric))
         .help(metric.help())
         .labelNames(labels(metric))
+        .withoutExemplars()
         .register(registry);
   }
 
@@ -27,6 +28,7 @@ record Meters(PrometheusRegistry registry) {
         .name(metric.text())
         .help(metric.help())
         .labelNames(labels(metric))
+        .withoutExemplars()
         .register(registry);
   }
 
@@ -38,6 +40,7 @@ record Meters(PrometheusRegistry registry) {
         .labelNames(labels(metric))
         .classicExponentialUpperBounds(FIRST_BUCKET, 2, BUCKETS)
         .classicOnly()
+        .withoutExemplars()
         .register(registry);
   }
 

@@ -124,7 +124,7 @@ final class SizeRules {
   }
 
   private static Stream<Spot> aboveCopies(Subject subject) {
-    ClusterSpec spec = ClusterSpec.read(subject.spec().value().asMap());
+    ClusterSpec spec = subject.cluster();
     return subject
         .spec()
         .at("maxUnavailable")

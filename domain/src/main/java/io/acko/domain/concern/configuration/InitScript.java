@@ -31,7 +31,7 @@ final class InitScript {
       text=$(cat "$source_file")
       seal=$(cat "${source_file%/*}/HASH_KEY" || true)
       hash=${seal%% *}
-      # A file that somebody has edited is that of no wish.
+      # A file that somebody has edited is of no wish.
       if [ -n "$seal" ] && digest=$(sha256sum < "$source_file") &&
         [ "${digest:0:16}" != "${seal##* }" ]; then
         hash=${digest:0:16}
