@@ -51,22 +51,20 @@ final class Settling {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
     Transition transition = transition(decision, outcomes, now);
-    List<Notice> deeds = notices(decision, outcomes, transition);
+    List<Notice> deeds = deeds(decision, outcomes);
+    List<Notice> news = new ArrayList<>();
+    for (BreakerEvent event : transition.events()) {
+      // On an old view the breaker may have opened again long since (swarm 449).
+      (event instanceof BreakerEvent.ClosedAgain ? news : deeds)
+          .add(NoticePolicy.of(event, resource, decision.breaker().input().text()));
+    }
     if (decision.course() instanceof Course.Deleting(List<Awaited> awaited)) {
       Optional<ClusterStatus> told = StatusPolicy.leaving(resource.status(), awaited, now);
-      return new Settlement(deeds, List.of(), told, List.of(), NextPass.ofDeletion(outcomes, now));
+      return new Settlement(deeds, news, told, List.of(), NextPass.ofDeletion(outcomes, now));
     }
-    PassResult result =
-        new PassResult(
-            told(decision, transition),
-            waiting(decision.course(), outcomes),
-            changes(decision, outcomes),
-            transition.next(),
-            Outcomes.cameThrough(decision, outcomes) ? decision.accomplished() : decision.ledger(),
-            decision.warnings(),
-            now);
+    PassResult result = result(decision, outcomes, transition, now);
     ClusterStatus status = statusPolicy.compose(result);
-    List<Notice> news = new ArrayList<>(NoticePolicy.of(resource, status));
+    news.addAll(NoticePolicy.of(resource, status));
     NoticePolicy.ofAccess(result).ifPresent(news::add);
     Requeue requeue =
         NextPass.of(decision, outcomes, transition.next(), status, now)
@@ -79,6 +77,18 @@ final class Settling {
         later ? Optional.empty() : Optional.of(status),
         handledForce(decision),
         later ? requeue.or(Requeue.at(now.plus(patience))) : requeue);
+  }
+
+  private static PassResult result(
+      Decision decision, List<StepOutcome> outcomes, Transition transition, Instant now) {
+    return new PassResult(
+        told(decision, transition),
+        waiting(decision.course(), outcomes),
+        changes(decision, outcomes),
+        transition.next(),
+        Outcomes.cameThrough(decision, outcomes) ? decision.accomplished() : decision.ledger(),
+        decision.warnings(),
+        now);
   }
 
   /**
@@ -154,8 +164,7 @@ final class Settling {
     return new Transition(breaker, List.of());
   }
 
-  private static List<Notice> notices(
-      Decision decision, List<StepOutcome> outcomes, Transition transition) {
+  private static List<Notice> deeds(Decision decision, List<StepOutcome> outcomes) {
     List<Notice> notices = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
@@ -167,9 +176,6 @@ final class Settling {
         NoticePolicy.of(decision.plan().steps().get(i), version, decision.observed())
             .ifPresent(notices::add);
       }
-    }
-    for (BreakerEvent event : transition.events()) {
-      notices.add(NoticePolicy.of(event, resource, input));
     }
     return notices;
   }

@@ -26,8 +26,8 @@ public final class CustodyPolicy implements Concern {
       "may not wake where its records are; change its storage only while the cluster is awake,"
           + " and let that roll end before it hibernates";
   private static final String THINNED =
-      "is to have one copy and fewer pods, so each pod that leaves takes its share of the"
-          + " records along; keep two copies and two pods";
+      "is to have one copy while pods leave, each of which would take its share of the"
+          + " records along; keep two copies";
 
   @Override
   public Verdict examine(Situation situation) {
@@ -65,7 +65,8 @@ public final class CustodyPolicy implements Concern {
 
   /** The gate would ask too, but only when the second copies are gone already. */
   private static Stream<String> thinned(Situation situation) {
-    return Formation.of(situation.observed()).pods().size() <= situation.spec().size()
+    return Formation.of(situation.observed()).sets().stream()
+            .allMatch(set -> set.replicas() <= set.target())
         ? Stream.empty()
         : files(situation)
             .flatMap(Factors.of(situation.spec())::singleUnlike)

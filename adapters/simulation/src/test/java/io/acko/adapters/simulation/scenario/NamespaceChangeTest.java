@@ -139,7 +139,7 @@ class NamespaceChangeTest {
     stage.user().delete(Kinds.POD, "demo-0-1");
     stage.world().run(LONG_ENOUGH);
 
-    assertThat(status().phaseReason()).contains("one copy and fewer pods");
+    assertThat(status().phaseReason()).contains("one copy while pods leave");
     stage.user().sheet().size(4);
     stage.user().applySheet();
     assertWhole();
