@@ -13,6 +13,8 @@
   <properties>
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
     <image.base>eclipse-temurin:25-jre</image.base>
+    <image.built>acko-sbom.json</image.built>
+    <image.sharing>-Xshare:auto</image.sharing>
     <skipTests>false</skipTests>
   </properties>
 
@@ -277,6 +279,7 @@
             <mainClass>io.acko.bootstrap.Main</mainClass>
             <jvmFlags>
               <jvmFlag>@/opt/acko/jvm.options</jvmFlag>
+              <jvmFlag>${image.sharing}</jvmFlag>
             </jvmFlags>
             <!-- A star in a class path is whatever order a file system has; a trained cache wants one order. -->
             <expandClasspathDependencies>true</expandClasspathDependencies>
@@ -302,7 +305,7 @@
               <path>
                 <from>${project.build.directory}</from>
                 <into>/opt/acko</into>
-                <includes>acko-sbom.json</includes>
+                <includes>${image.built}</includes>
               </path>
               <path>
                 <from>${project.basedir}/..</from>
@@ -365,5 +368,16 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The image with the cache that image/train has made for it. -->
+      <id>trained</id>
+      <properties>
+        <image.built>acko-sbom.json,acko.aot</image.built>
+        <image.sharing>-XX:AOTCache=/opt/acko/acko.aot</image.sharing>
+      </properties>
+    </profile>
+  </profiles>
 
 </project>

@@ -100,10 +100,32 @@ class ImageIT {
 
     Shell.Result trained = container.change(line("RUN "));
     assertThat(trained.code()).as(trained.out()).isZero();
-    List<String> fromThenOn = new ArrayList<>(line("ENTRYPOINT "));
-    fromThenOn.add(1, "-XX:AOTMode=on"); // else what does not fit is passed over
-    fromThenOn.add("--version");
-    assertThat(container.asItsUser(fromThenOn)).isEqualTo(told);
+    assertThat(versionByItsCache(container)).isEqualTo(told);
+  }
+
+  @Test
+  void aCacheThatWasMadeWithoutAnEngineFitsIt() throws IOException, InterruptedException {
+    Container.assumeAvailable();
+    Path root = Files.createDirectory(folder.resolve("trained"));
+    Container container = Container.of(image, root);
+
+    Shell.Result trained =
+        new Shell(folder)
+            .run(
+                Path.of("image", "train").toAbsolutePath().toString(),
+                BUILT.resolve("first.tar").toString(),
+                root.resolve("opt/acko/acko.aot").toString());
+
+    assertThat(trained.code()).as(trained.out()).isZero();
+    assertThat(versionByItsCache(container)).isEqualTo(container.run("--version"));
+  }
+
+  private static Shell.Result versionByItsCache(Container container)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(line("ENTRYPOINT "));
+    command.add(1, "-XX:AOTMode=on"); // else what does not fit is passed over
+    command.add("--version");
+    return container.asItsUser(command);
   }
 
   /** The words of a line in the file that makes another image of this one. */
