@@ -10,8 +10,10 @@ public interface LatestVersions {
   /**
    * In which versions a cluster, its StatefulSets and its pods are stored at this moment; none if
    * there is no such cluster. Never throws.
+   *
+   * @param seen what a view shows; such a StatefulSet is found even if its label was changed
    */
-  Latest of(ClusterKey key);
+  Latest of(ClusterKey key, Versions seen);
 
   /** What came of it. */
   sealed interface Latest {}

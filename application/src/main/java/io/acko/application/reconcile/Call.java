@@ -11,6 +11,8 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.live.SettingsInquiry;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.Versions;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +64,11 @@ public sealed interface Call {
   record Rehearse(ClusterResource owner, List<Step.Apply> steps) implements Call {}
 
   /** Read past all caches what a disruption rests on; answered by {@link Answer.Rechecked}. */
-  record Recheck() implements Call {}
+  record Recheck(Versions seen) implements Call {
+    static Recheck of(ObservedCluster view) {
+      return new Recheck(Versions.of(view));
+    }
+  }
 
   /** Run a step against the API server; answered by {@link Answer.Ran}. */
   record Write(ClusterResource owner, Step.OnObject step) implements Call {}

@@ -106,7 +106,7 @@ public final class ReconcileCluster {
       case Call.Synchronise(var owner, var step, var known) ->
           fenced(() -> access.change(owner, step.change(), known));
       case Call.Rehearse(var owner, var steps) -> new Answer.Rehearsed(refusals(owner, steps));
-      case Call.Recheck _ -> new Answer.Rechecked(latest.of(key));
+      case Call.Recheck(var seen) -> new Answer.Rechecked(latest.of(key, seen));
       case Call.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
       case Call.Instruct(var step, var within) -> fenced(() -> instruct(step, within));
       case Call.Publish(var resource, var version, var status) ->

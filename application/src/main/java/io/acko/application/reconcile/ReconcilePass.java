@@ -183,7 +183,7 @@ public final class ReconcilePass {
     }
     boolean doubted = memory.watermark().hasGoneBack(cluster);
     if (steps.stream().anyMatch(step -> doubted || step.restsOnTheView())) {
-      ahead.add(new Call.Recheck());
+      ahead.add(Call.Recheck.of(cluster));
       reassure(owner);
     }
     steps.forEach(step -> ahead.add(Call.of(owner, step, memory.login())));

@@ -87,7 +87,7 @@ public abstract class LatestVersionsContract {
   }
 
   private Versions read(ClusterResource cluster) {
-    assertThat(latest().of(cluster.key())).isInstanceOf(Stored.class);
-    return ((Stored) latest().of(cluster.key())).versions();
+    assertThat(latest().of(cluster.key(), Versions.NONE)).isInstanceOf(Stored.class);
+    return ((Stored) latest().of(cluster.key(), Versions.NONE)).versions();
   }
 }

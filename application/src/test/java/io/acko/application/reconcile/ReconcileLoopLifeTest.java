@@ -121,7 +121,7 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
         new ReconcileCluster(
             new Reconciliation("test", BreakerPolicy.DEFAULT),
             key -> observer.observe(key),
-            _ -> new LatestVersions.Stored(Versions.NONE),
+            (_, _) -> new LatestVersions.Stored(Versions.NONE),
             (_, _) -> new TreeMap<>(),
             new ObedientServers(),
             new NoAccess(),

@@ -141,7 +141,7 @@ class ReconcileLoopTest {
         _ ->
             new ClusterObserver.Seen(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), 3, 3)),
-        _ -> new LatestVersions.Stored(Versions.NONE),
+        (_, _) -> new LatestVersions.Stored(Versions.NONE),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),
         new NoAccess(),

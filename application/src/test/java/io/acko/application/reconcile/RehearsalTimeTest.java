@@ -53,7 +53,7 @@ class RehearsalTimeTest {
     return new ReconcileCluster(
         new Reconciliation("test", BreakerPolicy.DEFAULT),
         _ -> new ClusterObserver.Seen(cluster),
-        _ -> new LatestVersions.Stored(Versions.of(cluster)),
+        (_, _) -> new LatestVersions.Stored(Versions.of(cluster)),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),
         new NoAccess(),

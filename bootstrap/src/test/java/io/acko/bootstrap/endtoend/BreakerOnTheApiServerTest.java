@@ -73,10 +73,7 @@ class BreakerOnTheApiServerTest {
 
   private static void staysQuiet(Rig rig, ControlPlane controlPlane) throws InterruptedException {
     AuditLog.Mark quiet = controlPlane.auditLog().mark();
-    for (int minute = 0; minute < 10; minute++) {
-      rig.clock.forward(Duration.ofMinutes(1));
-      Thread.sleep(400);
-    }
+    IdleMinutes.pass(rig, 10);
     assertThat(rig.writes(quiet)).isEmpty();
     assertThat(rig.events("PermanentError")).hasSize(1);
   }

@@ -78,7 +78,7 @@ class FirstClusterTest {
                 .withName("memory-3-0-config")
                 .get()
                 .getData())
-        .containsOnlyKeys("aerospike.conf", "aerospike-init.sh");
+        .containsOnlyKeys("aerospike.conf", "aerospike-init.sh", "config-hash");
     assertThat(
             rig.client
                 .policy()

@@ -11,7 +11,9 @@ import java.util.List;
 /** Minutes of the operator's clock in which nothing is to be written. */
 final class IdleMinutes {
   private static final int MINUTES = 5;
-  private static final long PAUSE_MILLIS = 400;
+
+  /** The operator looks at its clock once a second. */
+  private static final long PAUSE_MILLIS = 1_100;
 
   private IdleMinutes() {}
 
@@ -23,10 +25,15 @@ final class IdleMinutes {
 
   private static List<AuditEntry> written(Rig rig) throws InterruptedException {
     AuditLog.Mark quiet = rig.controlPlane.auditLog().mark();
-    for (int minute = 0; minute < MINUTES; minute++) {
+    pass(rig, MINUTES);
+    return rig.writes(quiet);
+  }
+
+  /** Lets them go by, each with its pass. */
+  static void pass(Rig rig, int minutes) throws InterruptedException {
+    for (int minute = 0; minute < minutes; minute++) {
       rig.clock.forward(Duration.ofMinutes(1));
       Thread.sleep(PAUSE_MILLIS);
     }
-    return rig.writes(quiet);
   }
 }

@@ -8,7 +8,6 @@ import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Values that the API server drops, fills in or spells anew must not look like drift. */
@@ -44,10 +43,7 @@ class ValuesTheServerDropsTest {
       rig.awaitPhase(NAME, "Completed");
       Thread.sleep(2000);
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
-      for (int minute = 0; minute < 5; minute++) {
-        rig.clock.forward(Duration.ofMinutes(1));
-        Thread.sleep(500);
-      }
+      IdleMinutes.pass(rig, 5);
       assertThat(rig.writes(quiet)).isEmpty();
     }
   }

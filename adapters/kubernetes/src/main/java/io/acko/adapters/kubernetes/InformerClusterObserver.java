@@ -78,14 +78,11 @@ final class InformerClusterObserver implements ClusterObserver {
 
   private ObservedCluster view(
       ClusterResource resource, Caches caches, Map<ObjectKind, ResourceVersion> seenUpTo) {
+    List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
     return new ObservedCluster(
-            resource,
-            objects(resource, caches),
-            pods(resource.uid(), caches, conversions),
-            Collections.emptySortedMap(),
-            seenUpTo)
+            resource, objects(resource, caches), pods, Collections.emptySortedMap(), seenUpTo)
         .withUnserved(caches.unserved())
-        .withHosts(waiting.hosts(caches.podsOf(resource.uid())));
+        .withHosts(waiting.hosts(pods));
   }
 
   private SortedMap<ObjectRef, ObservedObject> objects(ClusterResource cluster, Caches caches) {

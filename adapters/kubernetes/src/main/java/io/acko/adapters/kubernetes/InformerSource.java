@@ -104,15 +104,20 @@ final class InformerSource {
     TreeMap<String, String> versions = new TreeMap<>();
     String next = "";
     do {
-      GenericKubernetesResourceList page = page(kind, next);
+      GenericKubernetesResourceList page = page(kind, next, PAGE);
       page.getItems().forEach(one -> versions.put(Caches.name(one), Caches.version(one)));
       next = Optional.ofNullable(page.getMetadata().getContinue()).orElse("");
     } while (!next.isEmpty());
     return versions;
   }
 
-  private GenericKubernetesResourceList page(ObjectKind kind, String next) {
-    ListOptionsBuilder options = new ListOptionsBuilder().withLimit(PAGE);
+  /** Lists one object at most; throws as the API server refuses. */
+  void glanceAt(ObjectKind kind) {
+    page(kind, "", 1);
+  }
+
+  private GenericKubernetesResourceList page(ObjectKind kind, String next, long limit) {
+    ListOptionsBuilder options = new ListOptionsBuilder().withLimit(limit);
     if (!next.isEmpty()) {
       options.withContinue(next);
     }

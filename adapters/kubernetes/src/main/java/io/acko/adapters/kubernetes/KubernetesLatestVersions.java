@@ -14,6 +14,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.Versions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -37,11 +38,13 @@ final class KubernetesLatestVersions implements LatestVersions {
   }
 
   @Override
-  public Latest of(ClusterKey key) {
+  public Latest of(ClusterKey key, Versions seen) {
     try {
       return switch (api.get(ApiPath.of(key))) {
         case Accepted(MapValue cluster) ->
-            listed(named(key, ObjectKind.POD), pods -> withSets(key, cluster, pods));
+            listed(
+                named(key, ObjectKind.POD),
+                pods -> withSets(key, seen, sets -> stored(key, cluster, sets, pods)));
         case Rejected gone when gone.code() == NOT_FOUND -> new Stored(Versions.NONE);
         case Rejected no -> unread(mapper.outcome(no));
         case Unanswered none -> unread(mapper.outcome(none));
@@ -51,16 +54,27 @@ final class KubernetesLatestVersions implements LatestVersions {
     }
   }
 
-  /** A set whose label somebody took off is still its cluster's; its pods tell of it. */
-  private Latest withSets(ClusterKey key, MapValue cluster, List<MapValue> pods) {
-    ObjectKind kind = ObjectKind.STATEFUL_SET;
-    List<MapValue> staying = pods.stream().filter(pod -> !isGoing(pod)).toList();
-    return listed(
-        named(key, kind),
-        sets ->
-            ownedBy(sets, staying).size() == staying.size()
-                ? stored(key, cluster, sets, pods)
-                : listed(labelled(key, kind, OURS), all -> stored(key, cluster, all, pods)));
+  private Latest withSets(ClusterKey key, Versions seen, Function<List<MapValue>, Latest> then) {
+    List<ObjectRef> known =
+        seen.all().keySet().stream().filter(ref -> ref.kind() == ObjectKind.STATEFUL_SET).toList();
+    return listed(named(key, ObjectKind.STATEFUL_SET), sets -> withStrayed(key, known, sets, then));
+  }
+
+  /** A set whose label somebody changed is still its cluster's, and is asked for by its name. */
+  private Latest withStrayed(
+      ClusterKey key,
+      List<ObjectRef> known,
+      List<MapValue> sets,
+      Function<List<MapValue>, Latest> then) {
+    List<MapValue> all = new ArrayList<>(sets);
+    for (ObjectRef ref : known) {
+      if (sets.stream().noneMatch(set -> ref(ref.kind(), set).equals(ref))
+          // One that cannot be read differs from the view, which permits nothing.
+          && api.get(ApiPath.of(key, ref)) instanceof Accepted(MapValue set)) {
+        all.add(set);
+      }
+    }
+    return then.apply(all);
   }
 
   private Latest stored(
@@ -104,10 +118,7 @@ final class KubernetesLatestVersions implements LatestVersions {
 
   /** Not those of its neighbours: after an upgrade all ask at once, and 200 took gigabytes. */
   private static ApiPath named(ClusterKey key, ObjectKind kind) {
-    return labelled(key, kind, OURS + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name());
-  }
-
-  private static ApiPath labelled(ClusterKey key, ObjectKind kind, String selector) {
+    String selector = OURS + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name();
     return ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural())
         .with("labelSelector", selector);
   }

@@ -20,14 +20,20 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 
 /** Looks up with one request each what no informer follows. */
 final class KubernetesSurveyor implements Surveyor {
   private static final int NOT_FOUND = 404;
-  private static final String PAGE = "500";
+
+  /** A node with its images and managed fields is some 100 kB here. */
+  private static final String PAGE = "50";
 
   private final ApiServer api;
   private final OneShot reader;
+
+  /** One dead host makes many clusters ask at once; each page is in memory thrice. */
+  private final Semaphore listings = new Semaphore(2, true);
 
   KubernetesSurveyor(ApiServer api, OneShot reader) {
     this.api = api;
@@ -39,7 +45,7 @@ final class KubernetesSurveyor implements Surveyor {
     TreeMap<ObjectRef, Lookup> objects = new TreeMap<>();
     inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Reading<List<MapValue>> nodes =
-        inquiry.machines() ? nodes() : new Reading.Unknown<>("not asked");
+        inquiry.machines() ? nodesInTurn() : new Reading.Unknown<>("not asked");
     TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
     for (String volume : inquiry.volumes()) {
       reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
@@ -75,6 +81,20 @@ final class KubernetesSurveyor implements Surveyor {
         body);
   }
 
+  private Reading<List<MapValue>> nodesInTurn() {
+    try {
+      listings.acquire();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new Reading.Unknown<>("others took too long to list the nodes");
+    }
+    try {
+      return nodes();
+    } finally {
+      listings.release();
+    }
+  }
+
   private Reading<List<MapValue>> nodes() {
     List<MapValue> nodes = new ArrayList<>();
     String next = "";
@@ -85,12 +105,17 @@ final class KubernetesSurveyor implements Surveyor {
           return new Reading.Unknown<>(why);
         }
         case Reading.Known<MapValue>(MapValue list) -> {
-          nodes.addAll(list.list("items").maps());
+          list.list("items").maps().forEach(node -> nodes.add(slim(node)));
           next = list.text("metadata", "continue").orElse("");
         }
       }
     } while (!next.isEmpty());
     return new Reading.Known<>(nodes);
+  }
+
+  private static MapValue slim(MapValue node) {
+    return OneShot.stripped(node)
+        .with("status", MapValue.EMPTY.with("conditions", node.map("status").list("conditions")));
   }
 
   private static SortedSet<String> open(List<MapValue> nodes) {

@@ -44,7 +44,7 @@ final class ServedKinds {
   /** Asks for a kind; whether the answer is another than the one before, if there was one. */
   boolean ask(ObjectKind kind) {
     try {
-      source.versions(kind);
+      source.glanceAt(kind);
       return learn(kind, true);
     } catch (KubernetesClientException no) {
       if (no.getCode() == NOT_FOUND || no.getCode() == FORBIDDEN) {

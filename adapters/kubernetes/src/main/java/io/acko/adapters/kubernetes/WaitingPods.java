@@ -2,12 +2,12 @@ package io.acko.adapters.kubernetes;
 
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.HostAddresses;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
-import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Asks the hosts of pods that wait for an address; no other host is read, none is listed or
@@ -21,17 +21,15 @@ final class WaitingPods {
   }
 
   /** What the hosts of those that wait say, by the names of the pods. */
-  SortedMap<String, Reading<HostAddresses>> hosts(Stream<Pod> pods) {
+  SortedMap<String, Reading<HostAddresses>> hosts(List<ObservedPod> pods) {
     TreeMap<String, Reading<HostAddresses>> hosts = new TreeMap<>();
-    pods.filter(pod -> PodReading.of(pod).awaitsAddresses())
-        .forEach(
-            pod ->
-                hosts.put(
-                    pod.getMetadata().getName(),
-                    Optional.ofNullable(pod.getSpec().getNodeName())
-                        .filter(name -> !name.isEmpty())
-                        .map(this::host)
-                        .orElseGet(() -> new Reading.Unknown<>("it has no host yet"))));
+    for (ObservedPod pod : pods) {
+      if (pod.awaitsAddresses()) {
+        hosts.put(
+            pod.name(),
+            pod.awaitsNode() ? new Reading.Unknown<>("it has no host yet") : host(pod.machine()));
+      }
+    }
     return hosts;
   }
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,8 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
             new OneShot(api(world.client()), new KubernetesFailureMapper()),
             world.client().getKubernetesSerialization());
 
-    Versions latest = ((LatestVersions.Stored) latest().of(cluster.key())).versions();
+    Versions latest =
+        ((LatestVersions.Stored) latest().of(cluster.key(), Versions.NONE)).versions();
 
     assertThat(((Seen) observer.observe(cluster.key())).cluster())
         .satisfies(view -> assertThat(Versions.of(view)).isEqualTo(latest));
@@ -85,7 +87,8 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
             .withConfig(world.client().getConfiguration())
             .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("noting", noting))
             .build()) {
-      assertThat(latest(noted).of(cluster.key())).isInstanceOf(LatestVersions.Stored.class);
+      assertThat(latest(noted).of(cluster.key(), Versions.NONE))
+          .isInstanceOf(LatestVersions.Stored.class);
     }
 
     assertThat(queries)
@@ -106,7 +109,8 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
                 .patch(ApiPath.of(cluster.key(), set.ref()), ApiServer.Form.MERGE_PATCH, patch))
         .isInstanceOf(ApiAnswer.Accepted.class);
 
-    assertThat(((LatestVersions.Stored) latest().of(cluster.key())).versions().all())
+    Versions seen = new Versions(new TreeMap<>(Map.of(set.ref(), set.version())));
+    assertThat(((LatestVersions.Stored) latest().of(cluster.key(), seen)).versions().all())
         .containsKey(set.ref())
         .hasSize(3);
   }
@@ -121,7 +125,7 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
                     .withRequestRetryBackoffLimit(0)
                     .build())
             .build()) {
-      assertThat(latest(nobody).of(new ClusterKey(world.namespace(), "demo")))
+      assertThat(latest(nobody).of(new ClusterKey(world.namespace(), "demo"), Versions.NONE))
           .isInstanceOfSatisfying(
               Unread.class,
               unread -> assertThat(unread.why().kind()).isEqualTo(FailureKind.TRANSIENT));

@@ -26,7 +26,7 @@ final class StoreLatestVersions implements LatestVersions {
   }
 
   @Override
-  public Latest of(ClusterKey key) {
+  public Latest of(ClusterKey key, Versions seen) {
     return new Stored(
         store.get(ObjectKey.of(key)).map(cluster -> versions(key, cluster)).orElse(Versions.NONE));
   }
