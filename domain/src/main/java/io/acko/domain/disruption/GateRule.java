@@ -126,6 +126,8 @@ public enum GateRule {
   PAST_KNOWN("PastNotKnown", PastRules::known, REPAIR),
   /** With who has left, some copy of every record is still among the others. */
   LOSSES_BEARABLE("TooManyNodesLost", NamespaceRules::losses, REPAIR),
+  /** Who serves in a cluster of its own has nothing that would end with it (chaos 83). */
+  STRAY_HAS_NOTHING("StrayHasRecords", Strays::records, REPAIR),
   /** As many nodes remain as there are to be copies, and as servers want for a cluster. */
   NODES_REMAIN("TooFewNodesRemain", NamespaceRules::nodes, REMOVAL),
   /** The others have room for what the leaving one holds. */

@@ -2,8 +2,11 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNode;
+import io.acko.domain.sleep.Forgetful;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Servers that serve and are in another cluster than all the others, as after a change of the
@@ -28,6 +31,33 @@ public final class Strays {
         && others.size() == 1
         && others.getFirst().filter(key -> !key.equals(NO_CLUSTER)).isPresent()
         && !others.getFirst().equals(own);
+  }
+
+  /** What clients wrote to one, as during a split of the network, is nowhere else. */
+  static List<String> records(Scene scene) {
+    ObservedCluster observed = scene.observed();
+    return scene.subjects().stream()
+        .filter(pod -> isStray(observed, pod) && !ShutOut.isShutOut(observed, pod))
+        .flatMap(
+            pod ->
+                Forgetful.namespaces(scene.spec(), observed.resource().names()).stream()
+                    .filter(name -> !scene.consent().covers(name) && !isEmpty(observed, pod, name))
+                    .map(
+                        name ->
+                            pod
+                                + " is in a cluster of its own and may have records of namespace "
+                                + name
+                                + " that no other has; let it find the others, or "
+                                + Consent.how(name)))
+        .toList();
+  }
+
+  private static boolean isEmpty(ObservedCluster observed, String pod, String name) {
+    return observed
+        .node(pod)
+        .then(ObservedNode::namespaces)
+        .map(all -> Stream.ofNullable(all.get(name)).allMatch(one -> one.masterObjects().is(0L)))
+        .is(true);
   }
 
   private static Optional<String> key(ObservedCluster observed, String pod) {

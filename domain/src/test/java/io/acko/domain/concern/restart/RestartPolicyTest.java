@@ -13,6 +13,7 @@ import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Plan;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.disruption.Consent;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Undertaking;
@@ -276,6 +277,21 @@ class RestartPolicyTest {
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
   }
 
+  @Test
+  void oneThatWasWrittenToWhileAstrayIsTakenOnlyByConsent() {
+    SmallWorld world = changed(3);
+    assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-2");
+    astray(world, "demo-0-2");
+    world.pod("demo-0-2").answers().set("namespace/test/master_objects", "13");
+
+    world.wanting(Clusters.spec(3));
+
+    assertThat(takenWithin(world, Duration.ofMinutes(5))).isEmpty();
+    assertThat(world.status().phaseReason()).contains("demo-0-2 is in a cluster of its own");
+    world.annotate(Consent.ANNOTATION, "test");
+    assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-2");
+  }
+
   private static void astray(SmallWorld world, String pod) {
     world.born(pod, 0, "0").server(ServerContainer.RUNNING);
     world.joined("5EEE");
@@ -286,6 +302,7 @@ class RestartPolicyTest {
     world
         .pod(pod)
         .answers()
+        .set("namespace/test/master_objects", "0")
         .set("statistics/cluster_key", "A10E")
         .set("statistics/cluster_size", "1");
   }

@@ -193,6 +193,14 @@ public final class Fabric implements Change.Listener {
         .ifPresent(found -> mesh.stop(found.server(), false, now()));
   }
 
+  /** The process in a pod goes on for so long, whatever becomes of the pod. */
+  public void outlive(StoredObject pod, Duration time) {
+    Running left = running.remove(pod.uid().text());
+    if (left != null) {
+      world.after(time, () -> mesh.stop(left.server(), true, now()));
+    }
+  }
+
   /** Only a pod that is asked to go has time to write down what it has. */
   private void stop(StoredObject pod) {
     Running ended = running.remove(pod.uid().text());

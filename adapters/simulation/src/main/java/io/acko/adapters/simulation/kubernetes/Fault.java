@@ -40,6 +40,20 @@ public record Fault(ApiAnswer answer, boolean applied) {
     return new Fault(ApiAnswer.Refused.because(403, "Forbidden", "injected"), false);
   }
 
+  /** The definition of the kind is not served, as while it is being replaced. */
+  public static Fault undefined() {
+    return new Fault(
+        ApiAnswer.Refused.because(
+            404, "NotFound", "the server could not find the requested resource"),
+        false);
+  }
+
+  /** A webhook that has to be asked does not answer. */
+  public static Fault webhookDown() {
+    return new Fault(
+        ApiAnswer.Refused.because(500, "InternalError", "failed calling webhook"), false);
+  }
+
   public static Fault timeout() {
     return new Fault(new ApiAnswer.Silence("no answer in time"), false);
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Binds pods to hosts: room for so many pods each, claims bound, at most one where asked. */
+/** Binds pods to the open host that has fewest: claims bound, at most one where asked. */
 final class Scheduler implements Change.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 

@@ -3,14 +3,17 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Writes that go wrong for a while or so many times, whatever they are about. */
+/** Writes that go wrong for a while or so many times. */
 final class AnswerFaults implements ApiFront.FaultSource {
   private int timeouts;
   private int resets;
   private boolean lateReset;
   private boolean forbidden;
+  private final Map<String, Fault> byKind = new TreeMap<>();
 
   /** Lets so many of the next calls end at a gateway, after they took effect. */
   void gatewayTimeouts(int times) {
@@ -28,7 +31,14 @@ final class AnswerFaults implements ApiFront.FaultSource {
     forbidden = now;
   }
 
+  /** Every write of a kind is answered so, until what is returned has run. */
+  Runnable refuse(String kind, Fault fault) {
+    byKind.put(kind, fault);
+    return () -> byKind.remove(kind);
+  }
+
   void end() {
+    byKind.clear();
     timeouts = 0;
     resets = 0;
     forbidden = false;
@@ -47,6 +57,6 @@ final class AnswerFaults implements ApiFront.FaultSource {
       resets--;
       return Optional.of(lateReset ? Fault.reset().althoughApplied() : Fault.reset());
     }
-    return Optional.empty();
+    return Optional.ofNullable(byKind.get(key.kind()));
   }
 }

@@ -24,13 +24,12 @@ final class PromiseCourse {
   private static final int MOST_PODS = 4;
 
   /**
-   * All but what takes nodes away, which is for {@link Mishaps} with one at a time, and what lets
-   * clients write to two clusters that then become one: of two such writes Community Edition keeps
-   * one, whatever an operator does.
+   * What befalls the operator. Not what takes nodes away, which is for {@link Mishaps} with one at
+   * a time, nor what lets clients write to two clusters that then become one: of two such writes
+   * Community Edition keeps one, whatever an operator does.
    */
   private static final Set<Family> HARMLESS =
-      EnumSet.complementOf(
-          EnumSet.of(Family.HOST_LOST, Family.HOST_DRAINED, Family.NAMES_UNRESOLVED));
+      EnumSet.range(Family.WATCH_DROPPED, Family.CLOCK_STOPS);
 
   private final Stage stage;
   private final World world;

@@ -1,8 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Evictions;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
@@ -10,7 +9,6 @@ import io.acko.adapters.simulation.world.RandomStream;
 import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ObjectKind;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -27,15 +25,14 @@ final class WorldFaults {
   private static final double OFTENEST = 15;
   private static final double RAREST = 240;
   private static final List<ObjectKind> KINDS = ObjectKind.followed();
-  private static final Duration LONGEST_LOSS = Duration.ofMinutes(5);
   private static final Duration LEASE = Duration.ofSeconds(15);
 
   private final Stage stage;
   private final World world;
   private final AnswerFaults answers = new AnswerFaults();
+  private final HostFaults hosts;
   private final long pace;
   private boolean over;
-  private Instant shown = Instant.MIN;
 
   /** What may go wrong. */
   enum Family {
@@ -55,7 +52,12 @@ final class WorldFaults {
     CLOCK_STOPS,
     HOST_LOST,
     HOST_DRAINED,
-    NAMES_UNRESOLVED
+    NAMES_UNRESOLVED,
+    HOSTS_FULL,
+    SERVER_CUT_OFF,
+    POD_DELETED_BY_FORCE,
+    WEBHOOK_DOWN,
+    DEFINITION_UNSERVED
   }
 
   /**
@@ -64,6 +66,7 @@ final class WorldFaults {
   WorldFaults(Stage stage, long pace) {
     this.stage = stage;
     this.pace = pace;
+    this.hosts = new HostFaults(stage);
     this.world = stage.world();
     stage.kubernetes().front().add(answers);
   }
@@ -81,7 +84,7 @@ final class WorldFaults {
     watches.connectToOneBehind(Duration.ZERO);
     watches.repeat(0);
     watches.coalesce(false);
-    stage.fabric().mesh().resolveNoNames(world.now().toEpochMilli());
+    resolveNoNames(Duration.ZERO);
     stage.operator().slowDownBy(() -> Duration.ZERO);
     if (stage.operator().clock().settings() > 0) {
       stage.operator().clock().set(Duration.ZERO);
@@ -90,7 +93,7 @@ final class WorldFaults {
 
   /** Whether what has gone wrong has also shown by now. */
   boolean haveShown() {
-    return !world.now().isBefore(shown);
+    return hosts.haveShown();
   }
 
   private void begin(Family family) {
@@ -146,13 +149,15 @@ final class WorldFaults {
         operator.clock().stop();
         world.after(span, () -> operator.clock().set(Duration.ZERO));
       }
-      case HOST_LOST -> anyPod(chance).forEach(this::loseHostOf);
-      case HOST_DRAINED -> anyPod(chance).forEach(this::drain);
-      case NAMES_UNRESOLVED ->
-          stage
-              .fabric()
-              .mesh()
-              .resolveNoNames(world.now().plus(span.multipliedBy(4)).toEpochMilli());
+      case HOST_LOST -> anyPod(chance).forEach(hosts::lose);
+      case HOST_DRAINED -> anyPod(chance).forEach(hosts::drain);
+      case HOSTS_FULL -> hosts.leaveNoRoom(span);
+      case SERVER_CUT_OFF -> anyPod(chance).forEach(pod -> hosts.cutOff(pod, span));
+      case POD_DELETED_BY_FORCE -> anyPod(chance).forEach(pod -> hosts.deleteByForce(pod, span));
+      case WEBHOOK_DOWN -> world.after(span, answers.refuse(anyKind(chance), Fault.webhookDown()));
+      case DEFINITION_UNSERVED ->
+          world.after(span, answers.refuse(Kinds.CLUSTER, Fault.undefined()));
+      case NAMES_UNRESOLVED -> resolveNoNames(span.multipliedBy(4));
     }
   }
 
@@ -179,13 +184,7 @@ final class WorldFaults {
     return pods.isEmpty() ? List.of() : List.of(pods.get(which));
   }
 
-  private void loseHostOf(StoredObject pod) {
-    shown = world.now().plus(LONGEST_LOSS);
-    stage.fabric().kill(pod.key());
-    stage.kubernetes().loseHostOf(pod.key());
-  }
-
-  private void drain(StoredObject pod) {
-    var _ = new Evictions(stage.kubernetes().store()).evict(Actor.USER, pod.key(), Expectation.ANY);
+  private void resolveNoNames(Duration span) {
+    stage.fabric().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
   }
 }

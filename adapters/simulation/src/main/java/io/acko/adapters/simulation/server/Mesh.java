@@ -95,6 +95,31 @@ public final class Mesh {
     namesUnresolvedUntil = until;
   }
 
+  /**
+   * No other server hears this one until then, while clients reach it: it becomes a cluster by
+   * itself. Not measured, but put together of a loss and a merger, which were.
+   */
+  public void cutOff(Server server, long until) {
+    if (!server.isRunning() || server.isCutOff() || server.neighbourhood().isEmpty()) {
+      return;
+    }
+    server.cutOff(true);
+    server.neighbourhood().ifPresent(heard -> heard.fellSilent(server, time.now()));
+    long alone = time.now() + settings.tempo().expiry(server) + server.heartbeat("interval");
+    at(
+        alone,
+        () -> {
+          orphans.make(server);
+          settle(server);
+        });
+    at(
+        Math.max(until, alone + 1),
+        () -> {
+          server.cutOff(false);
+          seek(server);
+        });
+  }
+
   /** A server got another seed: whoever is there may be heard soon. */
   public void seedAdded(Server server) {
     after(settings.tempo().between(chance, 100, 1_500), () -> meet(server));

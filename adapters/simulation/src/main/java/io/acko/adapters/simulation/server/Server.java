@@ -20,6 +20,7 @@ public final class Server implements Holder {
   private final List<String> seeds;
   private final List<Shelf> shelves = new ArrayList<>();
   private @Nullable Neighbourhood neighbourhood;
+  private boolean cutOff;
   private boolean open;
   private boolean ended;
   private boolean stopWrites;
@@ -173,11 +174,21 @@ public final class Server implements Holder {
     standing.orphaned();
   }
 
+  boolean isCutOff() {
+    return cutOff;
+  }
+
+  void cutOff(boolean now) {
+    cutOff = now;
+  }
+
   /** Whether the two hear each other: by name, and by a seed of either or as acquaintances. */
   boolean hears(Server other) {
     boolean acquainted =
         order.acquaintance().isPresent() && order.acquaintance().equals(other.order.acquaintance());
-    return clusterName().equals(other.clusterName())
+    return !cutOff
+        && !other.cutOff
+        && clusterName().equals(other.clusterName())
         && (acquainted
             || seeds.stream().anyMatch(other.order::isMeantBy)
             || other.seeds.stream().anyMatch(order::isMeantBy));

@@ -1,0 +1,68 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.server.MeshSettings;
+import io.acko.adapters.simulation.world.Seed;
+import io.acko.domain.status.Phase;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What random worlds do to hosts does befall the servers, and the status does not hide it. */
+class HostFaultsTest {
+  private static final Duration LONG_ENOUGH = Duration.ofMinutes(10);
+
+  private final Stage stage = new Stage(new Seed(5), 300, MeshSettings.laden());
+  private final HostFaults hosts = new HostFaults(stage);
+
+  @BeforeEach
+  void aClusterRuns() {
+    stage.operator().start();
+    stage.user().applySheet();
+    stage.world().run(LONG_ENOUGH);
+  }
+
+  @Test
+  void aServerThatIsCutOffIsAClusterByItselfUntilItIsHeardAgain() {
+    hosts.cutOff(first(), LONG_ENOUGH);
+
+    meanwhile(() -> assertThat(statistics()).contains("cluster_size=1;"));
+  }
+
+  @Test
+  void aPodThatIsDeletedByForceMeetsItsOwnFormerServer() {
+    hosts.deleteByForce(first(), LONG_ENOUGH);
+
+    meanwhile(() -> assertThat(statistics()).contains("cluster_duplicate_nodes=AC"));
+  }
+
+  @Test
+  void aPodWaitsWhileNoHostHasRoom() {
+    hosts.leaveNoRoom(LONG_ENOUGH);
+    hosts.drain(first());
+
+    meanwhile(() -> assertThat(first().pod().node()).isEmpty());
+  }
+
+  private void meanwhile(Runnable check) {
+    stage.world().run(LONG_ENOUGH.dividedBy(2));
+    check.run();
+    assertThat(phase()).isNotEqualTo(Phase.COMPLETED);
+    stage.world().run(LONG_ENOUGH);
+    assertThat(phase()).isEqualTo(Phase.COMPLETED);
+  }
+
+  private StoredObject first() {
+    return stage.user().pods().getFirst();
+  }
+
+  private String statistics() {
+    return stage.fabric().info(first().key(), "statistics").orElseThrow();
+  }
+
+  private Phase phase() {
+    return stage.user().cluster().orElseThrow().clusterStatus().phase().orElseThrow();
+  }
+}
