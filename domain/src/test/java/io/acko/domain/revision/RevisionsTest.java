@@ -76,6 +76,24 @@ class RevisionsTest {
   }
 
   @Test
+  void aPodWithTheFileOfAnotherWishIsSupersededOnlyOnceItsSetAndTheFileAgree() {
+    SmallWorld first = SmallWorld.calm(1);
+    String madeFor = ServerConfig.of(first.spec(), Rack.IMPLICIT).hash();
+    ClusterSpec changed = SmallWorld.changed(first.spec());
+    first
+        .pod("demo-0-0")
+        .marked(madeFor + "+" + ServerConfig.of(changed, Rack.IMPLICIT).hash(), "run-1");
+    ObservedCluster second = first.copy().wanting(changed).view();
+    ObservedObject file = second.object(second.resource().names().configMap(0)).orElseThrow();
+
+    assertThat(Revisions.of(first.copy().withObject(file).view()).superseded()).isEmpty();
+    for (ObservedCluster agreed : List.of(first.view(), second)) {
+      assertThat(Revisions.of(agreed).superseded())
+          .containsEntry("demo-0-0", RestartReason.CONFIG_CHANGED);
+    }
+  }
+
+  @Test
   void aLargerClaimRestartsNobody() {
     assertThat(PodInputs.digest(claim("10Gi"), Rack.IMPLICIT))
         .isEqualTo(PodInputs.digest(claim("20Gi"), Rack.IMPLICIT))

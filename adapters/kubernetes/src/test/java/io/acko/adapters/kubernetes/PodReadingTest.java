@@ -137,6 +137,24 @@ class PodReadingTest {
     assertThat(read(status).volumes()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0123456789abcdef, 0, '', c1+0123456789abcdef",
+    "no 0123456789abcdef, 0, '', c1",
+    "0123456789abcdef, 1, '', c1",
+    "0123456789abcdef, 0, run-1, c1"
+  })
+  void theHashOfAFileThatWasCopiedCountsUntilALiveChange(
+      String message, int exit, String changedIn, String hash) {
+    String status =
+        "status: {initContainerStatuses: [{name: aerospike-init, state: {terminated:"
+            + " {exitCode: %d, message: '%s'}}}]}".formatted(exit, message);
+    Pod pod = YAML.unmarshal(POD + status, Pod.class);
+    pod.getMetadata().getAnnotations().put("acko.io/settings-changed-in", changedIn);
+
+    assertThat(PodReading.of(pod).configHash()).isEqualTo(hash);
+  }
+
   @Test
   void aGateThatIsNotSatisfiedSaysNothingOfTheServer() {
     String gated =
