@@ -56,6 +56,13 @@ class CrashInAChangeTest {
     assertThat(all).hasSizeGreaterThan(8);
     assertThat(outcomes.stream().filter(one -> !one.holds()).limit(1).map(Outcome::text)).isEmpty();
     assertThat(outcomes).allMatch(one -> one.picture().equals(undisturbed.picture()));
+    Outcome spared = Simulation.run(crash(change, Long.MAX_VALUE, Moment.AFTER));
+    List<Outcome> crashed = outcomes.subList(0, 2 * (int) count.begun.size());
+    assertThat(crashed)
+        .extracting(Outcome::traceHash)
+        .as("each crash fired")
+        .isNotEmpty()
+        .doesNotContain(spared.traceHash());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,20 @@ class CrashPlanTest {
     assertThat(all).hasSize(3 * (int) undisturbed.writes());
     assertThat(failed.stream().limit(1).map(Outcome::text)).isEmpty();
     assertThat(outcomes).allMatch(outcome -> outcome.picture().equals(undisturbed.picture()));
+    Outcome spared =
+        Simulation.run(
+            Scenario.basic()
+                .withUnheard(Long.MAX_VALUE)
+                .withCrash(CrashPlan.once(Long.MAX_VALUE, Moment.AFTER)));
+    Stream<Outcome> crashed =
+        IntStream.range(0, all.size())
+            .filter(i -> all.get(i).unheard() == 0)
+            .mapToObj(outcomes::get);
+    assertThat(crashed)
+        .extracting(Outcome::traceHash)
+        .as("each crash fired")
+        .isNotEmpty()
+        .doesNotContain(spared.traceHash());
   }
 
   private static Stream<Scenario> threeWays(long write) {

@@ -32,6 +32,7 @@ class MisdeedsTest {
   private static Stream<Arguments> misdeeds() {
     return Stream.of(
         inASlowRoll("gate skipped", Misdeeds::gateSkipped, "LastCopy"),
+        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "Availability"),
         inUse("second look skipped", Misdeeds::secondLookSkipped, "SecondLook"),
         misdeed(
             "ledger forgotten",
