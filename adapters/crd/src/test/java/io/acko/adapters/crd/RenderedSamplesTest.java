@@ -12,6 +12,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.revision.PodInputs;
 import io.acko.domain.server.ConfigurationRules;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.server.conf.ConfParser;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class RenderedSamplesTest {
   private static final Path GOLDEN = Path.of("src/test/resources/rendered");
+  private static final Path FROZEN = Path.of("src/test/resources/frozen-hashes.txt");
   private static final Path OWN = Path.of("../../bootstrap/samples");
   private static final Optional<Path> PEERS = Surroundings.find("samples");
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
@@ -54,6 +57,30 @@ class RenderedSamplesTest {
   Stream<DynamicTest> everySampleOfThePeerBecomesTheFileThatWasLookedAt() {
     Assumptions.assumeTrue(PEERS.isPresent(), "the peer's samples are not here");
     return samples(PEERS.orElseThrow()).stream().map(RenderedSamplesTest::comparison);
+  }
+
+  /** Never written anew: other hashes of the same wish restart every pod at an upgrade. */
+  @Test
+  void anUpgradeOfTheOperatorRollsNoSample() throws IOException, UnreadableTextException {
+    List<String> hashes = new ArrayList<>();
+    for (Path sample : samples(OWN)) {
+      for (ClusterResource cluster : clusters(sample)) {
+        ClusterSpec spec = whole(cluster, OWN);
+        for (Rack rack : spec.racks()) {
+          hashes.add(
+              "%s %s-%d pod=%s config=%s"
+                  .formatted(
+                      sample.getFileName(),
+                      cluster.key().name(),
+                      rack.id(),
+                      PodInputs.digest(spec, rack),
+                      ServerConfig.of(spec, rack).hash()));
+        }
+      }
+    }
+    assertThat(hashes)
+        .as("a line of %s may change only together with its sample", FROZEN)
+        .containsExactlyElementsOf(Files.readAllLines(FROZEN));
   }
 
   private static DynamicTest comparison(Path sample) {
