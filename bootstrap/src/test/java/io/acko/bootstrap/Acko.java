@@ -46,6 +46,11 @@ public final class Acko {
     return new Result(code, out.toString(), err.toString());
   }
 
+  /** Throws if the words are not understood; nothing is run. */
+  void parse(String... words) {
+    Main.commandLine(surroundings()).parseArgs(words);
+  }
+
   private Surroundings surroundings() {
     return new Surroundings(
         environment,

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadmeTest {
   @Test
@@ -36,6 +38,17 @@ class ReadmeTest {
       assertThat(result.code()).as("%s", List.of(words)).isZero();
       assertThat(result.out()).isNotEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "bench", "chart"})
+  void showsOnlyOptionsThatACommandUnderstands(String command) {
+    var shown =
+        Pattern.compile("(?m)(?:^|`)(?:bootstrap/bin/)?acko (" + command + " [^`\n]+)")
+            .matcher(Readme.text())
+            .results()
+            .map(found -> found.group(1));
+    assertThat(shown).isNotEmpty().allSatisfy(line -> new Acko().parse(line.split(" ", -1)));
   }
 
   @Test
