@@ -38,6 +38,7 @@ enum Standing {
           GateRule.COPIES_REMAIN.reason(),
           GateRule.LOSSES_BEARABLE.reason(),
           GateRule.BROKEN_LEAVES_BY_CONSENT.reason(),
+          GateRule.STRAY_HAS_NOTHING.reason(),
           "RestartFailed",
           "RecordsMayBeLost");
 

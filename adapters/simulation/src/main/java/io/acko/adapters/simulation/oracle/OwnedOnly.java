@@ -14,8 +14,8 @@ import java.util.Set;
 /**
  * The operator writes to nothing that no cluster owns, and leaves nothing behind. What a former
  * cluster of the name left may be marked as the present one's, and is not deleted before. Objects
- * may be made for a cluster that is gone while an API server that is behind still tells of it:
- * Kubernetes collects them.
+ * may be made or changed for a cluster that is gone while an API server that is behind still tells
+ * of it: Kubernetes collects them.
  */
 public final class OwnedOnly implements Oracle {
   private final Store store;
@@ -44,7 +44,8 @@ public final class OwnedOnly implements Oracle {
   }
 
   private boolean isLate(Change change) {
-    return change.kind() == Change.Kind.ADDED
+    return change.kind() != Change.Kind.DELETED
+        && change.before().owner().equals(change.after().owner())
         && change.after().owner().filter(clusters::contains).isPresent();
   }
 
