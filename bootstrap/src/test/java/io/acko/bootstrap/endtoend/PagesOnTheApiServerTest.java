@@ -1,6 +1,5 @@
 package io.acko.bootstrap.endtoend;
 
-
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.docs.Pages;
