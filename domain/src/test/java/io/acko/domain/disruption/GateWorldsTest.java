@@ -153,7 +153,8 @@ class GateWorldsTest {
   }
 
   /**
-   * A rule that no world needs would be one that nothing shows to work; {@code GateTest} has these.
+   * A rule that no world needs would be one that nothing shows to work; {@code GateTest} and {@code
+   * RestartPolicyTest} have these.
    */
   @Test
   void everyRuleHasAWorldInWhichItSpeaks() {
@@ -179,6 +180,7 @@ class GateWorldsTest {
             GateRule.TWO_REMAIN,
             GateRule.CANARY_RELEASED,
             GateRule.PAST_KNOWN,
+            GateRule.STRAY_HAS_NOTHING,
             GateRule.NODES_REMAIN);
   }
 
