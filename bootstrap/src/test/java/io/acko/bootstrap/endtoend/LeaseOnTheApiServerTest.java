@@ -9,6 +9,8 @@ import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.kubelet.PodHooks;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -52,11 +54,10 @@ class LeaseOnTheApiServerTest {
             .leases()
             .inNamespace(rig.namespace.name())
             .withName(lease(rig).getMetadata().getName())
-            .edit(
-                lease -> {
-                  lease.getSpec().setHolderIdentity("another");
-                  return lease;
-                });
+            // Without a version: the leader may renew it just now.
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"spec\":{\"holderIdentity\":\"another\"}}");
         Instant deadline = Instant.now().plus(RENEW_DEADLINE);
 
         assertThat(leader.awaitEnd()).isEqualTo(1);
