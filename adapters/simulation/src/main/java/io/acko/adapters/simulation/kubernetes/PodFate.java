@@ -1,20 +1,26 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import java.util.function.Predicate;
+
 /** What becomes of pods, as a scenario wants it. */
 public interface PodFate {
   /** Pods start and become ready. */
-  PodFate GOOD =
-      new PodFate() {
-        @Override
-        public boolean crashes(StoredObject pod) {
-          return false;
-        }
+  PodFate GOOD = readyIf(_ -> true);
 
-        @Override
-        public boolean answersProbes(StoredObject pod) {
-          return true;
-        }
-      };
+  /** Pods start, and those become ready whose probe succeeds. */
+  static PodFate readyIf(Predicate<StoredObject> probe) {
+    return new PodFate() {
+      @Override
+      public boolean crashes(StoredObject pod) {
+        return false;
+      }
+
+      @Override
+      public boolean answersProbes(StoredObject pod) {
+        return probe.test(pod);
+      }
+    };
+  }
 
   /** Whether the server ends as soon as it is started. */
   boolean crashes(StoredObject pod);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodFate;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;
@@ -49,20 +48,7 @@ class HangingServerTest {
   /** Its process ended and began again, and never gets ready. */
   private static void hang(Stage stage) {
     String uid = stage.kubernetes().store().get(HANGING).orElseThrow().uid().text();
-    stage
-        .kubernetes()
-        .decideFatesBy(
-            new PodFate() {
-              @Override
-              public boolean crashes(StoredObject pod) {
-                return false;
-              }
-
-              @Override
-              public boolean answersProbes(StoredObject pod) {
-                return !pod.uid().text().equals(uid);
-              }
-            });
+    stage.kubernetes().decideFatesBy(PodFate.readyIf(pod -> !pod.uid().text().equals(uid)));
     stage.fabric().kill(HANGING);
     stage.kubernetes().crash(HANGING);
     stage.world().run(Duration.ofMinutes(1));

@@ -100,20 +100,7 @@ class NamespaceChangeTest {
   void itsOnlyServerIsNotRepairedAwayWhileOnlyItsProbeFails() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
-    stage
-        .kubernetes()
-        .decideFatesBy(
-            new PodFate() {
-              @Override
-              public boolean crashes(StoredObject pod) {
-                return false;
-              }
-
-              @Override
-              public boolean answersProbes(StoredObject pod) {
-                return answers.get();
-              }
-            });
+    stage.kubernetes().decideFatesBy(PodFate.readyIf(_ -> answers.get()));
     want("test", "more");
     stage.world().run(LONG_ENOUGH);
     List<Uid> before = pods();
