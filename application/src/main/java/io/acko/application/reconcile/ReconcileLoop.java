@@ -46,7 +46,7 @@ public final class ReconcileLoop {
 
   /** A cluster that has waited for this process to lead: there is nothing more to gather. */
   public synchronized void takeUp(ClusterKey key) {
-    queue.changed(key, time.now().minus(WorkQueue.GATHERING));
+    queue.dueAtOnce(key, time.now());
     dispatch();
   }
 

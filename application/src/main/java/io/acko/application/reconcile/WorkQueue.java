@@ -52,6 +52,12 @@ public final class WorkQueue {
             : entry.dueAt(afterChange(entry, now)));
   }
 
+  /** A change that waits for no others. */
+  public void dueAtOnce(ClusterKey key, Instant now) {
+    changed(key, now);
+    entries.computeIfPresent(key, (_, entry) -> entry.running() ? entry : entry.dueAt(now));
+  }
+
   /** Takes a cluster that is due, the longest due first; it runs until {@link #finished}. */
   public Optional<ClusterKey> take(Instant now) {
     follow(now);

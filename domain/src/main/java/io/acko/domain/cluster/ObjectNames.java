@@ -42,6 +42,9 @@ public record ObjectNames(ClusterKey cluster) {
   /** The annotation of a pod that names the process whose settings were changed while it ran. */
   public static final String CHANGED_IN = "acko.io/settings-changed-in";
 
+  /** The annotation whose writing ends the version that a withdrawn disruption names (ADR 0047). */
+  public static final String REVOKED_VERSION = "acko.io/revoked-version";
+
   /** The annotation of a pod that tells its init container addresses only others know. */
   public static final String ADVERTISED = "acko.io/advertised-addresses";
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Carries the ledger on: what one more look at the cluster adds to what is remembered of it. */
 public final class Bookkeeping {
@@ -27,7 +28,15 @@ public final class Bookkeeping {
             // Who sleeps has not left, and comes back with all it had.
             .or(() -> before.sleep().map(_ -> before))
             .orElseGet(() -> before.losing(PastRules.found(scene)));
-    return putBack(departing(next, scene), scene);
+    return withoutWhatIsGone(putBack(departing(next, scene), scene), observed);
+  }
+
+  /** No late write can take what is not there. */
+  private static Ledger withoutWhatIsGone(Ledger ledger, ObservedCluster observed) {
+    return ledger.withdrawn().isEmpty()
+        ? ledger
+        : ledger.withdrawing(
+            ledger.withdrawn().stream().filter(one -> mayYetHappen(one, observed)).toList());
   }
 
   private static Ledger calmed(Scene scene, String key) {
@@ -58,11 +67,15 @@ public final class Bookkeeping {
   }
 
   /**
-   * A removal that has begun is followed by itself; one that was taken back is followed no more.
+   * A removal that has begun, if only by a late write, is followed by itself; one that was taken
+   * back is followed no more.
    */
   private static Ledger departing(Ledger ledger, Scene scene) {
     Optional<Undertaking> begun =
-        ledger.undertaking().filter(one -> Undertakings.isBegun(one, scene.observed()));
+        Stream.concat(ledger.undertaking().stream(), ledger.withdrawn().stream())
+            .filter(one -> one.purpose() instanceof Purpose.Removal)
+            .filter(one -> Undertakings.isBegun(one, scene.observed()))
+            .findFirst();
     if (begun.isPresent() && begun.get().purpose() instanceof Purpose.Removal removal) {
       Undertaking told = begun.get();
       return ledger.departing(
@@ -95,12 +108,29 @@ public final class Bookkeeping {
 
   /** The ledger without an announcement that nobody renews. */
   public static Ledger withoutIdleWord(Ledger ledger, ObservedCluster observed) {
-    return ledger.undertaking().filter(one -> isBegun(one, observed)).isPresent()
+    return ledger.undertaking().filter(one -> Undertakings.isBegun(one, observed)).isPresent()
         ? ledger
         : ledger.idle();
   }
 
-  private static boolean isBegun(Undertaking undertaking, ObservedCluster observed) {
-    return Undertakings.isBegun(undertaking, observed);
+  /** The ledger that is to be stored next, with what it gives up of the stored announcement. */
+  public static Ledger withWhatIsGivenUp(Ledger next, ObservedCluster observed) {
+    return observed
+        .resource()
+        .status()
+        .ledger()
+        .undertaking()
+        .filter(stored -> next.undertaking().filter(stored::takesTheSameAs).isEmpty())
+        .filter(stored -> mayYetHappen(stored, observed))
+        .filter(stored -> next.withdrawn().stream().noneMatch(stored::takesTheSameAs))
+        .map(
+            stored ->
+                next.withdrawing(
+                    Stream.concat(next.withdrawn().stream(), Stream.of(stored)).toList()))
+        .orElse(next);
+  }
+
+  private static boolean mayYetHappen(Undertaking undertaking, ObservedCluster observed) {
+    return !Undertakings.untouched(undertaking, observed).isEmpty();
   }
 }

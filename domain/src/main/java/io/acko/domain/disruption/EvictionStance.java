@@ -32,6 +32,7 @@ public enum EvictionStance {
       return ALLOWED;
     }
     if (ledger.undertaking().isPresent()
+        || !ledger.withdrawn().isEmpty()
         || ledger.departure().isPresent()
         || ledger.sleep().isPresent()
         // One of them may be the only one that has a namespace.

@@ -2,11 +2,9 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.sleep.Forgetful;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Servers that serve and are in another cluster than all the others, as after a change of the
@@ -53,11 +51,7 @@ public final class Strays {
   }
 
   private static boolean isEmpty(ObservedCluster observed, String pod, String name) {
-    return observed
-        .node(pod)
-        .then(ObservedNode::namespaces)
-        .map(all -> Stream.ofNullable(all.get(name)).allMatch(one -> one.masterObjects().is(0L)))
-        .is(true);
+    return observed.node(pod).then(node -> node.masterObjects(name)).is(0L);
   }
 
   private static Optional<String> key(ObservedCluster observed, String pod) {

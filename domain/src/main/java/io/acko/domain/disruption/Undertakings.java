@@ -1,10 +1,13 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.ledger.Purpose;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
+import java.util.List;
 
 /** How far an undertaking has come, read from the world and not from what was meant to be done. */
 public final class Undertakings {
@@ -19,6 +22,26 @@ public final class Undertakings {
       case Purpose.Restart _, Purpose.Repair _ ->
           !undertaking.pods().entrySet().stream()
               .allMatch(pod -> stays(observed, pod.getKey(), pod.getValue()));
+    };
+  }
+
+  /** The objects that its writes are made to, as far as those are still to come. */
+  public static List<ObjectRef> untouched(Undertaking undertaking, ObservedCluster observed) {
+    return switch (undertaking.purpose()) {
+      case Purpose.Removal(String set, var _, var _) ->
+          isBegun(undertaking, observed)
+              ? List.of()
+              : List.of(new ObjectRef(ObjectKind.STATEFUL_SET, set));
+      case Purpose.Hibernation _ ->
+          Formation.of(observed).sets().stream()
+              .filter(set -> set.replicas() > 0)
+              .map(set -> set.object().ref())
+              .toList();
+      case Purpose.Restart _, Purpose.Repair _ ->
+          undertaking.pods().entrySet().stream()
+              .filter(pod -> stays(observed, pod.getKey(), pod.getValue()))
+              .map(pod -> new ObjectRef(ObjectKind.POD, pod.getKey()))
+              .toList();
     };
   }
 

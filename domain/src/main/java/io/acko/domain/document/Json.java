@@ -60,18 +60,17 @@ public final class Json {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (needsEscape(c)) {
-        out.append(text, copied, i).append(escape(c));
+        out.append(text.substring(copied, i)).append(escape(c));
         copied = i + 1;
       }
     }
-    out.append(text, copied, text.length()).append('"');
+    out.append(text.substring(copied)).append('"');
   }
 
   private static boolean needsEscape(char c) {
-    return switch (c) {
-      case '"', '\\', '<', '>', '&', '\u2028', '\u2029' -> true;
-      default -> c < 0x20;
-    };
+    return c > '>'
+        ? c == '\\' || c == '\u2028' || c == '\u2029'
+        : c < 0x20 || c == '"' || c == '&' || c == '<' || c == '>';
   }
 
   private static String escape(char c) {

@@ -27,11 +27,15 @@ public record ListValue(List<Value> items) implements Value {
 
   /** The scalars of this list as texts. */
   public List<String> texts() {
-    return items.stream().flatMap(item -> item.asText().stream()).toList();
+    return items.isEmpty()
+        ? List.of()
+        : items.stream().flatMap(item -> item.asText().stream()).toList();
   }
 
   /** The maps of this list. */
   public List<MapValue> maps() {
-    return items.stream().filter(MapValue.class::isInstance).map(MapValue.class::cast).toList();
+    return items.isEmpty()
+        ? List.of()
+        : items.stream().filter(MapValue.class::isInstance).map(MapValue.class::cast).toList();
   }
 }

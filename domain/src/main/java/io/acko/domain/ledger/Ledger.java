@@ -1,6 +1,7 @@
 package io.acko.domain.ledger;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  * @param live a change of running servers' settings that is not over
  * @param operation the operation on demand that the spec has; absent if it has none
  * @param sleep that the cluster sleeps, is put to sleep or is waking
+ * @param withdrawn announcements that were given up, until no write that is still on its way can
+ *     carry them out (ADR 0047)
  */
 public record Ledger(
     Optional<Calm> calm,
@@ -27,7 +30,8 @@ public record Ledger(
     Optional<PutBack> putBack,
     Optional<LiveTrial> live,
     Optional<OperationRun> operation,
-    Optional<Sleep> sleep) {
+    Optional<Sleep> sleep,
+    List<Undertaking> withdrawn) {
 
   /** Nothing is known. */
   public static final Ledger EMPTY =
@@ -39,10 +43,12 @@ public record Ledger(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
 
   public Ledger {
     lost = Collections.unmodifiableSortedMap(new TreeMap<>(lost));
+    withdrawn = List.copyOf(withdrawn);
   }
 
   /** All servers were seen as one cluster at rest, so nothing counts as lost any more. */
@@ -55,53 +61,74 @@ public record Ledger(
         putBack,
         live,
         operation,
-        sleep);
+        sleep,
+        withdrawn);
   }
 
   /** These left too; who is known to have left stays as it is. */
   public Ledger losing(Map<String, Loss> found) {
     TreeMap<String, Loss> all = new TreeMap<>(found);
     all.putAll(lost);
-    return new Ledger(calm, all, undertaking, departure, putBack, live, operation, sleep);
+    return new Ledger(
+        calm, all, undertaking, departure, putBack, live, operation, sleep, withdrawn);
   }
 
   public Ledger undertaking(Undertaking next) {
-    return new Ledger(calm, lost, Optional.of(next), departure, putBack, live, operation, sleep);
+    return new Ledger(
+        calm, lost, Optional.of(next), departure, putBack, live, operation, sleep, withdrawn);
   }
 
   /** Without an undertaking: it is done, or was never begun. */
   public Ledger idle() {
-    return new Ledger(calm, lost, Optional.empty(), departure, putBack, live, operation, sleep);
+    return new Ledger(
+        calm, lost, Optional.empty(), departure, putBack, live, operation, sleep, withdrawn);
   }
 
   /** What was announced as a removal has begun. */
   public Ledger departing(Departure begun) {
     return new Ledger(
-        calm, lost, Optional.empty(), Optional.of(begun), putBack, live, operation, sleep);
+        calm,
+        lost,
+        Optional.empty(),
+        Optional.of(begun),
+        putBack,
+        live,
+        operation,
+        sleep,
+        withdrawn);
   }
 
   /** A removal is over, in one way or another. */
   public Ledger departed() {
-    return new Ledger(calm, lost, undertaking, Optional.empty(), putBack, live, operation, sleep);
+    return new Ledger(
+        calm, lost, undertaking, Optional.empty(), putBack, live, operation, sleep, withdrawn);
   }
 
   /** A removal is to be undone, or none any more. */
   public Ledger puttingBack(Optional<PutBack> undone) {
-    return new Ledger(calm, lost, undertaking, departure, undone, live, operation, sleep);
+    return new Ledger(
+        calm, lost, undertaking, departure, undone, live, operation, sleep, withdrawn);
   }
 
   /** A change of settings goes on, or is over. */
   public Ledger trying(Optional<LiveTrial> next) {
-    return new Ledger(calm, lost, undertaking, departure, putBack, next, operation, sleep);
+    return new Ledger(
+        calm, lost, undertaking, departure, putBack, next, operation, sleep, withdrawn);
   }
 
   /** How the operation on demand stands, or that there is none. */
   public Ledger operating(Optional<OperationRun> next) {
-    return new Ledger(calm, lost, undertaking, departure, putBack, live, next, sleep);
+    return new Ledger(calm, lost, undertaking, departure, putBack, live, next, sleep, withdrawn);
   }
 
   /** The cluster is put to sleep, or is awake again. */
   public Ledger sleeping(Optional<Sleep> next) {
-    return new Ledger(calm, lost, undertaking, departure, putBack, live, operation, next);
+    return new Ledger(
+        calm, lost, undertaking, departure, putBack, live, operation, next, withdrawn);
+  }
+
+  /** These, and no others, are still to be revoked. */
+  public Ledger withdrawing(List<Undertaking> all) {
+    return new Ledger(calm, lost, undertaking, departure, putBack, live, operation, sleep, all);
   }
 }

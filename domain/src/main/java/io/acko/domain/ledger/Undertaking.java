@@ -31,9 +31,11 @@ public record Undertaking(
 
   /** Whether this is the same but for the time. */
   public boolean isSameAs(Undertaking other) {
-    return purpose.isSameAs(other.purpose)
-        && pods.equals(other.pods)
-        && served == other.served
-        && clusterKey.equals(other.clusterKey);
+    return takesTheSameAs(other) && served == other.served && clusterKey.equals(other.clusterKey);
+  }
+
+  /** Whether both are begun by the same writes. */
+  public boolean takesTheSameAs(Undertaking other) {
+    return purpose.isSameAs(other.purpose) && pods.equals(other.pods);
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -19,4 +20,14 @@ public record ObservedNode(
     ObservedMembership membership,
     ObservedMigrations migrations,
     ObservedHost host,
-    Reading<SortedMap<String, ObservedNamespace>> namespaces) {}
+    Reading<SortedMap<String, ObservedNamespace>> namespaces) {
+
+  /** Of how many records of a namespace it is the master; 0 where it has no such namespace. */
+  public Reading<Long> masterObjects(String namespace) {
+    return namespaces.then(
+        all ->
+            Optional.ofNullable(all.get(namespace))
+                .map(ObservedNamespace::masterObjects)
+                .orElse(new Reading.Known<>(0L)));
+  }
+}

@@ -23,6 +23,7 @@ import io.acko.domain.concern.readiness.ReadinessPolicy;
 import io.acko.domain.concern.recollection.RecollectionPolicy;
 import io.acko.domain.concern.replication.ReplicationPolicy;
 import io.acko.domain.concern.restart.RestartPolicy;
+import io.acko.domain.concern.revocation.RevocationPolicy;
 import io.acko.domain.concern.scaling.ScalingPolicy;
 import io.acko.domain.concern.template.TemplatePolicy;
 import io.acko.domain.concern.workload.WorkloadPolicy;
@@ -78,6 +79,8 @@ public final class ConcernOrder {
           TEMPLATE,
           // Before all that holds or disrupts: others are kept off before a pod is taken.
           EVICTION,
+          // Before all that holds or disrupts: a late write is not to take a second pod.
+          new RevocationPolicy(),
           // Before files and pods: whoever makes a pod anew, it starts with what they say.
           CUSTODY,
           // Before files and pods: what no server may start with before the running ones have it.

@@ -207,8 +207,8 @@ public final class Reconciliation {
         new Plan(verdicts.steps()),
         breaker,
         events,
-        remembered,
-        verdicts.accomplished().orElse(remembered),
+        Bookkeeping.withWhatIsGivenUp(remembered, observed),
+        Bookkeeping.withWhatIsGivenUp(verdicts.accomplished().orElse(remembered), observed),
         warnings,
         situation.now());
   }

@@ -109,7 +109,9 @@ record PhasePolicy(Phase phase, String reason) {
   }
 
   private static boolean isUnfinished(Ledger ledger) {
-    return !ledger.lost().isEmpty() || ledger.departure().isPresent();
+    return !ledger.lost().isEmpty()
+        || ledger.departure().isPresent()
+        || !ledger.withdrawn().isEmpty();
   }
 
   /** What the operator is about, whether it gets on with it or not. */

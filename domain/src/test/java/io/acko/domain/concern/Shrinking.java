@@ -3,6 +3,7 @@ package io.acko.domain.concern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.SmallWorld;
+import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.decision.Step;
 import java.time.Duration;
 import java.util.List;
@@ -20,14 +21,19 @@ public final class Shrinking {
   public static List<Step> next(SmallWorld world, Duration within) {
     Duration step = within.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
-      List<Step> steps =
-          world.pass().plan().steps().stream().filter(one -> !(one instanceof Step.Apply)).toList();
+      List<Step> steps = world.pass().plan().steps().stream().filter(one -> !isPlain(one)).toList();
       if (!steps.isEmpty()) {
         return steps;
       }
       world.later(step);
     }
     return List.of();
+  }
+
+  private static boolean isPlain(Step step) {
+    return step instanceof Step.Apply
+        || (step instanceof Step.Annotate note
+            && note.annotation().equals(ObjectNames.REVOKED_VERSION));
   }
 
   public static Step.Rescale rescale(SmallWorld world) {

@@ -2,6 +2,7 @@ package io.acko.adapters.crd;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,4 +22,6 @@ record DisruptionStatus(
     @JsonPropertyDescription("A change of running servers' settings that is not over.")
         @Nullable LiveConfigStatus liveConfig,
     @JsonPropertyDescription("What the cluster was before it fell asleep, until it is awake again.")
-        @Nullable SleepStatus sleep) {}
+        @Nullable SleepStatus sleep,
+    @JsonPropertyDescription("Disruptions that were announced and given up, until revoked.")
+        @Nullable List<UndertakingStatus> withdrawn) {}

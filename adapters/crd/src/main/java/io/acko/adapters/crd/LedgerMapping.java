@@ -46,7 +46,10 @@ final class LedgerMapping {
         Fields.map(ledger, "putBack").map(LedgerMapping::putBack),
         Fields.map(ledger, "liveConfig").flatMap(LiveTrialMapping::read),
         Optional.empty(),
-        Fields.map(ledger, "sleep").map(LedgerMapping::sleep));
+        Fields.map(ledger, "sleep").map(LedgerMapping::sleep),
+        ledger.list("withdrawn").maps().stream()
+            .flatMap(one -> undertaking(one).stream())
+            .toList());
   }
 
   static MapValue write(Ledger ledger) {
@@ -60,6 +63,8 @@ final class LedgerMapping {
         .put("putBack", ledger.putBack().map(LedgerMapping::written))
         .put("liveConfig", ledger.live().map(LiveTrialMapping::write))
         .put("sleep", ledger.sleep().map(LedgerMapping::written))
+        .putUnlessEmpty(
+            "withdrawn", ledger.withdrawn().stream().map(LedgerMapping::written).toList())
         .build();
   }
 

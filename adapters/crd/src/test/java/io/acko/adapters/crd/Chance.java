@@ -100,12 +100,17 @@ final class Chance {
     return new Ledger(
         maybe(() -> new Calm(text(), uids(), time())),
         lost,
-        maybe(() -> new Undertaking(purpose(), uids(), random.nextBoolean(), text(), time())),
+        maybe(this::undertaking),
         maybe(() -> new Departure(removal(), uids(), random.nextBoolean(), text(), time())),
         maybe(() -> new PutBack(text(), count(), text(), random.nextLong(1_000_000_000_000L))),
         maybe(this::trial),
         maybe(this::operation),
-        maybe(() -> new Sleep(new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
+        maybe(() -> new Sleep(new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())),
+        some(this::undertaking).toList());
+  }
+
+  private Undertaking undertaking() {
+    return new Undertaking(purpose(), uids(), random.nextBoolean(), text(), time());
   }
 
   private OperationRun operation() {

@@ -68,10 +68,17 @@ final class KubernetesLatestVersions implements LatestVersions {
       Function<List<MapValue>, Latest> then) {
     List<MapValue> all = new ArrayList<>(sets);
     for (ObjectRef ref : known) {
-      if (sets.stream().noneMatch(set -> ref(ref.kind(), set).equals(ref))
-          // One that cannot be read differs from the view, which permits nothing.
-          && api.get(ApiPath.of(key, ref)) instanceof Accepted(MapValue set)) {
-        all.add(set);
+      if (sets.stream().noneMatch(set -> ref(ref.kind(), set).equals(ref))) {
+        switch (api.get(ApiPath.of(key, ref))) {
+          case Accepted(MapValue set) -> all.add(set);
+          case Rejected gone when gone.code() == NOT_FOUND -> {}
+          case Rejected no -> {
+            return unread(mapper.outcome(no));
+          }
+          case Unanswered none -> {
+            return unread(mapper.outcome(none));
+          }
+        }
       }
     }
     return then.apply(all);

@@ -9,8 +9,6 @@ import io.acko.domain.disruption.Consent;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.live.Factors;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.sleep.Forgetful;
 import java.util.List;
@@ -84,22 +82,13 @@ public final class CustodyPolicy implements Concern {
     ObservedCluster observed = situation.observed();
     List<Optional<Long>> counts =
         observed.servers().stream()
-            .map(server -> records(observed.node(server.pod()), name))
+            .map(
+                server ->
+                    observed.node(server.pod()).then(node -> node.masterObjects(name)).known())
             .toList();
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
     return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
         || (unknown && reached(situation).filter(spec -> names(spec).contains(name)).isPresent());
-  }
-
-  private static Optional<Long> records(Reading<ObservedNode> server, String name) {
-    return server
-        .then(ObservedNode::namespaces)
-        .known()
-        .flatMap(
-            all ->
-                Optional.ofNullable(all.get(name))
-                    .map(one -> one.masterObjects().known())
-                    .orElse(Optional.of(0L)));
   }
 
   private static Stream<String> moved(Situation situation) {

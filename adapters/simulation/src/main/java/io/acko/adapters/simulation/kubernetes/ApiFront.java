@@ -35,6 +35,14 @@ public final class ApiFront {
     return calls;
   }
 
+  /** What a read past the caches is answered instead of the truth, if anything. */
+  public Optional<ApiAnswer> failedRead() {
+    return sources.stream()
+        .flatMap(source -> source.ofReads().stream())
+        .map(Fault::answer)
+        .findFirst();
+  }
+
   /** Lets a write that rests on nothing happen, or something else. */
   public ApiAnswer write(Verb verb, ObjectKey key, Supplier<ApiAnswer> effect) {
     return write(verb, key, Expectation.ANY, effect);
@@ -66,6 +74,11 @@ public final class ApiFront {
   /** Something that goes wrong now and then. */
   public interface FaultSource {
     Optional<Fault> fault(Verb verb, ObjectKey key);
+
+    /** What goes wrong with reads just now. */
+    default Optional<Fault> ofReads() {
+      return Optional.empty();
+    }
   }
 
   /** Somebody who sees every call and its answer. */

@@ -8,18 +8,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Binds claims after a while, and protects them from deletion while a pod uses them. */
+/** Binds and grows claims after a while, and protects them from deletion while a pod uses them. */
 final class ClaimController implements Change.Listener {
   static final String PROTECTION = "kubernetes.io/pvc-protection";
 
   private static final ObjectStatus BOUND =
       new ObjectStatus.Fields(MapValue.build().put("phase", "Bound").build());
+  private static final ObjectStatus RESIZING =
+      new ObjectStatus.Fields(
+          MapValue.build()
+              .put("phase", "Bound")
+              .put(
+                  "conditions",
+                  ListValue.of(
+                      MapValue.build().put("type", "Resizing").put("status", "True").build()))
+              .build());
   private static final Duration SHORTEST_BINDING = Duration.ofMillis(200);
   private static final Duration LONGEST_BINDING = Duration.ofSeconds(3);
 
   private final World world;
   private final Store store;
   private final RandomStream chance;
+  private Duration delay = Duration.ZERO;
 
   ClaimController(World world, Store store) {
     this.world = world;
@@ -28,20 +38,38 @@ final class ClaimController implements Change.Listener {
   }
 
   static boolean isBound(StoredObject claim) {
-    return claim.status().equals(BOUND);
+    return claim.status().equals(BOUND) || claim.status().equals(RESIZING);
+  }
+
+  void delayBy(Duration time) {
+    delay = time;
   }
 
   @Override
   public void changed(Change change) {
     if (change.isOf(Kinds.CLAIM) && change.kind() == Change.Kind.ADDED) {
-      StoredObject claim = change.after();
-      Expectation same = new Expectation(Optional.of(claim.uid()), Optional.empty());
-      world.after(
-          chance.between(SHORTEST_BINDING, LONGEST_BINDING),
-          () -> store.updateStatus(Actor.CLAIM_CONTROLLER, claim.key(), same, BOUND));
+      provide(change.after());
+    } else if (change.isOf(Kinds.CLAIM) && asksForMore(change)) {
+      world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
+      provide(change.after());
     } else if (change.isOf(Kinds.CLAIM) || isPodGone(change)) {
       world.after(Duration.ofMillis(10), this::releaseUnused);
     }
+  }
+
+  private static boolean asksForMore(Change change) {
+    return isBound(change.after())
+        && !change.after().spec().map("resources").equals(change.before().spec().map("resources"));
+  }
+
+  private void provide(StoredObject claim) {
+    world.after(
+        chance.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
+  }
+
+  private void report(StoredObject claim, ObjectStatus status) {
+    Expectation same = new Expectation(Optional.of(claim.uid()), Optional.empty());
+    store.updateStatus(Actor.CLAIM_CONTROLLER, claim.key(), same, status);
   }
 
   private static boolean isPodGone(Change change) {
@@ -59,9 +87,7 @@ final class ClaimController implements Change.Listener {
 
   private static boolean uses(StoredObject pod, StoredObject claim) {
     return pod.key().namespace().equals(claim.key().namespace())
-        && pod.spec().list("volumes").maps().stream()
-            .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
-            .anyMatch(claim.key().name()::equals);
+        && pod.claims().stream().anyMatch(claim.key().name()::equals);
   }
 
   private static MapValue released(MapValue claim) {

@@ -7,13 +7,19 @@ import io.acko.domain.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Makes the claims and then the pod of one ordinal of a StatefulSet. */
 final class PodMaker {
   private final Store store;
+  private final Consumer<ObjectKey> forbidden;
 
-  PodMaker(Store store) {
+  /**
+   * @param forbidden told of the set for which something may not be made, as over a quota
+   */
+  PodMaker(Store store, Consumer<ObjectKey> forbidden) {
     this.store = store;
+    this.forbidden = forbidden;
   }
 
   /** Makes what is missing; nothing while an old claim is on its way out. */
@@ -25,8 +31,8 @@ final class PodMaker {
       if (store.get(claimKey).filter(StoredObject::terminating).isPresent()) {
         return;
       }
-      if (store.get(claimKey).isEmpty()) {
-        store.create(Actor.STATEFUL_SET_CONTROLLER, claimKey, claim(claimKey, claim));
+      if (store.get(claimKey).isEmpty() && !create(set, claimKey, claim(claimKey, claim))) {
+        return;
       }
       volumes.add(
           MapValue.build()
@@ -39,7 +45,15 @@ final class PodMaker {
     MapValue spec = template.map("spec").with("volumes", ListValue.of(volumes));
     MapValue pod =
         template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
-    store.create(Actor.STATEFUL_SET_CONTROLLER, key, pod);
+    var _ = create(set, key, pod);
+  }
+
+  private boolean create(StoredObject set, ObjectKey key, MapValue object) {
+    ApiAnswer answer = store.create(Actor.STATEFUL_SET_CONTROLLER, key, object);
+    if (answer instanceof ApiAnswer.Refused refused && refused.code() == 403) {
+      forbidden.accept(set.key());
+    }
+    return answer instanceof ApiAnswer.Accepted;
   }
 
   private static MapValue claim(ObjectKey key, MapValue template) {

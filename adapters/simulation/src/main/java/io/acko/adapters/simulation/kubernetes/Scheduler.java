@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Binds pods to the open host that has fewest: claims bound, at most one where asked. */
@@ -16,6 +17,7 @@ final class Scheduler implements Change.Listener {
   private final Store store;
   private List<String> hosts;
   private final TreeSet<String> closed = new TreeSet<>();
+  private final TreeMap<String, HostRoom> rooms = new TreeMap<>();
   private final Agenda<ObjectKey> agenda;
 
   Scheduler(World world, Store store, List<String> hosts) {
@@ -46,6 +48,12 @@ final class Scheduler implements Change.Listener {
       closed.remove(host);
       lookAgain();
     }
+  }
+
+  /** From now on a host has this to give; who runs there stays. */
+  void room(String host, HostRoom room) {
+    rooms.put(host, room);
+    lookAgain();
   }
 
   /** The hosts that take pods. */
@@ -82,6 +90,7 @@ final class Scheduler implements Change.Listener {
     return hosts.stream()
         .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || load(host) == 0)
+        .filter(host -> rooms.getOrDefault(host, HostRoom.AMPLE).takes(pod.spec(), guests(host)))
         .min(Comparator.comparingLong(this::load));
   }
 
@@ -103,12 +112,18 @@ final class Scheduler implements Change.Listener {
   }
 
   private long load(String host) {
-    return store.list(Kinds.POD).stream().filter(pod -> pod.pod().node().equals(host)).count();
+    return guests(host).size();
+  }
+
+  private List<MapValue> guests(String host) {
+    return store.list(Kinds.POD).stream()
+        .filter(pod -> pod.pod().node().equals(host))
+        .map(StoredObject::spec)
+        .toList();
   }
 
   private boolean claimsBound(StoredObject pod) {
-    return pod.spec().list("volumes").maps().stream()
-        .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
+    return pod.claims().stream()
         .allMatch(
             name ->
                 store

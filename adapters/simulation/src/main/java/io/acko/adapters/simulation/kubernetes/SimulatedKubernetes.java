@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.world.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -16,6 +17,7 @@ public final class SimulatedKubernetes {
   private final ApiFront front;
   private final Kubelet kubelet;
   private final Scheduler scheduler;
+  private final ClaimController claims;
 
   /** A Kubernetes in which everything works. */
   public SimulatedKubernetes(World world) {
@@ -28,6 +30,7 @@ public final class SimulatedKubernetes {
     front = new ApiFront(store);
     kubelet = new Kubelet(world, store);
     scheduler = new Scheduler(world, store, HOSTS);
+    claims = new ClaimController(world, store);
     if (controlled) {
       control(world);
     }
@@ -43,14 +46,14 @@ public final class SimulatedKubernetes {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world, false);
     kubernetes.store.listen(new GarbageCollector(world, kubernetes.store));
     kubernetes.store.listen(new StatefulSetController(world, kubernetes.store));
-    kubernetes.store.listen(new ClaimController(world, kubernetes.store));
+    kubernetes.store.listen(kubernetes.claims);
     return kubernetes;
   }
 
   private void control(World world) {
     store.listen(new GarbageCollector(world, store));
     store.listen(new StatefulSetController(world, store));
-    store.listen(new ClaimController(world, store));
+    store.listen(claims);
     store.listen(scheduler);
     store.listen(kubelet);
   }
@@ -106,5 +109,15 @@ public final class SimulatedKubernetes {
   /** Opens or shuts a pod's readiness gate. */
   public void gate(ObjectKey pod, boolean open) {
     kubelet.gate(pod, open);
+  }
+
+  /** From now on a host has this to give to new pods. */
+  public void room(String host, HostRoom room) {
+    scheduler.room(host, room);
+  }
+
+  /** Volumes that are asked for from now on take so much longer to be made, or to grow. */
+  public void delayVolumesBy(Duration time) {
+    claims.delayBy(time);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 /** Keeps every StatefulSet's pods, looking soon after each change of a set, a pod or a claim. */
 final class StatefulSetController implements Change.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(150);
+  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
 
   private final Store store;
   private final Revisions revisions = new Revisions();
@@ -17,8 +18,11 @@ final class StatefulSetController implements Change.Listener {
 
   StatefulSetController(World world, Store store) {
     this.store = store;
-    this.maker = new PodMaker(store);
     this.agenda = new Agenda<>(world, "statefulsets", LONGEST_WAIT, this::sync);
+    this.maker =
+        new PodMaker(
+            store,
+            new Agenda<ObjectKey>(world, "statefulset retries", LONGEST_BACKOFF, this::sync)::add);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.acko.domain.document.Memo;
 import io.acko.domain.document.Value;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -202,5 +203,12 @@ public final class StoredObject {
       }
     }
     return Optional.empty();
+  }
+
+  /** The names of the claims that a pod mounts. */
+  public List<String> claims() {
+    return spec().list("volumes").maps().stream()
+        .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
+        .toList();
   }
 }

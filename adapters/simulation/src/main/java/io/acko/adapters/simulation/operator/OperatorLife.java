@@ -17,6 +17,7 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,6 +65,10 @@ final class OperatorLife implements Execution, PassJournal {
             operator.leadership(),
             operator.clock());
     this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this);
+  }
+
+  List<Call> decided() {
+    return List.copyOf(decided.values());
   }
 
   void end() {

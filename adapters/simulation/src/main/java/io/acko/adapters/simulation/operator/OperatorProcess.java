@@ -36,6 +36,7 @@ public final class OperatorProcess implements KubernetesPorts {
   private final AccessControl access;
   private final StorePasswordSource passwords;
   private final StoreSurveyor surveyor;
+  private final StoreLatestVersions latest;
   private final Informers caches;
   private final Leadership leadership;
   private final StoreClusterWriter writer;
@@ -62,6 +63,7 @@ public final class OperatorProcess implements KubernetesPorts {
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> tell(object, onChange));
     writer = new StoreClusterWriter(kubernetes.front());
+    latest = new StoreLatestVersions(kubernetes.front());
     surveyor = new StoreSurveyor(kubernetes);
     statusWriter = new StoreStatusWriter(kubernetes.front());
     annotator = new StoreClusterAnnotator(kubernetes.store());
@@ -103,7 +105,7 @@ public final class OperatorProcess implements KubernetesPorts {
 
   @Override
   public LatestVersions latest() {
-    return new StoreLatestVersions(store);
+    return latest;
   }
 
   @Override

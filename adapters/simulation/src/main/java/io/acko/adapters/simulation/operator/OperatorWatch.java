@@ -24,4 +24,7 @@ public interface OperatorWatch {
 
   /** The process died; passes under way never end. */
   default void died() {}
+
+  /** No process of this build is started any more. */
+  default void upgradedFrom(String version) {}
 }

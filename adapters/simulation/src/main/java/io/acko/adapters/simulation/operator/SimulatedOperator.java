@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.security.SimulatedAccessControl;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.Leadership;
+import io.acko.application.reconcile.Call;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.reconciliation.Reconciliation;
@@ -32,6 +33,7 @@ public final class SimulatedOperator {
   private KubernetesPorts.Connector connector = this::atThePorts;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
+  private String version = "simulated";
 
   public SimulatedOperator(World world, SimulatedKubernetes kubernetes, Fabric fabric) {
     this.world = world;
@@ -86,7 +88,7 @@ public final class SimulatedOperator {
   public void start() {
     if (life.isEmpty()) {
       world.note("operator", "started", "");
-      Reconciliation reconciliation = new Reconciliation("simulated", BreakerPolicy.DEFAULT);
+      Reconciliation reconciliation = new Reconciliation(version, BreakerPolicy.DEFAULT);
       life = Optional.of(new OperatorLife(this, reconciliation));
     }
   }
@@ -100,6 +102,13 @@ public final class SimulatedOperator {
       watches.forEach(OperatorWatch::died);
       world.after(downtime, this::start);
     }
+  }
+
+  /** Ends the process; the next is of another build, for which every input is new. */
+  public void upgrade() {
+    watches.forEach(watch -> watch.upgradedFrom(version));
+    version += "+";
+    crash();
   }
 
   /** From now on processes reach Kubernetes by this way instead of directly. */
@@ -148,6 +157,11 @@ public final class SimulatedOperator {
   /** Whether a process stands still that may yet do what it decided before it was overtaken. */
   public boolean mayWriteLate() {
     return sleepers > 0;
+  }
+
+  /** The calls that the process is about to make. */
+  public List<Call> decided() {
+    return life.map(OperatorLife::decided).orElse(List.of());
   }
 
   private void overtake(OperatorLife old) {

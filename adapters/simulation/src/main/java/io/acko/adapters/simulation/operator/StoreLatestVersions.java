@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Store;
@@ -11,6 +12,7 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.Versions;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +21,20 @@ import java.util.stream.Collectors;
 
 /** Reads the store itself, however far behind the caches are. */
 final class StoreLatestVersions implements LatestVersions {
+  private final ApiFront front;
   private final Store store;
 
-  StoreLatestVersions(Store store) {
-    this.store = store;
+  StoreLatestVersions(ApiFront front) {
+    this.front = front;
+    this.store = front.store();
   }
 
   @Override
   public Latest of(ClusterKey key, Versions seen) {
+    if (front.failedRead().map(Outcomes::of).orElseGet(StepOutcome.Unchanged::new)
+        instanceof StepOutcome.Failed(var why)) {
+      return new Unread(why);
+    }
     return new Stored(
         store.get(ObjectKey.of(key)).map(cluster -> versions(key, cluster)).orElse(Versions.NONE));
   }

@@ -33,6 +33,11 @@ public final class BreakerExit implements Oracle {
   }
 
   @Override
+  public void upgradedFrom(String version) {
+    views.upgradedFrom(version);
+  }
+
+  @Override
   public void died() {
     views.forget();
   }
@@ -53,7 +58,7 @@ public final class BreakerExit implements Oracle {
 
   private void judge(ClusterResource resource, Decision decision, PassReport report) {
     if (!Views.isOpen(resource)
-        || !Views.hasExit(withoutHandled(resource, decision), decision.at())) {
+        || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
       return;
     }
     if (decision.course() instanceof Course.Refused) {

@@ -36,6 +36,11 @@ public final class BreakerPermanent implements Oracle {
   }
 
   @Override
+  public void upgradedFrom(String version) {
+    views.upgradedFrom(version);
+  }
+
+  @Override
   public void died() {
     views.forget();
   }
@@ -51,7 +56,7 @@ public final class BreakerPermanent implements Oracle {
     boolean shut =
         views
             .of(key)
-            .filter(resource -> Views.isShut(resource, clock.now()) && !wantsOtherValues(resource))
+            .filter(resource -> views.isShut(resource, clock.now()) && !wantsOtherValues(resource))
             .isPresent();
     if (shut
         && clock.settings() == settingsAtBeginning
@@ -76,7 +81,7 @@ public final class BreakerPermanent implements Oracle {
         .ifPresent(
             decision -> {
               ClusterResource resource = decision.observed().resource();
-              if (Views.isShut(resource, decision.at()) && !wantsOtherValues(resource)) {
+              if (views.isShut(resource, decision.at()) && !wantsOtherValues(resource)) {
                 findings.report(
                     this, "tried again while open, generation " + resource.generation());
               }

@@ -45,6 +45,7 @@ public final class BreakerTransient implements Oracle {
 
   private final OperatorClock clock;
   private final Findings findings;
+  private final Views views = new Views();
   private final Map<ClusterKey, Integer> settings = new TreeMap<>();
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
   private final Set<ClusterKey> failing = new TreeSet<>();
@@ -53,6 +54,11 @@ public final class BreakerTransient implements Oracle {
   public BreakerTransient(OperatorClock clock, Findings findings) {
     this.clock = clock;
     this.findings = findings;
+  }
+
+  @Override
+  public void upgradedFrom(String version) {
+    views.upgradedFrom(version);
   }
 
   @Override
@@ -155,7 +161,7 @@ public final class BreakerTransient implements Oracle {
         .ifPresent(after -> check(false, "nothing failed, yet " + before + " became " + after));
     if (decision.course() instanceof Course.Pursued
         && resource.status().breaker().state() instanceof Closed closed
-        && !Views.hasExit(resource, decision.at())) {
+        && !views.hasExit(resource, decision.at())) {
       closed
           .nextAttempt()
           .filter(decision.at()::isBefore)

@@ -36,6 +36,7 @@ public final class EventEconomy implements Oracle {
   private final Map<String, Deque<Instant>> lately = new TreeMap<>();
   private long state;
   private long generation;
+  private int openingsSeen;
 
   public EventEconomy(World world, Findings findings) {
     this.world = world;
@@ -64,6 +65,12 @@ public final class EventEconomy implements Oracle {
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
       lately.clear();
+      state++;
+    }
+    // So is a further opening of the breaker, whose end is another transition.
+    if (answer instanceof Answer.Sighted(Seen(var view))
+        && view.resource().status().breaker().openings() != openingsSeen) {
+      openingsSeen = view.resource().status().breaker().openings();
       state++;
     }
   }

@@ -63,7 +63,7 @@ public final class LastCopy implements Oracle {
     }
     if (change.isOf(Kinds.POD)) {
       boolean goes = change.after().terminating() || change.kind() == Change.Kind.DELETED;
-      boolean comesBack = anythingFails && hasClaim(change.before());
+      boolean comesBack = anythingFails && !change.before().claims().isEmpty();
       if (goes && !change.before().terminating() && !comesBack) {
         taken(change.key());
       }
@@ -112,11 +112,6 @@ public final class LastCopy implements Oracle {
         .filter(Verdict.Kept.class::isInstance)
         .map(kept -> ((Verdict.Kept) kept).key())
         .collect(Collectors.toSet());
-  }
-
-  private static boolean hasClaim(StoredObject pod) {
-    return pod.spec().list("volumes").maps().stream()
-        .anyMatch(volume -> volume.get("persistentVolumeClaim").isPresent());
   }
 
   private static Read best(List<Server> servers, String key) {

@@ -107,7 +107,9 @@ public final class SecondLook implements Oracle {
     if (named.isEmpty()) {
       settings = settingsAtLook;
     }
-    now.forEach(uid -> named.putIfAbsent(uid, looked));
+    // A late word rests on a look from before its process stood still for a whole lease.
+    Instant since = late ? world.now().minus(LEAST) : looked;
+    now.forEach(uid -> named.putIfAbsent(uid, since));
   }
 
   private Optional<StoredObject> leaving(Change change) {

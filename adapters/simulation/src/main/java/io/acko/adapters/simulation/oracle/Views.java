@@ -2,12 +2,15 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
+import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,6 +21,7 @@ final class Views {
   private static final Duration LONGEST_OPEN = Duration.ofHours(4);
 
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
+  private final List<String> formerBuilds = new ArrayList<>();
 
   void heard(ClusterKey key, Answer answer) {
     if (answer instanceof Answer.Sighted(var sighting)) {
@@ -42,7 +46,7 @@ final class Views {
   }
 
   /** Whether a cluster's breaker is open and nothing has come that ends it. */
-  static boolean isShut(ClusterResource resource, Instant now) {
+  boolean isShut(ClusterResource resource, Instant now) {
     return isOpen(resource) && !hasExit(resource, now);
   }
 
@@ -53,11 +57,22 @@ final class Views {
   }
 
   /** Whether the input changed, a trial was asked for, or its time has come. */
-  static boolean hasExit(ClusterResource resource, Instant now) {
+  boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
+        || isOfAFormerBuild(resource)
         || resource.retryToken().isPresent()
         || (resource.status().breaker().state() instanceof Open open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
+  }
+
+  void upgradedFrom(String version) {
+    formerBuilds.add(version);
+  }
+
+  private boolean isOfAFormerBuild(ClusterResource resource) {
+    return formerBuilds.stream()
+        .map(build -> InputFingerprint.of(resource.uid().text(), resource.generation(), "", build))
+        .anyMatch(resource.status().breaker().input()::equals);
   }
 }

@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes that go wrong for a while or so many times. */
+/** Calls that go wrong for a while or so many times. */
 final class AnswerFaults implements ApiFront.FaultSource {
   private int timeouts;
   private int resets;
   private boolean lateReset;
   private boolean forbidden;
+  private boolean unreadable;
+  private boolean cutOff;
   private final Map<String, Fault> byKind = new TreeMap<>();
 
   /** Lets so many of the next calls end at a gateway, after they took effect. */
@@ -26,9 +28,10 @@ final class AnswerFaults implements ApiFront.FaultSource {
     lateReset = late;
   }
 
-  /** Takes the operator's rights away, or gives them back. */
-  void forbid(boolean now) {
-    forbidden = now;
+  /** Takes the operator's rights away, until what is returned has run. */
+  Runnable forbid() {
+    forbidden = true;
+    return () -> forbidden = false;
   }
 
   /** Every write of a kind is answered so, until what is returned has run. */
@@ -37,7 +40,26 @@ final class AnswerFaults implements ApiFront.FaultSource {
     return () -> byKind.remove(kind);
   }
 
+  /** No read is answered, until what is returned has run. */
+  Runnable failReads() {
+    unreadable = true;
+    return () -> unreadable = false;
+  }
+
+  /** Nothing arrives, until what is returned has run. */
+  Runnable cutOff() {
+    cutOff = true;
+    return () -> cutOff = false;
+  }
+
+  @Override
+  public Optional<Fault> ofReads() {
+    return unreadable || cutOff ? Optional.of(Fault.timeout()) : Optional.empty();
+  }
+
   void end() {
+    unreadable = false;
+    cutOff = false;
     byKind.clear();
     timeouts = 0;
     resets = 0;
@@ -46,6 +68,9 @@ final class AnswerFaults implements ApiFront.FaultSource {
 
   @Override
   public Optional<Fault> fault(ApiFront.Verb verb, ObjectKey key) {
+    if (cutOff) {
+      return Optional.of(Fault.timeout());
+    }
     if (forbidden) {
       return Optional.of(Fault.forbidden());
     }

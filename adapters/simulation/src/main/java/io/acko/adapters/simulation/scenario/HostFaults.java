@@ -1,14 +1,20 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Evictions;
 import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.HostRoom;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.World;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** What befalls the host of a pod, or all hosts. */
+/** What befalls the host of a pod, or what all pods need to start. */
 final class HostFaults {
   private static final Duration LONGEST_LOSS = Duration.ofMinutes(5);
 
@@ -17,11 +23,13 @@ final class HostFaults {
 
   private final Stage stage;
   private final World world;
+  private final Map<String, Instant> quotas = new TreeMap<>();
   private Instant shown = Instant.MIN;
 
   HostFaults(Stage stage) {
     this.stage = stage;
     this.world = stage.world();
+    stage.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
   /** Whether what has gone wrong has also shown by now. */
@@ -52,20 +60,45 @@ final class HostFaults {
    */
   void deleteByForce(StoredObject pod, Duration span) {
     showsWithin(span.plus(NOTICED));
-    if (pod.spec().list("volumes").maps().stream()
-        .allMatch(volume -> volume.get("persistentVolumeClaim").isEmpty())) {
+    if (pod.claims().isEmpty()) {
       stage.fabric().outlive(pod, span);
     }
     stage.kubernetes().store().finish(Actor.USER, pod.key(), pod.uid());
   }
 
-  /** No host takes a pod, as when all are full or tainted. */
-  void leaveNoRoom(Duration span) {
+  /** Every host has no more than this to give. */
+  void leaveRoom(HostRoom room, Duration span) {
     showsWithin(span);
     for (String host : stage.kubernetes().openHosts()) {
-      stage.kubernetes().cordon(host, true);
-      world.after(span, () -> stage.kubernetes().cordon(host, false));
+      stage.kubernetes().room(host, room);
+      world.after(span, () -> stage.kubernetes().room(host, HostRoom.AMPLE));
     }
+  }
+
+  void delayVolumes(Duration span) {
+    showsWithin(span.multipliedBy(2));
+    stage.kubernetes().delayVolumesBy(span);
+    world.after(span, () -> stage.kubernetes().delayVolumesBy(Duration.ZERO));
+  }
+
+  /** A quota appears that allows no further object of a kind, but to the user. */
+  void exhaustQuota(String kind, Duration span) {
+    showsWithin(span.plus(NOTICED));
+    quotas.put(kind, world.now().plus(span));
+  }
+
+  private Optional<ApiAnswer.Refused> overQuota(Actor by, ObjectKey key) {
+    boolean over =
+        by != Actor.USER
+            && world.now().isBefore(quotas.getOrDefault(key.kind(), Instant.MIN))
+            && stage.kubernetes().store().get(key).isEmpty();
+    return over
+        ? Optional.of(ApiAnswer.Refused.because(403, "Forbidden", "exceeded quota"))
+        : Optional.empty();
+  }
+
+  void skew(StoredObject pod, Duration ahead) {
+    stage.fabric().server(pod.key()).ifPresent(server -> server.skew(ahead));
   }
 
   private void showsWithin(Duration time) {

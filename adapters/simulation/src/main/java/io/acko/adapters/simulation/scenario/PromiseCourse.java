@@ -24,12 +24,19 @@ final class PromiseCourse {
   private static final int MOST_PODS = 4;
 
   /**
-   * What befalls the operator. Not what takes nodes away, which is for {@link Mishaps} with one at
-   * a time, nor what lets clients write to two clusters that then become one: of two such writes
-   * Community Edition keeps one, whatever an operator does.
+   * Every family but what takes nodes away, which is for {@link Mishaps} with one at a time, and
+   * what lets clients write to two clusters that then become one: of two such writes Community
+   * Edition keeps one, whatever an operator does.
    */
   private static final Set<Family> HARMLESS =
-      EnumSet.range(Family.WATCH_DROPPED, Family.CLOCK_STOPS);
+      EnumSet.complementOf(
+          EnumSet.of(
+              Family.HOST_LOST,
+              Family.HOST_DRAINED,
+              Family.POD_DELETED_BY_FORCE,
+              Family.NAMES_UNRESOLVED,
+              Family.SERVER_CUT_OFF,
+              Family.SERVER_CLOCK_SKEWED));
 
   private final Stage stage;
   private final World world;
@@ -73,7 +80,7 @@ final class PromiseCourse {
     surroundings.end();
     stage.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     stage.operator().start();
-    world.runUntil(mishaps::haveShown, LENGTH);
+    world.runUntil(() -> mishaps.haveShown() && surroundings.haveShown(), LENGTH);
   }
 
   private void sheet() {

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.kubernetes.HostRoom;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
@@ -26,6 +27,7 @@ final class WorldFaults {
   private static final double RAREST = 240;
   private static final List<ObjectKind> KINDS = ObjectKind.followed();
   private static final Duration LEASE = Duration.ofSeconds(15);
+  private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
   private final Stage stage;
   private final World world;
@@ -57,7 +59,14 @@ final class WorldFaults {
     SERVER_CUT_OFF,
     POD_DELETED_BY_FORCE,
     WEBHOOK_DOWN,
-    DEFINITION_UNSERVED
+    DEFINITION_UNSERVED,
+    HOSTS_TAINTED,
+    VOLUMES_SLOW,
+    QUOTA_EXHAUSTED,
+    SERVER_CLOCK_SKEWED,
+    READS_FAIL,
+    OPERATOR_CUT_OFF,
+    OPERATOR_UPGRADED
   }
 
   /**
@@ -129,17 +138,10 @@ final class WorldFaults {
       }
       case WATCH_COALESCES -> watches.coalesce(chance.happens(0.5));
       case WATCH_OF_ONE_KIND_LATE -> watches.delayUpTo(anyKind(chance), span.dividedBy(4));
-      case SERVER_BEHIND -> {
-        watches.connectToOneBehind(span);
-        watches.drop(anyKind(chance), Duration.ofMillis(50));
-        world.after(span, () -> watches.connectToOneBehind(Duration.ZERO));
-      }
+      case SERVER_BEHIND -> reconnectBehind(anyKind(chance), span);
       case ANSWER_504 -> answers.gatewayTimeouts(chance.below(4));
       case CONNECTION_RESET -> answers.resets(chance.below(4), chance.happens(0.5));
-      case FORBIDDEN_WINDOW -> {
-        answers.forbid(true);
-        world.after(span, () -> answers.forbid(false));
-      }
+      case FORBIDDEN_WINDOW -> world.after(span, answers.forbid());
       case CALLS_SLOW -> operator.slowDownBy(() -> heavyTailed(chance));
       case OPERATOR_PAUSED -> operator.pause(span.dividedBy(4));
       case OPERATOR_OVERTAKEN -> operator.overtakeAfter(LEASE, LEASE.plus(span));
@@ -151,13 +153,36 @@ final class WorldFaults {
       }
       case HOST_LOST -> anyPod(chance).forEach(hosts::lose);
       case HOST_DRAINED -> anyPod(chance).forEach(hosts::drain);
-      case HOSTS_FULL -> hosts.leaveNoRoom(span);
+      case HOSTS_FULL -> hosts.leaveRoom(HostRoom.FULL, span);
+      case HOSTS_TAINTED -> hosts.leaveRoom(HostRoom.tainted("maintenance"), span);
+      case VOLUMES_SLOW -> hosts.delayVolumes(span);
+      case QUOTA_EXHAUSTED -> hosts.exhaustQuota(anyKind(chance), span);
+      case SERVER_CLOCK_SKEWED -> anyPod(chance).forEach(pod -> hosts.skew(pod, span));
+      case READS_FAIL -> world.after(span, answers.failReads());
+      case OPERATOR_CUT_OFF -> cutOperatorOff(span);
+      case OPERATOR_UPGRADED -> operator.upgrade();
       case SERVER_CUT_OFF -> anyPod(chance).forEach(pod -> hosts.cutOff(pod, span));
       case POD_DELETED_BY_FORCE -> anyPod(chance).forEach(pod -> hosts.deleteByForce(pod, span));
       case WEBHOOK_DOWN -> world.after(span, answers.refuse(anyKind(chance), Fault.webhookDown()));
       case DEFINITION_UNSERVED ->
           world.after(span, answers.refuse(Kinds.CLUSTER, Fault.undefined()));
       case NAMES_UNRESOLVED -> resolveNoNames(span.multipliedBy(4));
+    }
+  }
+
+  private void reconnectBehind(String kind, Duration span) {
+    WatchHub watches = stage.kubernetes().watches();
+    watches.connectToOneBehind(span);
+    watches.drop(kind, Duration.ofMillis(50));
+    world.after(span, () -> watches.connectToOneBehind(Duration.ZERO));
+  }
+
+  /** It reaches servers and no API server; who cannot renew its lease in time ends itself. */
+  private void cutOperatorOff(Duration span) {
+    KINDS.forEach(kind -> stage.kubernetes().watches().drop(kind.kind(), span));
+    world.after(span, answers.cutOff());
+    if (span.compareTo(RENEW_DEADLINE) > 0) {
+      world.after(RENEW_DEADLINE, stage.operator()::crash);
     }
   }
 

@@ -28,6 +28,11 @@ public record MeshSettings(int partitions, Tempo tempo, Pace pace) {
     return new MeshSettings(FEW_PARTITIONS, new Tempo(true), new Pace(2_500_000, 0));
   }
 
+  /** As with many more: they move for minutes. */
+  public static MeshSettings slow() {
+    return new MeshSettings(FEW_PARTITIONS, new Tempo(true), new Pace(10_000_000, 0));
+  }
+
   /** Nothing takes time. */
   public static MeshSettings immediate() {
     return new MeshSettings(REAL_PARTITIONS, new Tempo(false), Pace.immediate());

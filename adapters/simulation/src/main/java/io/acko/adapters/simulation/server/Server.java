@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.server.conf.Settings;
 import io.acko.adapters.simulation.server.data.Holder;
 import io.acko.adapters.simulation.server.data.NodeId;
 import io.acko.adapters.simulation.server.data.Shelf;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class Server implements Holder {
   private boolean ended;
   private boolean stopWrites;
   private int orphanStates;
+  private Duration skew = Duration.ZERO;
 
   Server(StartOrder order, long started) {
     this.order = order;
@@ -102,6 +104,16 @@ public final class Server implements Holder {
   @Override
   public long tick(long now) {
     return (now - started) / tickMillis();
+  }
+
+  @Override
+  public long clock(long now) {
+    return now + skew.toMillis();
+  }
+
+  /** Sets its clock ahead or back; that decides between two copies that were written as often. */
+  public void skew(Duration ahead) {
+    skew = ahead;
   }
 
   /** How long it counts before it tells rates anew. */

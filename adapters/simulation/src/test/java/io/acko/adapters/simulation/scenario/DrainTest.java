@@ -11,8 +11,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Truth;
@@ -29,10 +27,8 @@ import org.junit.jupiter.api.Test;
  */
 class DrainTest {
   private static final Duration PATIENCE = Duration.ofHours(1);
-  private static final MeshSettings SLOW =
-      new MeshSettings(16, new Tempo(true), new Pace(10_000_000, 0));
 
-  private final Stage stage = new Stage(new Seed(7), 300, SLOW);
+  private final Stage stage = new Stage(new Seed(7), 300, MeshSettings.slow());
   private final Jury jury = new Jury(stage);
   private final Load load = new Load(stage);
   private final AckedWrites acknowledged = jury.judge(stage, load.client());

@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.kubernetes.HostRoom;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.server.MeshSettings;
 import io.acko.adapters.simulation.world.Seed;
@@ -40,10 +42,26 @@ class HostFaultsTest {
 
   @Test
   void aPodWaitsWhileNoHostHasRoom() {
-    hosts.leaveNoRoom(LONG_ENOUGH);
+    hosts.leaveRoom(HostRoom.FULL, LONG_ENOUGH);
     hosts.drain(first());
 
     meanwhile(() -> assertThat(first().pod().node()).isEmpty());
+  }
+
+  @Test
+  void aPodOverTheQuotaIsMadeOnceThatIsRaised() {
+    int pods = stage.user().pods().size();
+    hosts.exhaustQuota(Kinds.POD, LONG_ENOUGH);
+    hosts.drain(first());
+
+    meanwhile(() -> assertThat(stage.user().pods()).hasSize(pods - 1));
+  }
+
+  @Test
+  void aServerTellsOfItsSkewedClock() {
+    hosts.skew(first(), Duration.ofSeconds(30));
+
+    assertThat(statistics()).contains("cluster_clock_skew_ms=30000;");
   }
 
   private void meanwhile(Runnable check) {

@@ -10,8 +10,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
@@ -23,10 +21,8 @@ import org.junit.jupiter.api.Test;
 /** One of four pods stays Pending, and the others, which keep all in memory, are to be rolled. */
 class IgnorablePodTest {
   private static final String PENDING = "demo-1-1";
-  private static final MeshSettings SLOW =
-      new MeshSettings(16, new Tempo(true), new Pace(10_000_000, 0));
 
-  private final Stage stage = new Stage(new Seed(7), 300, SLOW);
+  private final Stage stage = new Stage(new Seed(7), 300, MeshSettings.slow());
   private final Jury jury = new Jury(stage);
   private final Load load = new Load(stage);
   private final AckedWrites acknowledged = jury.judge(stage, load.client());

@@ -7,8 +7,6 @@ import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
@@ -26,8 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MisdeedsTest {
   private static final int SEEDS = Integer.getInteger("misdeeds", 100);
-  private static final MeshSettings SLOW =
-      new MeshSettings(16, new Tempo(true), new Pace(10_000_000, 0));
 
   private static Stream<Arguments> misdeeds() {
     return Stream.of(
@@ -48,7 +44,8 @@ class MisdeedsTest {
   private static Arguments inASlowRoll(String name, Supplier<Disturbance> fault, String oracle) {
     return misdeed(
         name,
-        seed -> Scenario.change(seed, Profile.ROLL).withServers(SLOW).with(fault.get()),
+        seed ->
+            Scenario.change(seed, Profile.ROLL).withServers(MeshSettings.slow()).with(fault.get()),
         oracle);
   }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
 import io.acko.domain.status.Phase;
@@ -16,10 +14,6 @@ import java.util.Optional;
 final class SleepingCluster {
   private static final Duration PATIENCE = Duration.ofHours(1);
 
-  /** Records move so slowly that who stops takes some along that nobody else has yet. */
-  private static final MeshSettings SLOW =
-      new MeshSettings(16, new Tempo(true), new Pace(10_000_000, 0));
-
   final Stage stage;
   final Jury jury;
 
@@ -29,7 +23,7 @@ final class SleepingCluster {
   private final AckedWrites acknowledged;
 
   SleepingCluster(long seed) {
-    stage = new Stage(new Seed(seed), 300, SLOW);
+    stage = new Stage(new Seed(seed), 300, MeshSettings.slow());
     jury = new Jury(stage);
     load = new Load(stage, "test", 400, Duration.ofMillis(100), "load");
     acknowledged = jury.judge(stage, load.client());

@@ -52,7 +52,7 @@ public final class DataPath {
     master.workload().served(Workload.Kind.WRITE, master.holder().tick(now));
     String name = name(set, key);
     int generation = latest(partition, name).map(Written::generation).orElse(0) + 1;
-    Written record = new Written(set, value, generation, now);
+    Written record = new Written(set, value, generation, master.holder().clock(now));
     partition.copyOf(master).put(name, record);
     boolean all = true;
     for (Shelf replica : partition.places()) {

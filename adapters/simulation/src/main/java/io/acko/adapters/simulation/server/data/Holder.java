@@ -16,6 +16,9 @@ public interface Holder {
   /** The number of the tick at a time, in milliseconds; rates are told anew with each. */
   long tick(long now);
 
+  /** What its own clock shows at a time, in milliseconds. */
+  long clock(long now);
+
   /** A number of one of its namespaces' settings. */
   long setting(String namespace, String parameter);
 

@@ -24,6 +24,7 @@ final class Reports {
               "cluster_integrity",
               "cluster_is_member",
               "cluster_duplicate_nodes",
+              "cluster_clock_skew_ms",
               "uptime",
               "objects",
               "client_connections",
@@ -69,6 +70,7 @@ final class Reports {
     live.put("cluster_integrity", Boolean.toString(standing.hasIntegrity()));
     live.put("cluster_is_member", Boolean.toString(standing.isMember()));
     live.put("cluster_duplicate_nodes", duplicates(standing));
+    live.put("cluster_clock_skew_ms", Long.toString(Math.abs(server.clock(now()) - now())));
     live.put("uptime", Long.toString((now() - server.started()) / MILLIS));
     live.put("objects", Integer.toString(objects()));
     live.put("client_connections", Long.toString(connections.open()));
