@@ -72,6 +72,27 @@
   <build>
     <plugins>
       <plugin>
+        <!-- A failing seed is told with its commit. Nothing else is noted, so that two builds are alike. -->
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>revision</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+          <generateGitPropertiesFile>true</generateGitPropertiesFile>
+          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/acko/adapters/simulation/campaign/commit.properties</generateGitPropertiesFilename>
+          <includeOnlyProperties>
+            <property>git.commit.id.describe</property>
+          </includeOnlyProperties>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +27,16 @@ public final class WorkQueue {
   static final Duration BACKWARDS = Duration.ofSeconds(5);
 
   private final Map<ClusterKey, Entry> entries = new TreeMap<>();
+
+  /** Those that are due some time, in that order: it is asked after every pass of every cluster. */
+  private final TreeSet<Turn> turns =
+      new TreeSet<>(Comparator.comparing(Turn::at).thenComparing(Turn::key));
+
   private Instant latest = Instant.MIN;
 
-  /** What is known of one cluster. */
+  private record Turn(Instant at, ClusterKey key) {}
+
+  /** What is known of one cluster; one that runs is not due. */
   private record Entry(Optional<Instant> due, boolean running, boolean dirty, Instant started) {
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
@@ -45,7 +53,7 @@ public final class WorkQueue {
   public void changed(ClusterKey key, Instant now) {
     follow(now);
     Entry entry = entries.getOrDefault(key, new Entry(Optional.empty(), false, false, Instant.MIN));
-    entries.put(
+    put(
         key,
         entry.running()
             ? new Entry(entry.due(), true, true, entry.started())
@@ -55,18 +63,16 @@ public final class WorkQueue {
   /** A change that waits for no others. */
   public void dueAtOnce(ClusterKey key, Instant now) {
     changed(key, now);
-    entries.computeIfPresent(key, (_, entry) -> entry.running() ? entry : entry.dueAt(now));
+    Optional.ofNullable(entries.get(key))
+        .filter(entry -> !entry.running())
+        .ifPresent(entry -> put(key, entry.dueAt(now)));
   }
 
   /** Takes a cluster that is due, the longest due first; it runs until {@link #finished}. */
   public Optional<ClusterKey> take(Instant now) {
     follow(now);
-    Optional<ClusterKey> next =
-        entries.entrySet().stream()
-            .filter(entry -> isDue(entry.getValue(), now))
-            .min(Comparator.comparing(entry -> entry.getValue().due().orElse(Instant.MAX)))
-            .map(Map.Entry::getKey);
-    next.ifPresent(key -> entries.put(key, new Entry(Optional.empty(), true, false, now)));
+    Optional<ClusterKey> next = first().filter(turn -> !turn.at().isAfter(now)).map(Turn::key);
+    next.ifPresent(key -> put(key, new Entry(Optional.empty(), true, false, now)));
     return next;
   }
 
@@ -78,7 +84,7 @@ public final class WorkQueue {
       return;
     }
     Entry idle = new Entry(requeue.at(), false, false, entry.started());
-    entries.put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
+    put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 
   /** Drops a cluster that does not exist any more, unless it has changed since. */
@@ -91,10 +97,18 @@ public final class WorkQueue {
 
   /** When the next cluster is due that does not run. */
   public Optional<Instant> nextDue() {
-    return entries.values().stream()
-        .filter(entry -> !entry.running())
-        .flatMap(entry -> entry.due().stream())
-        .min(Comparator.naturalOrder());
+    return first().map(Turn::at);
+  }
+
+  private Optional<Turn> first() {
+    return turns.isEmpty() ? Optional.empty() : Optional.of(turns.first());
+  }
+
+  private void put(ClusterKey key, Entry entry) {
+    Optional.ofNullable(entries.put(key, entry))
+        .flatMap(Entry::due)
+        .ifPresent(at -> turns.remove(new Turn(at, key)));
+    entry.due().ifPresent(at -> turns.add(new Turn(at, key)));
   }
 
   /** How it stands, for metrics; nothing is changed. */
@@ -131,7 +145,7 @@ public final class WorkQueue {
   private void follow(Instant now) {
     if (now.isBefore(latest) && now.isBefore(latest.minus(BACKWARDS))) {
       Duration back = Duration.between(now, latest);
-      entries.replaceAll((key, entry) -> entry.earlierBy(back));
+      new TreeMap<>(entries).forEach((key, entry) -> put(key, entry.earlierBy(back)));
       latest = now;
     }
     latest = now.isAfter(latest) ? now : latest;

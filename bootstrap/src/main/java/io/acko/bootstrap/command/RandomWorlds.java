@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.campaign.FailureReport;
 import io.acko.adapters.simulation.campaign.Summary;
 import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.chart.SeedReplay;
+import io.acko.adapters.simulation.scenario.Counterfactual;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.shrink.ScenarioSource;
 import io.acko.adapters.simulation.shrink.Shrinker;
@@ -51,6 +52,7 @@ final class RandomWorlds {
     out.println();
     out.println(replay.outcome().decided().size() + " decisions, in the order in which they came:");
     ShrunkText.lines(replay.outcome()).forEach(out::println);
+    Counterfactual.of(replay.outcome(), scenario).map(Counterfactual::text).ifPresent(out::println);
     out.flush();
     return code;
   }

@@ -38,6 +38,12 @@ class GrantedVerbsIT {
     assertThat(granted).isSubsetOf(UNSEEN);
   }
 
+  /** Also a call whose refusal the operator would get over in silence. */
+  @Test
+  void nothingIsAskedForThatTheRoleLacks() throws IOException {
+    assertThat(asked()).isSubsetOf(granted());
+  }
+
   private static Set<String> granted() {
     KubernetesSerialization yaml = new KubernetesSerialization();
     return Arrays.stream(Wiring.run("role").split("(?m)^---$"))

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The simulated world with the real adapter in it: informers, serialisation, patches and the
@@ -42,6 +43,14 @@ class DepthWTest {
   @MethodSource("seeds")
   void whateverGoesWrongOnTheWireAllHolds(long seed) {
     Outcome wire = Simulation.run(Scenario.of(seed).with(DepthWTest::roughly));
+    assertThat(wire.findings()).as(wire.text()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void noAcknowledgedWriteIsLostThroughTheWire(long seed) {
+    Outcome wire = Simulation.run(Scenario.promise(seed).with(DepthWTest::roughly));
+
     assertThat(wire.findings()).as(wire.text()).isEmpty();
   }
 

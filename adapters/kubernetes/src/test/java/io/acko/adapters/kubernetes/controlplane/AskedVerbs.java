@@ -32,6 +32,8 @@ public final class AskedVerbs {
           lines
               .filter(line -> line.contains(OPERATOR) && line.endsWith("}"))
               .map(line -> AuditLog.entry(AuditLog.parse(line)))
+              // The command line has the same agent, and the rights of a person.
+              .filter(entry -> entry.user().startsWith("system:serviceaccount:"))
               .flatMap(AskedVerbs::texts)
               .collect(Collectors.toCollection(TreeSet::new));
       Files.createDirectories(FOLDER);

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.campaign;
 
 import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.adapters.simulation.scenario.Counterfactual;
 import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.shrink.ScenarioSource;
@@ -28,6 +29,7 @@ public final class FailureReport {
             .limit(3)
             .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
             .collect(Collectors.joining("\n")),
+        "  commit:  " + Commit.ofThisBuild(),
         "  replay:  bootstrap/bin/acko simulate --world " + world,
         "  shrink:  bootstrap/bin/acko simulate --world " + world + " --shrink",
         "  for ever, as a line of " + SEEDS + ":",
@@ -45,6 +47,9 @@ public final class FailureReport {
   public static String shrunk(
       Outcome failed, Supplier<Scenario> scenario, Shrinker shrinker, LocalDate today) {
     return of(failed, today)
+        + Counterfactual.of(failed, scenario.get())
+            .map(second -> "  " + second.text() + "\n")
+            .orElse("")
         + shrinker
             .shrink(scenario)
             .map(small -> ShrunkText.of(small) + "\n" + new ScenarioSource(small).text())

@@ -14,12 +14,15 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.Reading;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition.Truth;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Phase;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +30,10 @@ import java.util.TreeMap;
 
 /**
  * A cluster is called completed, ready or available only if the very view it was judged by shows it
- * so, and no status counts on a write of its pass that the store does not have yet.
+ * so, and no status counts on a write of its pass that the store does not have yet. Completed also
+ * takes that every server answered as one of the same cluster of all, and no status speaks of an
+ * older spec than the one before it. That a status does not stay behind for long is for {@link
+ * StableReconciliation}.
  */
 public final class TruthfulStatus implements Oracle {
   private final Store store;
@@ -35,6 +41,7 @@ public final class TruthfulStatus implements Oracle {
   private final Views views = new Views();
   private final Map<ClusterKey, Long> began = new TreeMap<>();
   private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
+  private final Map<ClusterKey, Collection<Reading<ObservedNode>>> probed = new TreeMap<>();
   private final Map<ObjectKey, Long> written = new TreeMap<>();
 
   public TruthfulStatus(Store store, Findings findings) {
@@ -50,6 +57,7 @@ public final class TruthfulStatus implements Oracle {
   @Override
   public void passBegan(ClusterKey key) {
     began.put(key, store.version());
+    probed.remove(key);
     claimed.put(key, new ArrayList<>());
   }
 
@@ -57,12 +65,20 @@ public final class TruthfulStatus implements Oracle {
   public void changed(Change change) {
     if (change.by() == Actor.OPERATOR) {
       written.put(change.key(), change.after().version());
+      if (change.isOf(Kinds.CLUSTER)
+          && change.after().clusterStatus().observedGeneration()
+              < change.before().clusterStatus().observedGeneration()) {
+        findings.report(this, "the status went back to an older generation");
+      }
     }
   }
 
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
     views.heard(key, answer);
+    if (answer instanceof Answer.Probed(var nodes)) {
+      probed.put(key, nodes.values());
+    }
     if (!(answer instanceof Answer.Ran(StepOutcome.Done _))) {
       return;
     }
@@ -112,6 +128,9 @@ public final class TruthfulStatus implements Oracle {
     if (ready != wanted) {
       findings.report(this, "called completed with " + ready + " of " + wanted + " pods ready");
     }
+    if (!areOneCluster(probed.getOrDefault(key, List.of()), wanted)) {
+      findings.report(this, "called completed although the servers did not answer as one cluster");
+    }
     for (ObservedPod pod : view.pods()) {
       ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
       store
@@ -142,5 +161,11 @@ public final class TruthfulStatus implements Oracle {
   private static boolean bears(MapValue all, MapValue some) {
     return some.entries().entrySet().stream()
         .allMatch(entry -> all.get(entry.getKey()).equals(Optional.of(entry.getValue())));
+  }
+
+  private static boolean areOneCluster(Collection<Reading<ObservedNode>> servers, int size) {
+    return servers.stream().allMatch(one -> one.then(node -> node.membership().size()).is(size))
+        && servers.stream().map(one -> one.then(node -> node.membership().key())).distinct().count()
+            == 1;
   }
 }

@@ -25,10 +25,11 @@ final class Excursion {
     this.chance = stage.world().seed().stream("excursion");
   }
 
-  /** Goes there and back in one run of five. */
-  void makeNowAndThen() {
+  /** Goes there and back in one run of five, and lets that be judged. */
+  void makeNowAndThen(Runnable afterwards) {
     if (chance.happens(SHARE)) {
       make();
+      afterwards.run();
     }
   }
 

@@ -92,6 +92,10 @@ public final class Load {
 
   /** How many acknowledged records are not found now; asking changes nothing. */
   public long missing() {
+    return lost().size();
+  }
+
+  List<String> lost() {
     Optional<DataPath> path =
         stage.user().pods().stream()
             .flatMap(pod -> stage.fabric().through(pod.key(), namespace).stream())
@@ -99,7 +103,8 @@ public final class Load {
     return path.stream()
         .flatMap(through -> client.audit(through::read).stream())
         .filter(Verdict.Lost.class::isInstance)
-        .count();
+        .map(lost -> ((Verdict.Lost) lost).key())
+        .toList();
   }
 
   private Optional<DataPath> connection() {

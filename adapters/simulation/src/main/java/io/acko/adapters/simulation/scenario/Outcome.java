@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param passes the operator's passes
  * @param picture what was there when everything had come to rest, one line for each object
  * @param tally how often the run met what it was made to meet
+ * @param lost keys that were acknowledged and not found at rest, whoever lost them
  */
 public record Outcome(
     long seed,
@@ -32,8 +33,10 @@ public record Outcome(
     long passes,
     List<String> picture,
     SortedMap<String, Integer> tally,
+    List<String> lost,
     List<Trace.Entry> latest) {
   public Outcome {
+    lost = List.copyOf(lost);
     picture = List.copyOf(picture);
     findings = List.copyOf(findings);
     decided = List.copyOf(decided);

@@ -37,6 +37,7 @@ public final class Simulation implements OperatorWatch {
   private final Tally tally = new Tally();
   private long passes;
   private List<String> picture = List.of();
+  private List<String> lost = List.of();
 
   private Simulation(Scenario scenario, int traceKept) {
     this.scenario = scenario;
@@ -82,11 +83,12 @@ public final class Simulation implements OperatorWatch {
     settle();
     requireQuiet();
     writes.ifPresent(AckedWrites::requireAll);
+    lost = stage.loads().stream().flatMap(load -> load.lost().stream()).toList();
     jury.requireSettings(stage);
     jury.ended();
     picture = Picture.of(stage.kubernetes().store());
     if (scenario.profile() != Profile.BRIEF) {
-      new Excursion(stage, jury).makeNowAndThen();
+      new Excursion(stage, jury).makeNowAndThen(() -> writes.ifPresent(AckedWrites::requireAll));
     }
     stage.user().deleteCluster();
     stage.world().run(GOING);
@@ -180,7 +182,8 @@ public final class Simulation implements OperatorWatch {
         stage.kubernetes().front().calls(),
         passes,
         picture,
-        tally.counts(),
+        tally.counts(stage),
+        lost,
         world.trace().latest());
   }
 }

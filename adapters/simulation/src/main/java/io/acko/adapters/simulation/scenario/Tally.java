@@ -6,6 +6,12 @@ import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorWatch;
+import io.acko.application.port.LatestVersions;
+import io.acko.application.reconcile.Answer;
+import io.acko.application.reconcile.Call;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.decision.Step;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,7 +21,10 @@ final class Tally implements Change.Listener, ApiFront.Observer, OperatorWatch {
 
   private final TreeMap<String, Integer> counts = new TreeMap<>();
 
-  SortedMap<String, Integer> counts() {
+  SortedMap<String, Integer> counts(Stage stage) {
+    counts.put("broken watches", stage.kubernetes().watches().drops());
+    counts.put("clock settings", stage.operator().clock().settings());
+    counts.values().removeIf(times -> times == 0);
     return counts;
   }
 
@@ -42,6 +51,26 @@ final class Tally implements Change.Listener, ApiFront.Observer, OperatorWatch {
   @Override
   public void died() {
     count("deaths");
+  }
+
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    count("late writes");
+  }
+
+  @Override
+  public void upgradedFrom(String version) {
+    count("upgrades");
+  }
+
+  @Override
+  public void answered(ClusterKey key, Call call, Answer answer) {
+    if (answer instanceof Answer.Rechecked(LatestVersions.Unread _)) {
+      count("failed reads");
+    } else if (call instanceof Call.Write(var _, Step.Annotate note)
+        && note.annotation().equals(ObjectNames.REVOKED_VERSION)) {
+      count("revocations");
+    }
   }
 
   private void count(String what) {

@@ -13,6 +13,8 @@ import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Stage;
 import io.acko.adapters.simulation.shrink.Shrinker;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -85,7 +87,9 @@ class CampaignTest {
             "basic 1 2026-11-30 ",
             "decisions left",
             "FOUND",
-            "void nothingIsFound()");
+            "void nothingIsFound()")
+        .containsPattern(
+            Files.isDirectory(Path.of("../../.git")) ? "commit:  (?!unknown)" : "commit:  ");
   }
 
   @Test

@@ -49,7 +49,13 @@ class SeedGateTest {
           "answer: 500",
           "answer: 503",
           "answer: none",
-          "deaths");
+          "deaths",
+          "broken watches",
+          "clock settings",
+          "late writes",
+          "upgrades",
+          "failed reads",
+          "revocations");
 
   private final Queue<String> different = new ConcurrentLinkedQueue<>();
 

@@ -8,13 +8,18 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import io.acko.adapters.simulation.operator.Sabotage;
+import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
+import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,32 +42,25 @@ class CrashInAChangeTest {
   void everyWriteMayBeItsLastOrGoUnheard(Profile change) {
     long began = System.nanoTime();
     Count count = new Count();
-    Outcome undisturbed = Simulation.run(count.counting(Scenario.change(SEED, change)));
-    assertThat(undisturbed.findings()).as(undisturbed::text).isEmpty();
-
+    Account undisturbed = Account.of(count.counting(Scenario.change(SEED, change)));
     List<Scenario> all =
         Stream.of(
                 count.begun.map(at -> crash(change, at, Moment.BEFORE)),
                 count.begun.map(at -> crash(change, at, Moment.AFTER)),
                 count.calls.map(at -> Scenario.change(SEED, change).withUnheard(at)),
-                count.orders.map(at -> Scenario.change(SEED, change).with(unheard(at))))
+                count.orders.map(at -> Scenario.change(SEED, change).with(unheard(at))),
+                count
+                    .orders
+                    .map(at -> torn(change, at, count.parts.get((int) at - 1)))
+                    .flatMap(one -> one))
             .flatMap(one -> one)
             .toList();
-    List<Outcome> outcomes = all.parallelStream().map(Simulation::run).toList();
+    undisturbed.requireAlike(all);
 
     System.out.printf(
         "crash plan %s: %s, %d runs in %.1f s%n",
         change.text(), count, all.size(), (System.nanoTime() - began) / 1e9);
     assertThat(all).hasSizeGreaterThan(8);
-    assertThat(outcomes.stream().filter(one -> !one.holds()).limit(1).map(Outcome::text)).isEmpty();
-    assertThat(outcomes).allMatch(one -> one.picture().equals(undisturbed.picture()));
-    Outcome spared = Simulation.run(crash(change, Long.MAX_VALUE, Moment.AFTER));
-    List<Outcome> crashed = outcomes.subList(0, 2 * (int) count.begun.size());
-    assertThat(crashed)
-        .extracting(Outcome::traceHash)
-        .as("each crash fired")
-        .isNotEmpty()
-        .doesNotContain(spared.traceHash());
   }
 
   @Test
@@ -84,17 +82,70 @@ class CrashInAChangeTest {
   }
 
   /** The n-th order to servers is carried out, and the operator hears that nobody answered. */
-  private static Sabotage unheard(long order) {
-    return new Sabotage() {
-      private long given;
+  private static Disturbance unheard(long order) {
+    return stage ->
+        stage
+            .operator()
+            .sabotage(
+                new Unheard(
+                    order, Integer.MAX_VALUE, () -> stage.world().note("test", "unheard", "")));
+  }
 
-      @Override
-      public Answer heard(Call call, Answer answer) {
-        return call instanceof Call.Instruct && ++given == order
-            ? new Answer.Ran(new StepOutcome.Postponed("no answer", Duration.ofSeconds(1)))
-            : answer;
+  /** The operator dies within the n-th order: after each command to each server. */
+  private static Stream<Scenario> torn(Profile change, long order, int parts) {
+    return IntStream.range(1, parts)
+        .<Disturbance>mapToObj(
+            sent ->
+                stage ->
+                    stage.operator().sabotage(new Unheard(order, sent, stage.operator()::crash)))
+        .map(Scenario.change(SEED, change)::with);
+  }
+
+  private static List<Call> parts(Call.Instruct call) {
+    Step.Instruct step = call.step();
+    return step.orders().stream()
+        .flatMap(
+            order ->
+                step.nodes().stream()
+                    .map(node -> new Step.Instruct(step.target(), List.of(node), List.of(order))))
+        .<Call>map(part -> new Call.Instruct(part, call.within()))
+        .toList();
+  }
+
+  /** Of one order so many parts arrive, and no answer does. */
+  private static final class Unheard implements Sabotage {
+    private final int sent;
+    private final Runnable then;
+    private long ahead;
+
+    Unheard(long order, int sent, Runnable then) {
+      this.ahead = order;
+      this.sent = sent;
+      this.then = then;
+    }
+
+    @Override
+    public Optional<Answer> madeUp(Call call) {
+      return call instanceof Call.Instruct && --ahead == 0
+          ? Optional.of(
+              new Answer.Ran(new StepOutcome.Postponed("no answer", Duration.ofSeconds(1))))
+          : Optional.empty();
+    }
+
+    @Override
+    public List<Call> besides(Call call) {
+      return call instanceof Call.Instruct order && ahead == 0
+          ? parts(order).stream().limit(sent).toList()
+          : List.of();
+    }
+
+    @Override
+    public Answer heard(Call call, Answer answer) {
+      if (call instanceof Call.Instruct && ahead == 0) {
+        then.run();
       }
-    };
+      return answer;
+    }
   }
 
   /** The writes from the wish until the cluster goes, by their numbers in the whole run. */
@@ -102,6 +153,7 @@ class CrashInAChangeTest {
     private final Stretch begun = new Stretch();
     private final Stretch calls = new Stretch();
     private final Stretch orders = new Stretch();
+    private final List<Integer> parts = new ArrayList<>();
 
     Scenario counting(Scenario scenario) {
       return scenario.withCrash(this::begun).with(orders()).with(this::listen);
@@ -116,7 +168,10 @@ class CrashInAChangeTest {
       return new Sabotage() {
         @Override
         public Call asked(Call call) {
-          orders.now += call instanceof Call.Instruct ? 1 : 0;
+          if (call instanceof Call.Instruct order) {
+            orders.now++;
+            parts.add(parts(order).size());
+          }
           return call;
         }
       };

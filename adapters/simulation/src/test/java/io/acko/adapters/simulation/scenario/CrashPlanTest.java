@@ -1,11 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,37 +17,33 @@ class CrashPlanTest {
   @Test
   void everyWriteMayBeItsLastOrGoUnheard() {
     long began = System.nanoTime();
-    Outcome undisturbed = Simulation.run(Scenario.basic());
-    assertThat(undisturbed.findings()).as(undisturbed::text).isEmpty();
-
+    Account undisturbed = Account.of(Scenario.basic());
+    long writes = undisturbed.outcome().writes();
     List<Scenario> all =
-        LongStream.rangeClosed(1, undisturbed.writes())
-            .boxed()
-            .flatMap(CrashPlanTest::threeWays)
-            .toList();
-    List<Outcome> outcomes = all.parallelStream().map(Simulation::run).toList();
-    List<Outcome> failed = outcomes.stream().filter(outcome -> !outcome.holds()).toList();
+        LongStream.rangeClosed(1, writes).boxed().flatMap(CrashPlanTest::threeWays).toList();
+
+    undisturbed.requireAlike(all);
 
     System.out.printf(
         "crash plan basic: %d writes, %d runs in %.1f s%n",
-        undisturbed.writes(), all.size(), (System.nanoTime() - began) / 1e9);
-    assertThat(all).hasSize(3 * (int) undisturbed.writes());
-    assertThat(failed.stream().limit(1).map(Outcome::text)).isEmpty();
-    assertThat(outcomes).allMatch(outcome -> outcome.picture().equals(undisturbed.picture()));
-    Outcome spared =
-        Simulation.run(
-            Scenario.basic()
-                .withUnheard(Long.MAX_VALUE)
-                .withCrash(CrashPlan.once(Long.MAX_VALUE, Moment.AFTER)));
-    Stream<Outcome> crashed =
-        IntStream.range(0, all.size())
-            .filter(i -> all.get(i).unheard() == 0)
-            .mapToObj(outcomes::get);
-    assertThat(crashed)
-        .extracting(Outcome::traceHash)
-        .as("each crash fired")
-        .isNotEmpty()
-        .doesNotContain(spared.traceHash());
+        writes, all.size(), (System.nanoTime() - began) / 1e9);
+    assertThat(all).isNotEmpty();
+  }
+
+  @Test
+  void aFaultThatNeverFiresDoesNotPass() {
+    assertThatThrownBy(
+            () -> Account.of(Scenario.basic()).requireAlike(threeWays(Long.MAX_VALUE).toList()))
+        .hasStackTraceContaining("the fault fired");
+  }
+
+  @Test
+  void moreWritesThanADeathExplainsAreFound() {
+    Account account = Account.of(Scenario.basic());
+
+    account.economy().requireWithin(Collections.emptySortedMap(), 0);
+
+    assertThat(account.findings().all()).isNotEmpty();
   }
 
   private static Stream<Scenario> threeWays(long write) {

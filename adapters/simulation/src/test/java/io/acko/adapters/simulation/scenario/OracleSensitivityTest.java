@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
+import io.acko.domain.Statuses;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
@@ -106,6 +107,20 @@ class OracleSensitivityTest {
   @Test
   void truthSeesACompletionThatIsNotThere() {
     assertThat(found(Planted.publishing(Planted::boasting))).contains("TruthfulStatus");
+  }
+
+  @Test
+  void truthSeesACompletionThatNoServerVouchedFor() {
+    Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
+    assertThat(found(Planted.believing(), mute)).contains("TruthfulStatus");
+  }
+
+  @Test
+  void truthSeesAStatusGoBack() {
+    Sabotage back =
+        Planted.publishing(
+            status -> status.observedGeneration() == 3 ? Statuses.observing(status, 1) : status);
+    assertThat(found(back)).contains("TruthfulStatus");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.wire.kubelet;
 
+import io.acko.domain.cluster.ResourceVersion;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,6 +14,7 @@ final class PodStatusWriter {
 
   private final KubernetesClient client;
   private @Nullable PodStatus written;
+  private ResourceVersion writtenIn = ResourceVersion.ZERO;
 
   PodStatusWriter(KubernetesClient client) {
     this.client = client;
@@ -20,7 +22,9 @@ final class PodStatusWriter {
 
   void write(Pod pod, Progress progress) {
     PodStatus status = PodReport.of(pod, progress);
-    if (status.equals(written) && stillThere(pod, status)) {
+    // Else a watch that is behind brings more writes, which put it further behind.
+    boolean unseen = !version(pod).isAtLeast(writtenIn);
+    if (status.equals(written) && (unseen || stillThere(pod, status))) {
       return;
     }
     Pod body =
@@ -32,7 +36,8 @@ final class PodStatusWriter {
             .endMetadata()
             .withStatus(status)
             .build();
-    client.pods().resource(body).subresource("status").patch(FieldOwner.apply());
+    writtenIn =
+        version(client.pods().resource(body).subresource("status").patch(FieldOwner.apply()));
     written = status;
   }
 
@@ -62,5 +67,9 @@ final class PodStatusWriter {
                         seen ->
                             seen.getType().equals(ours.getType())
                                 && seen.getStatus().equals(ours.getStatus())));
+  }
+
+  private static ResourceVersion version(Pod pod) {
+    return new ResourceVersion(pod.getMetadata().getResourceVersion());
   }
 }
