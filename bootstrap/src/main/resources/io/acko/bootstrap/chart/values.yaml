@@ -54,7 +54,8 @@ serviceMonitor:
   scrapeTimeout: ""
   additionalLabels: {}
 
-# What Prometheus is to warn of: what `acko alerts` prints.
+# What Prometheus is to warn of: what `acko alerts` prints. With serviceMonitor, AerospikeOperatorDown is about this
+# release alone; without it, any operator that is scraped keeps it silent.
 prometheusRule:
   enabled: false
   additionalLabels: {}

@@ -216,6 +216,18 @@ class ChartTest {
                     .containsEntry("acko.json", Wiring.run("dashboard").strip()));
   }
 
+  /** The job of a ServiceMonitor's target is the name of its Service. */
+  @Test
+  void aReleaseThatIsDownIsWarnedOfThoughAnotherIsScraped() {
+    String values = "{prometheusRule: {enabled: true}, serviceMonitor: {enabled: true}}";
+    String job = NAME + "-metrics";
+
+    assertThat(objects(values)).anyMatch(one -> isNamed(one, "Service", job));
+    assertThat(chart.text("acko", "ops", values))
+        .contains("absent(acko_build_info{namespace=\"ops\",job=\"" + job + "\"})")
+        .doesNotContain("jobLabel");
+  }
+
   @Test
   void everyValueHasAnEffect() {
     Map<String, String> made = new TreeMap<>();

@@ -20,7 +20,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: No operator is scraped
-            description: 'No operator answers scrapes: none runs, or Prometheus does not reach it.'
+            description: 'No operator{{ with $labels.job }} of {{ . }}{{ end }} answers scrapes: none runs, or Prometheus does not reach it.'
         - alert: AerospikeOperatorNoLeader
           expr: max by (namespace, job) (acko_leader) == 0
           for: 2m
@@ -141,6 +141,7 @@ spec:
           expr: |-
             min_over_time(acko_cluster_migrating_partitions[30m]) > 0
             and changes(acko_cluster_migrating_partitions[30m]) == 0
+            and acko_cluster_migrating_partitions offset 30m
           for: 10m
           labels: {severity: warning}
           annotations:

@@ -138,6 +138,17 @@ class OperatorAlertsTest {
                           .with("acko_cluster_phase" + DEMO, 9)
                           .with("acko_cluster_ready_pods" + DEMO, 2)),
               Map.entry(
+                  "a pause in which no size is known",
+                  r ->
+                      r.with("acko_cluster_phase" + DEMO, 9)
+                          .with("acko_cluster_as_size" + DEMO, 0)),
+              Map.entry(
+                  "migrations that stand still for the first twenty minutes of a new leader",
+                  r ->
+                      r.with(
+                          "acko_cluster_migrating_partitions" + DEMO,
+                          at -> at.compareTo(BEGIN) < 0 ? 7 : 0)),
+              Map.entry(
                   "one failed pass",
                   r ->
                       r.with(
@@ -200,6 +211,31 @@ class OperatorAlertsTest {
   }
 
   @Test
+  void serversThatAreNotAskedBehindAnOpenBreakerAreNotSaidToDisagree()
+      throws IOException, InterruptedException {
+    Recording open =
+        new Recording()
+            .with("acko_circuit_breaker_state" + DEMO, 2)
+            .with("acko_cluster_as_size" + DEMO, 0);
+
+    assertThat(engine.play(RULES, open.lasting(BEGIN)))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeCircuitBreakerOpen");
+  }
+
+  @Test
+  void aReplicaThatStandsByIsWarnedOfOnlyWithoutALeader() throws IOException, InterruptedException {
+    String standby =
+        Recording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
+            .lasting(BEGIN);
+
+    assertThat(engine.play(RULES, new Recording().lasting(BEGIN) + standby)).isEmpty();
+    assertThat(engine.play(RULES, standby))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeOperatorNoLeader");
+  }
+
+  @Test
   void thereIsNoScenarioWithoutItsAlert() {
     assertThat(SCENARIOS.keySet()).containsExactlyInAnyOrderElementsOf(RuleEngine.alertsIn(RULES));
   }
@@ -212,6 +248,7 @@ class OperatorAlertsTest {
             .with("acko_cluster_phase" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 10 : Double.NaN);
     List<Told> told = engine.play(RULES, gone.lasting(LONG));
     assertThat(told.stream().filter(Told::firing).map(Told::alert).distinct())
+        .isNotEmpty()
         .allSatisfy(
             alert ->
                 assertThat(told.stream().filter(one -> one.alert().equals(alert)))

@@ -1,5 +1,10 @@
 {{- if .Values.prometheusRule.enabled }}
 {{- $rule := include "acko.filled" (list . "alerts.yaml" "") }}
+{{- if .Values.serviceMonitor.enabled }}
+{{- /* Only then is it known which labels Prometheus gives to what it scrapes of this release. */}}
+{{- $own := printf "absent(acko_build_info{namespace=%q,job=\"%s-metrics\"})" .Release.Namespace (include "acko.name" .) }}
+{{- $rule = replace "absent(acko_build_info)" $own $rule }}
+{{- end }}
 {{- with .Values.prometheusRule.additionalLabels }}
 {{- $label := "    app.kubernetes.io/component: monitoring\n" }}
 {{- $rule = replace $label (printf "%s%s\n" $label (toYaml . | indent 4)) $rule }}
