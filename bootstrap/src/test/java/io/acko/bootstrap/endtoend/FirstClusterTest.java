@@ -1,18 +1,23 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.bootstrap.settings.Setting;
 import io.acko.domain.Surroundings;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
@@ -120,6 +125,40 @@ class FirstClusterTest {
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).describedAs(output).isZero();
     return output;
+  }
+
+  /** A new operator lists everything anew and remembers nothing. */
+  @Test
+  void aFullResyncCostsNoWrite(ControlPlane controlPlane) throws InterruptedException {
+    try (Rig rig = new Rig(controlPlane)) {
+      rig.apply(Path.of("samples/memory-3.yaml"));
+      rig.awaitPhase("memory-3", "Completed");
+      IdleMinutes.pass(rig, 1);
+      rig.stopOperator();
+      AuditLog.Mark quiet = controlPlane.auditLog().mark();
+      String space = rig.namespace.name();
+      String port = String.valueOf(WebhookRig.freePort());
+
+      rig.startOperator(
+          Map.of(
+              Setting.KUBECONFIG,
+              rig.role.kubeconfig().toString(),
+              Setting.NAMESPACE,
+              space,
+              Setting.LEASE_NAMESPACE,
+              space,
+              Setting.TELEMETRY_PORT,
+              port));
+      await("its first pass").atMost(Rig.PATIENCE).until(() -> hasMadeAPass(port));
+      IdleMinutes.pass(rig, 1);
+
+      assertThat(rig.writes(quiet)).isEmpty();
+    }
+  }
+
+  private static boolean hasMadeAPass(String port) throws IOException {
+    return contentOf(URI.create("http://127.0.0.1:" + port + "/metrics").toURL())
+        .contains("acko_cluster_phase{");
   }
 
   @Test

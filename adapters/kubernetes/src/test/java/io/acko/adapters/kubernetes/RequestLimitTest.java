@@ -13,13 +13,17 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Before a server that answers {@code /slow} only when it is let. */
+/** Before a server that answers {@code /slow} only when it is let, and throttles {@code /busy}. */
 class RequestLimitTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -34,7 +38,11 @@ class RequestLimitTest {
     server.setExecutor(Thread::startVirtualThread);
     server.start();
     String address = "http://127.0.0.1:" + server.getAddress().getPort();
-    Config config = new ConfigBuilder(Config.empty()).withMasterUrl(address).build();
+    Config config =
+        new ConfigBuilder(Config.empty())
+            .withMasterUrl(address)
+            .withRequestRetryBackoffLimit(0)
+            .build();
     client = new KubernetesClientBuilder().withConfig(config).build();
   }
 
@@ -92,6 +100,19 @@ class RequestLimitTest {
     assertThat(arrived).containsExactly("/slow", "/follower");
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, PT7S", "soon,", "-1,", "99999999999999999999,"})
+  void theServersOwnLimitIsToldWithTheSecondsOfItsRetryAfter(
+      String header, @Nullable Duration wait) {
+    assertThat(get(RequestLimit.none(), "/busy?" + header, LONG))
+        .isInstanceOfSatisfying(
+            ApiAnswer.Rejected.class,
+            one -> {
+              assertThat(one.code()).isEqualTo(429);
+              assertThat(one.retryAfter()).isEqualTo(Optional.ofNullable(wait));
+            });
+  }
+
   private RequestLimit withOneSlowOf(int places) {
     RequestLimit limit = new RequestLimit(places, leads::get);
     waiting(limit, "/slow");
@@ -118,7 +139,11 @@ class RequestLimitTest {
       if (path.equals("/slow")) {
         let.join();
       }
-      exchange.sendResponseHeaders(200, 2);
+      boolean busy = path.equals("/busy");
+      if (busy) {
+        exchange.getResponseHeaders().add("Retry-After", exchange.getRequestURI().getQuery());
+      }
+      exchange.sendResponseHeaders(busy ? 429 : 200, 2);
       exchange.getResponseBody().write(new byte[] {'{', '}'});
     }
   }
