@@ -18,8 +18,12 @@ public final class Readme {
   private Readme() {}
 
   static String text() {
+    return text("README.md");
+  }
+
+  static String text(String page) {
     try {
-      return Files.readString(ROOT.resolve("README.md"));
+      return Files.readString(ROOT.resolve(page));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -32,11 +36,16 @@ public final class Readme {
 
   /** The first that begins so, be it a line of a block or within a sentence. */
   public static String command(String beginning) {
+    return command("README.md", beginning);
+  }
+
+  /** The same of another page, by its path in the project. */
+  public static String command(String page, String beginning) {
     return Pattern.compile("(?m)(?:^|`)(" + Pattern.quote(beginning) + "[^`\n]*)")
-        .matcher(text())
+        .matcher(text(page))
         .results()
         .findFirst()
-        .orElseThrow(() -> new AssertionError("the README has no " + beginning))
+        .orElseThrow(() -> new AssertionError(page + " has no " + beginning))
         .group(1);
   }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +32,30 @@ class ReadmeTest {
       assertThat(Readme.text()).contains("\n" + command + "\n");
       assertThat(script).contains("\n" + command);
     }
+  }
+
+  @Test
+  void showsARehearsalThatGoesWell(@TempDir Path folder) {
+    String shown = Readme.command("bootstrap/bin/acko simulate bootstrap/");
+    List<String> words =
+        new ArrayList<>(List.of(shown.replaceAll("bootstrap/(bin/acko )?", "").split(" ", -1)));
+    words.add("--html=" + folder.resolve("timeline.html"));
+
+    assertThat(Wiring.run(words.toArray(String[]::new))).contains("records missing in the end: 0");
+  }
+
+  /** Maven is told not to mind one that is missing, so it would end well without having run it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", ".github/CONTRIBUTING.md"})
+  void namesToMavenOnlyTestsThatTheirModuleHas(String page) {
+    var named =
+        Pattern.compile("mvn -pl (\\S+) .*-D(?:it\\.)?test=(\\w+)").matcher(Readme.text(page));
+    assertThat(named.results())
+        .isNotEmpty()
+        .allSatisfy(
+            one ->
+                assertThat(Readme.ROOT.resolve(one.group(1)).resolve("src/test/java"))
+                    .isDirectoryRecursivelyContaining("glob:**/" + one.group(2) + ".java"));
   }
 
   @Test

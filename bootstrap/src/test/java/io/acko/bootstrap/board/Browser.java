@@ -1,10 +1,9 @@
 package io.acko.bootstrap.board;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.acko.adapters.crd.yaml.JsonText;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.bootstrap.Programs;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -54,14 +52,7 @@ final class Browser implements AutoCloseable {
   }
 
   static Browser open() throws IOException, InterruptedException {
-    if (!isThere("chromedriver") || !isThere("chromium")) {
-      String lacking = "chromium or chromedriver is missing: no page IS TESTED IN A BROWSER";
-      System.err.println(lacking);
-      if (Boolean.getBoolean("control-plane.required")) {
-        throw new AssertionError(lacking);
-      }
-      abort(lacking);
-    }
+    Programs.need("no page IS TESTED IN A BROWSER", "chromium", "chromedriver");
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -74,11 +65,6 @@ final class Browser implements AutoCloseable {
     Browser browser = new Browser(driver, Files.createTempDirectory("browser"), port);
     browser.begin();
     return browser;
-  }
-
-  private static boolean isThere(String program) {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
   }
 
   private void begin() throws IOException, InterruptedException {

@@ -1,14 +1,18 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.Definitions;
 import io.acko.bootstrap.Readme;
+import io.acko.domain.disruption.Consent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,9 @@ class InstallByHandTest {
       await()
           .atMost(Rig.PATIENCE)
           .until(() -> definitions.list().getItems().stream().allMatch(Definitions::isServed));
-      type(shell, "kubectl apply -f bootstrap/samples", "kubectl apply -k", ACKO + "alerts ");
+      type(shell, "kubectl apply -f bootstrap/samples");
+      lookAfterTheSample(shell, client);
+      type(shell, "kubectl apply -k", ACKO + "alerts ");
       awaitEdit(shell, "failed calling webhook");
 
       type(shell, "kubectl delete -k");
@@ -46,6 +52,7 @@ class InstallByHandTest {
       assertThat(client.namespaces().withName("acko-system").get()).isNull();
 
       type(shell, "kubectl create namespace", ACKO + "role |", ACKO + "webhook --install");
+      runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");
       type(shell, "kubectl delete mutatingwebhookconfigurations");
       awaitEdit(shell, "memory-3 patched");
@@ -55,6 +62,42 @@ class InstallByHandTest {
           .extracting(one -> one.getSpec().getNames().getKind())
           .containsExactly("PrometheusRule");
     }
+  }
+
+  private static void lookAfterTheSample(Shell shell, KubernetesClient client)
+      throws IOException, InterruptedException {
+    shell.runUntil(
+        run("--kubeconfig").replace("~/.kube/config", "\"$KUBECONFIG\""),
+        () -> assertThat(client.pods().inNamespace("default").list().getItems()).hasSize(3));
+
+    assertThat(ofTheSample(shell, "bootstrap/docs/troubleshooting.md", "kubectl get pods -l"))
+        .contains("memory-3-0-2");
+    ofTheSample(shell, "README.md", "kubectl annotate");
+    assertThat(shell.paste("a look", "kubectl get asc memory-3 -o yaml"))
+        .contains(Consent.ANNOTATION + ": test");
+  }
+
+  private static void runWithItsWebhook(Shell shell, KubernetesClient client)
+      throws IOException, InterruptedException {
+    int port = WebhookRig.freePort();
+    shell.runUntil(
+        "ACKO_WEBHOOK_PORT=" + port + " " + run("--webhook"),
+        () -> {
+          assertThat(client.leases().inNamespace("acko-system").list().getItems()).isNotEmpty();
+          assertThatNoException()
+              .isThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        });
+  }
+
+  /** The README's start of the operator, without the port that somebody else may have. */
+  private static String run(String option) {
+    return Readme.command(ACKO + "run " + option).replace(ACKO, "ACKO_TELEMETRY_PORT=0 acko ");
+  }
+
+  private static String ofTheSample(Shell shell, String page, String beginning)
+      throws IOException, InterruptedException {
+    String command = Readme.command(page, beginning);
+    return shell.paste(page, command.replace("NAMESPACE", "test").replace("NAME", "memory-3"));
   }
 
   /** The README's commands that begin so, as they are from this module's folder. */

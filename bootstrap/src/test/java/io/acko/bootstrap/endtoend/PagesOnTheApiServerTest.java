@@ -24,10 +24,15 @@ class PagesOnTheApiServerTest {
       for (Page page : Pages.all()) {
         if (page.needsACluster()) {
           for (String block : page.commands()) {
-            shell.paste(page.toString(), block);
+            shell.paste(page.toString(), asTheRig(block));
           }
         }
       }
     }
+  }
+
+  /** The rig has applied the definitions already, and a second manager would conflict with it. */
+  private static String asTheRig(String block) {
+    return block.replace("--server-side", "--server-side --field-manager=fabric8");
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ThrowingRunnable;
 
 /** A person's shell, in which {@code kubectl} and {@code acko} reach a control plane. */
 final class Shell {
@@ -47,9 +49,39 @@ final class Shell {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Every command of the block has to end well. */
-  void paste(String page, String block) throws IOException, InterruptedException {
+  /** Every command of the block has to end well; gives what they printed. */
+  String paste(String page, String block) throws IOException, InterruptedException {
     Path told = Files.createTempFile(bin, "told", ".txt");
+    Process process = start(block, told);
+    boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    process.destroyForcibly();
+    String text = Files.readString(told);
+    assertThat(ended).as("%s does not end: %s", page, text).isTrue();
+    assertThat(process.exitValue()).as("%s: %s", page, text).isZero();
+    return text;
+  }
+
+  /** Lets a command that never ends by itself run until an assertion holds, and ends it then. */
+  void runUntil(String command, ThrowingRunnable assertion)
+      throws IOException, InterruptedException {
+    Path told = Files.createTempFile(bin, "told", ".txt");
+    Process process = start("exec env " + command, told);
+    try {
+      await(command)
+          .atMost(Rig.PATIENCE)
+          .failFast(
+              () -> {
+                assertThat(process.isAlive()).as(Files.readString(told)).isTrue();
+              })
+          .untilAsserted(assertion);
+      process.destroy();
+      assertThat(process.waitFor(Rig.PATIENCE)).as("%s ends", command).isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private Process start(String block, Path told) throws IOException {
     ProcessBuilder shell =
         new ProcessBuilder(List.of("bash", "-euxo", "pipefail", "-c", block))
             .redirectErrorStream(true)
@@ -58,10 +90,6 @@ final class Shell {
     shell.environment().put("KUBECONFIG", kubeconfig.toString());
     Process process = shell.start();
     process.getOutputStream().close();
-    boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    process.destroyForcibly();
-    String text = Files.readString(told);
-    assertThat(ended).as("%s does not end: %s", page, text).isTrue();
-    assertThat(process.exitValue()).as("%s: %s", page, text).isZero();
+    return process;
   }
 }

@@ -40,7 +40,7 @@ final class OneShot {
           new Reading.Unknown<>(
               "the API server knows no "
                   + kinds
-                  + "; install the definitions with: acko crds | kubectl apply -f -");
+                  + "; install the definitions with: acko crds | kubectl apply --server-side -f -");
       case Rejected no -> new Reading.Unknown<>(words(no));
       case Unanswered none -> new Reading.Unknown<>(words(none));
     };

@@ -1,0 +1,132 @@
+package io.acko.bootstrap.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.kubernetes.controlplane.ControlPlane;
+import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.bootstrap.Programs;
+import io.acko.bootstrap.Readme;
+import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.life.Operator;
+import io.acko.bootstrap.manifest.DeployedSettings;
+import io.acko.bootstrap.settings.Setting;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The pages' commands for Helm, typed to Helm itself, on a control plane without definitions. No
+ * pod runs here, so the operator runs in this process, with the Deployment's account and variables.
+ */
+@WithControlPlane
+class HelmTest {
+  private static final String README = "README.md";
+  private static final String MIGRATION = "bootstrap/MIGRATION.md";
+  private static final String STATUS_PAGE = "bootstrap/docs/status-page.md";
+  private static final String SPACE = "acko-system";
+  private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
+
+  @TempDir private Path folder;
+
+  @Test
+  void anUpgradeKeepsWhomTheApiServerTrustsAndAClusterOutlivesItsRelease(ControlPlane shared)
+      throws IOException, InterruptedException {
+    Programs.need("the chart IS NOT TESTED WITH HELM", "helm");
+    Assumptions.assumeTrue(shared.kubectl().isPresent());
+    try (ControlPlane own = shared.another();
+        KubernetesClient client = own.newClient()) {
+      Shell shell = new Shell(own, folder, "");
+      type(shell, README, "bootstrap/bin/acko chart");
+      paste(shell, "helm lint --strict acko-chart");
+      type(shell, README, "helm install acko");
+      String forwarded = Readme.command(STATUS_PAGE, "kubectl port-forward");
+      assertThat(forwarded).contains("-n " + SPACE + " deploy/" + NAME + " ");
+      assertThat(type(shell, STATUS_PAGE, "kubectl get deploy")).contains(NAME + " ");
+      List<String> trusted = trustedOnceTheOperatorRan(own, client);
+
+      upgrade(shell);
+      assertThat(trusted(client)).isEqualTo(trusted);
+
+      type(shell, README, "helm uninstall");
+      assertThat(trusted(client)).isEmpty();
+      await()
+          .atMost(Rig.PATIENCE)
+          .untilAsserted(() -> shell.paste(README, "kubectl apply -f samples/memory-3.yaml"));
+      type(shell, README, "helm install acko");
+      assertThat(trustedOnceTheOperatorRan(own, client)).as("the keys stay").isEqualTo(trusted);
+
+      assertThat(type(shell, MIGRATION, "helm get manifest")).contains("helm.sh/resource-policy");
+      type(shell, MIGRATION, "helm uninstall");
+      assertThat(trusted(client)).isEmpty();
+      assertThat(paste(shell, "kubectl get asc,aerospikeclustertemplates -o yaml"))
+          .contains("name: memory-3")
+          .doesNotContain("deletionTimestamp");
+    }
+  }
+
+  /** With a value that changes each webhook; no operator runs that could mend one. */
+  private void upgrade(Shell shell) throws IOException, InterruptedException {
+    type(shell, README, "acko chart --overwrite");
+    paste(shell, Readme.command("helm upgrade") + " --set 'namespaces={default}'");
+    assertThat(paste(shell, "kubectl get validatingwebhookconfigurations -o yaml"))
+        .contains("kubernetes.io/metadata.name");
+  }
+
+  private static List<String> trustedOnceTheOperatorRan(ControlPlane own, KubernetesClient client) {
+    HasMetadata deployment =
+        client.apps().deployments().inNamespace(SPACE).withName(NAME).require();
+    Map<Setting, String> here =
+        Map.of(
+            Setting.KUBECONFIG,
+            own.kubeconfigForAccount(SPACE, NAME).toString(),
+            Setting.TELEMETRY_PORT,
+            "0",
+            Setting.WEBHOOK_PORT,
+            String.valueOf(WebhookRig.freePort()));
+    try (Operator operator =
+        Wiring.operator(DeployedSettings.of(List.of(deployment), here), new MovableClock())) {
+      operator.start(() -> {});
+      return await("an authority in each webhook")
+          .atMost(Rig.PATIENCE)
+          .until(() -> trusted(client), all -> !all.isEmpty() && !all.contains(""));
+    }
+  }
+
+  private static List<String> trusted(KubernetesClient client) {
+    var admission = client.admissionRegistration().v1();
+    return Stream.concat(
+            admission.mutatingWebhookConfigurations().list().getItems().stream()
+                .flatMap(one -> one.getWebhooks().stream())
+                .map(MutatingWebhook::getClientConfig),
+            admission.validatingWebhookConfigurations().list().getItems().stream()
+                .flatMap(one -> one.getWebhooks().stream())
+                .map(ValidatingWebhook::getClientConfig))
+        .map(one -> Objects.toString(one.getCaBundle(), ""))
+        .toList();
+  }
+
+  private String type(Shell shell, String page, String beginning)
+      throws IOException, InterruptedException {
+    return paste(
+        shell,
+        Readme.command(page, beginning)
+            .replace("bootstrap/bin/", "")
+            .replace("RELEASE", "acko")
+            .replace("NAMESPACE", SPACE));
+  }
+
+  private String paste(Shell shell, String command) throws IOException, InterruptedException {
+    return shell.paste(command, command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
+  }
+}
