@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class BenchmarkTest {
   private static final int WRITES_TO_CREATE = 12;
 
-  /** Usually seven or eight; how many words of the status it takes depends on the machine. */
+  /**
+   * The budget is eight, which a quiet machine keeps; a busy one has more to tell in the status.
+   */
   private static final int WRITES_A_POD = 10;
 
   private static final int SIZE = 3;

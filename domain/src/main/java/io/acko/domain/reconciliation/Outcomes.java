@@ -37,4 +37,15 @@ final class Outcomes {
   static boolean isSuperseded(List<StepOutcome> outcomes) {
     return outcomes.stream().anyMatch(StepOutcome.Superseded.class::isInstance);
   }
+
+  /** Whether a plan has orders for servers and gave none: one that is given is taken or put off. */
+  static boolean endedBeforeItsOrders(Decision decision, List<StepOutcome> outcomes) {
+    List<Step> steps = decision.plan().steps();
+    int first = (int) steps.stream().takeWhile(step -> !(step instanceof Step.Instruct)).count();
+    return first < steps.size()
+        && outcomes.stream()
+            .skip(first)
+            .allMatch(
+                one -> one instanceof StepOutcome.Failed || one instanceof StepOutcome.Superseded);
+  }
 }

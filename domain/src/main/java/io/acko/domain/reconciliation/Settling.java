@@ -19,6 +19,7 @@ import io.acko.domain.decision.Settlement;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.reporting.NoticePolicy;
@@ -86,9 +87,19 @@ final class Settling {
         waiting(decision.course(), outcomes),
         changes(decision, outcomes),
         transition.next(),
-        Outcomes.cameThrough(decision, outcomes) ? decision.accomplished() : decision.ledger(),
+        ledger(decision, outcomes),
         decision.warnings(),
         now);
+  }
+
+  /** Servers that were told nothing have refused nothing, however often the API server fails. */
+  private static Ledger ledger(Decision decision, List<StepOutcome> outcomes) {
+    if (Outcomes.cameThrough(decision, outcomes)) {
+      return decision.accomplished();
+    }
+    return Outcomes.endedBeforeItsOrders(decision, outcomes)
+        ? decision.ledger().trying(decision.observed().resource().status().ledger().live())
+        : decision.ledger();
   }
 
   /**

@@ -7,9 +7,12 @@ import io.acko.domain.Statuses;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Step;
+import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.ledger.LiveTrial.Stage;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.server.info.NodeOrder;
@@ -125,6 +128,23 @@ class DynamicConfigPolicyTest {
         .containsEntry(FILES, "15000");
     assertThat(told(world)).containsOnly(Optional.of(LiveChange.PENDING));
     assertThat(world.later(SOON).pass().plan().steps()).hasOnlyElementsOfType(Step.Instruct.class);
+  }
+
+  @Test
+  void ordersThatWereNeverGivenAreNotCountedAsRefused() {
+    for (StepOutcome hindrance :
+        List.of(
+            new StepOutcome.Failed(new Failure.NoAnswer(FailureReason.TIMEOUT, "the last look")),
+            new StepOutcome.Superseded("no lease"))) {
+      SmallWorld world = wanting(world(true));
+      for (int pass = 0; pass < 6; pass++) {
+        world.later(Duration.ofMinutes(1)).pass(hindrance);
+      }
+
+      play(world, 12);
+
+      assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    }
   }
 
   // B047.

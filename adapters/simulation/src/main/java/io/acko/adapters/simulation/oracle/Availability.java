@@ -30,6 +30,7 @@ public final class Availability implements Oracle {
   private final Fabric fabric;
   private final Findings findings;
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
+  private boolean late;
 
   public Availability(Store store, Fabric fabric, Findings findings) {
     this.store = store;
@@ -70,8 +71,27 @@ public final class Availability implements Oracle {
     }
   }
 
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    late = true;
+  }
+
+  @Override
+  public void lateWriteEnded(ClusterKey key) {
+    late = false;
+  }
+
+  /**
+   * Who is announced together was approved together, on a look from before the first of them went.
+   */
+  private boolean isOfABatch(StoredObject pod) {
+    return store.list(Kinds.CLUSTER).stream()
+        .flatMap(cluster -> cluster.clusterStatus().ledger().undertaking().stream())
+        .anyMatch(one -> one.pods().size() > 1 && one.pods().containsValue(pod.uid()));
+  }
+
   private void taken(StoredObject pod) {
-    if (asked.isEmpty()) {
+    if (asked.isEmpty() || (late && isOfABatch(pod))) {
       return;
     }
     String name = pod.key().toString();
