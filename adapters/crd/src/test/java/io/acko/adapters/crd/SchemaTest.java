@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SchemaTest {
 
   @ParameterizedTest
-  @CsvSource({"CLUSTERS, cluster, 542", "TEMPLATES, template, 60"})
+  @CsvSource({"CLUSTERS, cluster, 555", "TEMPLATES, template, 60"})
   void saysOfEveryFieldWhatTheTableSaysAndNothingElse(
       CustomResourceDefinitions definition, String kind, int fields) {
     SortedMap<String, SortedMap<String, String>> wanted = SchemaTable.load().fieldsOf(kind);

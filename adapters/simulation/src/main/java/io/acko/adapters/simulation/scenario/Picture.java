@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.Json;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 
@@ -33,7 +34,7 @@ final class Picture {
     String content =
         object.key().kind().equals(Kinds.POD)
             ? made(object) + object.pod().ready()
-            : Json.print(object.written());
+            : Json.print(withoutVersions(object.written()));
     ClusterStatus status = object.clusterStatus();
     return object.key()
         + " "
@@ -42,5 +43,15 @@ final class Picture {
         + status.phase().map(Enum::name).orElse("")
         + status.health()
         + status.failedReconcileCount();
+  }
+
+  private static MapValue withoutVersions(MapValue object) {
+    MapValue metadata = object.map("metadata");
+    MapValue annotations = metadata.map("annotations");
+    return annotations.get(ObjectNames.REVOKED_VERSION).isEmpty()
+        ? object
+        : object.with(
+            "metadata",
+            metadata.with("annotations", annotations.without(ObjectNames.REVOKED_VERSION)));
   }
 }

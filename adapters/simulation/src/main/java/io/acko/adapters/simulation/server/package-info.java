@@ -4,7 +4,7 @@
  *
  * <p>It is driven from outside: every call says what time it is, and nothing happens between calls.
  * So the same model runs in virtual time and behind real sockets. Not modelled: single heartbeat
- * packets and network partitions, paused processes, clock skew, indexes, expiry, deletes.
+ * packets, paused processes, indexes, expiry, deletes.
  */
 @NullMarked
 package io.acko.adapters.simulation.server;
