@@ -4,7 +4,9 @@ import io.acko.application.port.LatestVersions.Latest;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.growth.Growth;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
 import java.util.List;
@@ -20,6 +22,13 @@ sealed interface Preliminary {
 
   /** They would fail, or nobody can tell whether they may be done. */
   record Hindered(Failure why) implements Preliminary {}
+
+  /** Whether the view is to be confirmed before a step (ADR 0036). */
+  static boolean isNeededFor(Step step, ObservedCluster view) {
+    return step.restsOnTheView()
+        || (step instanceof Step.Apply apply
+            && Growth.takesSharedRoom(view, apply.target(), apply.manifest().body()));
+  }
 
   static Preliminary rehearsed(List<Answer.Refusal> refusals) {
     return Rehearsal.permanent(refusals).<Preliminary>map(Hindered::new).orElseGet(Clear::new);

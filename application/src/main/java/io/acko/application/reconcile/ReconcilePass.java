@@ -182,7 +182,7 @@ public final class ReconcilePass {
       ahead.add(new Call.Rehearse(owner, objects));
     }
     boolean doubted = memory.watermark().hasGoneBack(cluster);
-    if (steps.stream().anyMatch(step -> doubted || step.restsOnTheView())) {
+    if (steps.stream().anyMatch(step -> doubted || Preliminary.isNeededFor(step, cluster))) {
       ahead.add(Call.Recheck.of(cluster));
       reassure(owner);
     }

@@ -8,9 +8,13 @@ import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.breaker.BreakerPolicy;
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.document.ListValue;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.ObservedCluster;
@@ -85,6 +89,27 @@ class LookTest {
 
     assertThat(asked).noneMatch(Call.Write.class::isInstance);
     assertThat(remark).contains("is old");
+  }
+
+  /** A write that timed out may have given the same place to another rack. */
+  @Test
+  void noRackGrowsBesideOthersOnAViewThatIsNotWhatIsStored() {
+    MapValue racks =
+        MapValue.EMPTY.with(
+            "racks",
+            ListValue.of(
+                MapValue.build().put("id", 1).build(), MapValue.build().put("id", 2).build()));
+    ClusterSpec spec = ClusterSpec.read(SmallWorld.spec(8).document().with("rackConfig", racks));
+    ObservedCluster view = SmallWorld.calm(spec).replicas("demo-2", 3).without("demo-2-3").view();
+    List<Step> steps = reconciliation.decide(view, world.now()).plan().steps();
+    assertThat(steps)
+        .noneMatch(Step::restsOnTheView)
+        .anyMatch(step -> step.target().name().equals("demo-2"));
+    latest = _ -> new Stored(Versions.NONE);
+
+    pass(view);
+
+    assertThat(asked).noneMatch(Call.Write.class::isInstance);
   }
 
   @Test

@@ -1,7 +1,11 @@
 package io.acko.domain.growth;
 
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.Rack;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Value;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.observation.ObservedCluster;
@@ -43,6 +47,18 @@ public final class Growth {
    */
   public static int replicas(ObservedCluster observed, RackSet set) {
     return Slumber.hasBegun(observed) ? set.replicas() : set.held();
+  }
+
+  /**
+   * Whether an object is a StatefulSet that is to have more pods while there are others: on an old
+   * view of those the eighth place would be given twice (promise 4163).
+   */
+  public static boolean takesSharedRoom(ObservedCluster observed, ObjectRef ref, MapValue wanted) {
+    Formation formation = Formation.of(observed);
+    return ref.kind() == ObjectKind.STATEFUL_SET
+        && formation.sets().stream().anyMatch(set -> !set.name().equals(ref.name()))
+        && wanted.at("spec", "replicas").flatMap(Value::asInteger).orElse(0)
+            > formation.named(ref.name()).map(RackSet::replicas).orElse(0);
   }
 
   private static int resting(ObservedCluster observed, int rack) {
