@@ -200,8 +200,7 @@ public final class NoticePolicy {
     List<Notice> notices = new ArrayList<>(OperationNotices.of(resource, after));
     TemplateNotices.of(resource, after).forEach(notices::add);
     begun(resource.status(), after, ConditionType.DISRUPTION_OVERDUE)
-        .ifPresent(
-            condition -> notices.add(warning("DisruptionOverdue", condition, resource.status())));
+        .ifPresent(condition -> notices.add(overdue(condition, after)));
     begun(resource.status(), after, ConditionType.DISRUPTION_HELD)
         .filter(condition -> condition.reason().equals("RestartFailed"))
         .ifPresent(
@@ -229,6 +228,15 @@ public final class NoticePolicy {
     boolean already =
         before.condition(type).filter(condition -> condition.truth() == Truth.TRUE).isPresent();
     return after.condition(type).filter(condition -> condition.truth() == Truth.TRUE && !already);
+  }
+
+  /** Told apart by when the wait began, which an old view and the true one agree on. */
+  private static Notice overdue(Condition condition, ClusterStatus after) {
+    return new Notice(
+        Severity.WARNING,
+        "DisruptionOverdue",
+        condition.message(),
+        "overdue/" + Waiting.since(after).orElse(condition.since()));
   }
 
   private static Notice warning(String reason, Condition condition, ClusterStatus before) {
