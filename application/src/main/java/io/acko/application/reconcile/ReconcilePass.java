@@ -48,6 +48,7 @@ public final class ReconcilePass {
   private PassMemory memory;
   private Instant now;
   private Look look;
+  private boolean hindered;
   private Optional<ObservedCluster> observed = Optional.empty();
   private Optional<Decision> decision = Optional.empty();
   private Optional<Settlement> settlement = Optional.empty();
@@ -201,6 +202,7 @@ public final class ReconcilePass {
       }
       case Preliminary.Hindered(Failure why) -> {
         ahead.clear();
+        hindered = true;
         settle(List.of(new StepOutcome.Failed(why)));
       }
     }
@@ -266,13 +268,13 @@ public final class ReconcilePass {
   }
 
   /**
-   * A status write that failed may have been done, or a cache have gone back: then this view is
-   * older, and what it says of announced disruptions and of nodes that left is not to be acted on,
-   * nor is what it does not say yet told again. The same status, written on condition that it still
-   * stands, tells.
+   * A status write that failed may have been done, a cache have gone back, or a read not have
+   * confirmed it: then this view may be older, and what it says of announced disruptions and of
+   * nodes that left is not to be acted on, nor is what it does not say yet told again. The same
+   * status, written on condition that it still stands, tells.
    */
   private void reassure(ClusterResource resource) {
-    if (memory.unpublished() > 0 || memory.watermark().hasGoneBack(seen())) {
+    if (hindered || memory.unpublished() > 0 || memory.watermark().hasGoneBack(seen())) {
       ahead.add(new Call.Publish(resource, runs.version(resource), resource.status()));
     }
   }

@@ -200,7 +200,7 @@ public final class NoticePolicy {
     List<Notice> notices = new ArrayList<>(OperationNotices.of(resource, after));
     TemplateNotices.of(resource, after).forEach(notices::add);
     begun(resource.status(), after, ConditionType.DISRUPTION_OVERDUE)
-        .ifPresent(condition -> notices.add(overdue(condition, after)));
+        .ifPresent(condition -> notices.add(overdue(condition, resource.status())));
     begun(resource.status(), after, ConditionType.DISRUPTION_HELD)
         .filter(condition -> condition.reason().equals("RestartFailed"))
         .ifPresent(
@@ -231,12 +231,12 @@ public final class NoticePolicy {
   }
 
   /** Told apart by when the wait began, which an old view and the true one agree on. */
-  private static Notice overdue(Condition condition, ClusterStatus after) {
+  private static Notice overdue(Condition condition, ClusterStatus before) {
     return new Notice(
         Severity.WARNING,
         "DisruptionOverdue",
         condition.message(),
-        "overdue/" + Waiting.since(after).orElse(condition.since()));
+        "overdue/" + Waiting.since(before).map(Instant::toString).orElse(written(before)));
   }
 
   private static Notice warning(String reason, Condition condition, ClusterStatus before) {
