@@ -45,7 +45,7 @@ final class Picture {
         + status.failedReconcileCount();
   }
 
-  private static MapValue withoutVersions(MapValue object) {
+  static MapValue withoutVersions(MapValue object) {
     MapValue metadata = object.map("metadata");
     MapValue annotations = metadata.map("annotations");
     return annotations.get(ObjectNames.REVOKED_VERSION).isEmpty()

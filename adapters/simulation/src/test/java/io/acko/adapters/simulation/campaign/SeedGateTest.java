@@ -22,15 +22,18 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * What every change has to pass: so many seeds of the {@link Mixture} of worlds, and no oracle
  * finds anything in any of them.
  *
- * <p>{@code -Dseeds=200000} plays more, {@code -Dseeds.from=5001} others. One in sixteen is played
- * again from the list of what fired in it, and has to be the same run to the last event. {@code
- * -Dseed=27 -Dworld=promise} plays one and prints its whole trace.
+ * <p>{@code -Dseeds=200000} plays more, {@code -Dseeds.from=5001} others. One in 49 is played again
+ * from the list of what fired in it, and has to be the same run to the last event. {@code -Dseed=27
+ * -Dworld=promise} plays one and prints its whole trace.
  */
 class SeedGateTest {
   private static final long SEEDS = Long.getLong("seeds", 5_000);
 
   private static final long FROM = Long.getLong("seeds.from", 1);
-  private static final int AGAIN = 16;
+
+  /** Has no factor in common with the mixture's twenty, so that every world has its share. */
+  private static final int AGAIN = 49;
+
   private static final int WHOLE_TRACE = 1_000_000;
   private static final int TELLINGS = 20;
   private static final long ENOUGH_TO_MEET_ALL = 1_000;

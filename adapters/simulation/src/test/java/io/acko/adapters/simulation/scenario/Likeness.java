@@ -41,7 +41,7 @@ final class Likeness {
     String content =
         object.key().kind().equals(Kinds.POD)
             ? wish(object) + object.pod().ready()
-            : Json.print(withoutEmptied(object));
+            : Json.print(Picture.withoutVersions(withoutEmptied(object)));
     return object.key() + " " + content + " " + status(object.clusterStatus());
   }
 

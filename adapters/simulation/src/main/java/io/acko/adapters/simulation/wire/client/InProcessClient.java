@@ -55,7 +55,9 @@ final class InProcessClient
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     Request asked = read(request);
-    boolean list = asked.query().containsKey("limit");
+    // Whether a kind is served is asked with a limit of one, and again only after a long, real
+    // time.
+    boolean list = !asked.query().getOrDefault("limit", "1").equals("1");
     if (list) {
       way.asked(asked);
     }
