@@ -60,7 +60,9 @@ final class TimeRules {
   }
 
   private static String unfinished(Set<String> pods) {
-    return "what was done to " + String.join(", ", pods) + " is not over yet";
+    return "what was done to "
+        + (pods.isEmpty() ? "a pod that was not there" : String.join(", ", pods))
+        + " is not over yet";
   }
 
   /** Whether another disruption has begun than that of the very same pods. */

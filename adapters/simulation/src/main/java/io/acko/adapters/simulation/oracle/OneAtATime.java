@@ -8,7 +8,9 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The operator takes no serving pod while another that it took is not ready again, or not gone for
@@ -18,6 +20,7 @@ import java.util.TreeMap;
 public final class OneAtATime implements Oracle {
   private final Findings findings;
   private final Map<String, String> away = new TreeMap<>();
+  private final Set<String> there = new TreeSet<>();
 
   /** The largest that was asked for so far: a pass may follow an earlier spec. */
   private int most = 1;
@@ -50,6 +53,11 @@ public final class OneAtATime implements Oracle {
   private void pod(Change change) {
     StoredObject pod = change.after();
     String name = pod.key().toString();
+    if (change.kind() == Change.Kind.DELETED) {
+      there.remove(name);
+    } else {
+      there.add(name);
+    }
     boolean taken =
         change.by() == Actor.OPERATOR
             && change.kind() != Change.Kind.ADDED
@@ -66,7 +74,10 @@ public final class OneAtATime implements Oracle {
     }
   }
 
-  /** A pod that is to leave for good is away until it is gone. */
+  /**
+   * A pod that is to leave for good is away until it is gone; one that a quota kept from being made
+   * is.
+   */
   private void shrunk(Change change) {
     Optional<Integer> before = replicas(change.before());
     Optional<Integer> after = replicas(change.after());
@@ -74,8 +85,12 @@ public final class OneAtATime implements Oracle {
       if (before.get() - after.get() > 1) {
         findings.report(this, change.key() + " from " + before.get() + " to " + after.get());
       }
-      String pod = change.key().name() + "-" + after.get();
-      take(change.key().beside(Kinds.POD, pod).toString(), "");
+      String pod =
+          change.key().beside(Kinds.POD, change.key().name() + "-" + after.get()).toString();
+      take(pod, "");
+      if (!there.contains(pod)) {
+        away.remove(pod);
+      }
     }
   }
 
