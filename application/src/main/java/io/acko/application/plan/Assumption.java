@@ -1,6 +1,5 @@
 package io.acko.application.plan;
 
-import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
@@ -36,7 +35,7 @@ final class Assumption {
         case Step.Amend(_, Amendment amendment, _) ->
             view = view.withResource(amended(view.resource(), amendment));
         case Step.Remove(ObjectRef target, _, _) -> view = without(view, target);
-        case Step.Annotate note when note.annotation().equals(ObjectNames.REVOKED_VERSION) -> {}
+        case Step.Annotate note when note.revokes() -> {}
         case Step.Rescale _,
             Step.Disrupt _,
             Step.Mark _,

@@ -268,7 +268,7 @@ public final class ReconcilePass {
   }
 
   /**
-   * A status write that failed may have been done, a cache have gone back, or a read not have
+   * A status write that failed may have been done, a cache have gone back, or no read have
    * confirmed it: then this view may be older, and what it says of announced disruptions and of
    * nodes that left is not to be acted on, nor is what it does not say yet told again. The same
    * status, written on condition that it still stands, tells.

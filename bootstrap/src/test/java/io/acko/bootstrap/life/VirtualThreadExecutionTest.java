@@ -70,7 +70,7 @@ class VirtualThreadExecutionTest {
             throw new StackOverflowError("played");
           });
 
-      await().until(() -> !execution.ticking());
+      await().dontCatchUncaughtExceptions().until(() -> !execution.ticking());
     }
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.decision;
 
 import io.acko.domain.access.AccessChange;
 import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
@@ -24,7 +25,8 @@ public sealed interface Step {
 
   /**
    * Whether it is done only while what was seen is what is stored: it takes a pod, removes an
-   * object for good, changes the file of servers or gives them orders (ADR 0036).
+   * object for good, changes the file of servers or gives them orders (ADR 0036). Of a rack that
+   * grows only the view can tell.
    */
   default boolean restsOnTheView() {
     return disrupts();
@@ -144,11 +146,17 @@ public sealed interface Step {
   }
 
   /**
-   * One annotation of a pod or a claim, of the very object in the very version that was seen:
-   * whoever changed it meanwhile may have written what this rests on.
+   * One annotation of a pod, a claim or a StatefulSet, of the very object in the very version that
+   * was seen: whoever changed it meanwhile may have written what this rests on.
    */
   record Annotate(ObjectRef target, String annotation, String value, Precondition precondition)
-      implements OnObject {}
+      implements OnObject {
+
+    /** Whether it is written only to end that version (ADR 0047). */
+    public boolean revokes() {
+      return annotation.equals(ObjectNames.REVOKED_VERSION);
+    }
+  }
 
   /**
    * The word for which Kubernetes waits, or which it has, before it calls a pod ready. It is the

@@ -3,7 +3,6 @@ package io.acko.domain.concern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.SmallWorld;
-import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.decision.Step;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +30,7 @@ public final class Shrinking {
   }
 
   private static boolean isPlain(Step step) {
-    return step instanceof Step.Apply
-        || (step instanceof Step.Annotate note
-            && note.annotation().equals(ObjectNames.REVOKED_VERSION));
+    return step instanceof Step.Apply || (step instanceof Step.Annotate note && note.revokes());
   }
 
   public static Step.Rescale rescale(SmallWorld world) {

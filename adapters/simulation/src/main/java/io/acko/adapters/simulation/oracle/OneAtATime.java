@@ -76,7 +76,7 @@ public final class OneAtATime implements Oracle {
 
   /**
    * A pod that is to leave for good is away until it is gone; one that a quota kept from being made
-   * is.
+   * is gone already.
    */
   private void shrunk(Change change) {
     Optional<Integer> before = replicas(change.before());

@@ -10,7 +10,6 @@ import io.acko.application.port.LatestVersions;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.decision.Step;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,8 +66,7 @@ final class Tally implements Change.Listener, ApiFront.Observer, OperatorWatch {
   public void answered(ClusterKey key, Call call, Answer answer) {
     if (answer instanceof Answer.Rechecked(LatestVersions.Unread _)) {
       count("failed reads");
-    } else if (call instanceof Call.Write(var _, Step.Annotate note)
-        && note.annotation().equals(ObjectNames.REVOKED_VERSION)) {
+    } else if (call instanceof Call.Write(var _, Step.Annotate note) && note.revokes()) {
       count("revocations");
     }
   }
