@@ -71,16 +71,21 @@ public final class ApiBudget implements Oracle {
   private int settingsWhenTold;
 
   /** An overtaken process has not heard what the next one was told. */
-  private boolean late;
+  private final LateWrite late;
 
   private final Map<ClusterKey, Said> said = new TreeMap<>();
 
   public ApiBudget(
-      World world, OperatorClock clock, SimulatedKubernetes kubernetes, Findings findings) {
+      World world,
+      OperatorClock clock,
+      SimulatedKubernetes kubernetes,
+      LateWrite late,
+      Findings findings) {
     this.world = world;
     this.clock = clock;
     this.store = kubernetes.store();
     this.watches = kubernetes.watches();
+    this.late = late;
     this.findings = findings;
   }
 
@@ -102,16 +107,6 @@ public final class ApiBudget implements Oracle {
     looks.clear();
     changed = world.now();
     patience = Instant.MIN;
-  }
-
-  @Override
-  public void lateWriteBegan(ClusterKey key) {
-    late = true;
-  }
-
-  @Override
-  public void lateWriteEnded(ClusterKey key) {
-    late = false;
   }
 
   @Override
@@ -147,10 +142,14 @@ public final class ApiBudget implements Oracle {
     boolean tells = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
     boolean answers = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
     boolean sameClock = clock.settings() == settingsWhenTold;
-    if (!late && !tells && !answers && sameClock && world.now().plus(PASS).isBefore(patience)) {
+    if (!late.isUnderWay()
+        && !tells
+        && !answers
+        && sameClock
+        && world.now().plus(PASS).isBefore(patience)) {
       findings.report(this, verb + " of " + key + " although it was to wait until " + patience);
     }
-    if (answer instanceof ApiAnswer.Refused refused && !tells && !late) {
+    if (answer instanceof ApiAnswer.Refused refused && !tells && !late.isUnderWay()) {
       refused.retryAfter().ifPresent(this::told);
     }
     int allowed = MOST_WRITES * mostPods * (1 + occasions.size());

@@ -30,11 +30,12 @@ public final class Availability implements Oracle {
   private final Fabric fabric;
   private final Findings findings;
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
-  private boolean late;
+  private final LateWrite late;
 
-  public Availability(Store store, Fabric fabric, Findings findings) {
+  public Availability(Store store, Fabric fabric, LateWrite late, Findings findings) {
     this.store = store;
     this.fabric = fabric;
+    this.late = late;
     this.findings = findings;
   }
 
@@ -71,16 +72,6 @@ public final class Availability implements Oracle {
     }
   }
 
-  @Override
-  public void lateWriteBegan(ClusterKey key) {
-    late = true;
-  }
-
-  @Override
-  public void lateWriteEnded(ClusterKey key) {
-    late = false;
-  }
-
   /**
    * Who is announced together was approved together, on a look from before the first of them went.
    */
@@ -91,7 +82,7 @@ public final class Availability implements Oracle {
   }
 
   private void taken(StoredObject pod) {
-    if (asked.isEmpty() || (late && isOfABatch(pod))) {
+    if (asked.isEmpty() || (late.isUnderWay() && isOfABatch(pod))) {
       return;
     }
     String name = pod.key().toString();

@@ -49,10 +49,11 @@ public final class BreakerTransient implements Oracle {
   private final Map<ClusterKey, Integer> settings = new TreeMap<>();
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
   private final Set<ClusterKey> failing = new TreeSet<>();
-  private final Set<ClusterKey> late = new TreeSet<>();
+  private final LateWrite late;
 
-  public BreakerTransient(OperatorClock clock, Findings findings) {
+  public BreakerTransient(OperatorClock clock, LateWrite late, Findings findings) {
     this.clock = clock;
+    this.late = late;
     this.findings = findings;
   }
 
@@ -66,16 +67,6 @@ public final class BreakerTransient implements Oracle {
     began.put(key, clock.now());
     settings.put(key, clock.settings());
     failing.remove(key);
-  }
-
-  @Override
-  public void lateWriteBegan(ClusterKey key) {
-    late.add(key);
-  }
-
-  @Override
-  public void lateWriteEnded(ClusterKey key) {
-    late.remove(key);
   }
 
   @Override
@@ -135,7 +126,7 @@ public final class BreakerTransient implements Oracle {
     Instant earliest =
         began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
     Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
-    boolean otherTimes = late.contains(key) || settings.getOrDefault(key, -1) != clock.settings();
+    boolean otherTimes = late.isUnderWay() || settings.getOrDefault(key, -1) != clock.settings();
     boolean asked = to.message().startsWith("429");
     check(
         otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),

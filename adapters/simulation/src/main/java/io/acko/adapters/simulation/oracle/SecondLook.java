@@ -44,15 +44,19 @@ public final class SecondLook implements Oracle {
   private int settings;
   private final Map<String, Instant> named = new TreeMap<>();
   private Instant looked;
-  private boolean late;
+
+  /** Its looks were those of another process; what comes of it is for the other oracles. */
+  private final LateWrite late;
 
   /** How often the clock had been set at the last look: the word rests on that look. */
   private int settingsAtLook;
 
-  public SecondLook(World world, Store store, OperatorClock clock, Findings findings) {
+  public SecondLook(
+      World world, Store store, OperatorClock clock, LateWrite late, Findings findings) {
     this.world = world;
     this.store = store;
     this.clock = clock;
+    this.late = late;
     this.findings = findings;
     this.looked = world.now();
   }
@@ -64,17 +68,6 @@ public final class SecondLook implements Oracle {
       looked = world.now();
       settingsAtLook = clock.settings();
     }
-  }
-
-  /** Its looks were those of another process; what comes of it is for the other oracles. */
-  @Override
-  public void lateWriteBegan(ClusterKey key) {
-    late = true;
-  }
-
-  @Override
-  public void lateWriteEnded(ClusterKey key) {
-    late = false;
   }
 
   @Override
@@ -108,7 +101,7 @@ public final class SecondLook implements Oracle {
       settings = settingsAtLook;
     }
     // A late word rests on a look from before its process stood still for a whole lease.
-    Instant since = late ? world.now().minus(LEAST) : looked;
+    Instant since = late.isUnderWay() ? world.now().minus(LEAST) : looked;
     now.forEach(uid -> named.putIfAbsent(uid, since));
   }
 
@@ -121,7 +114,7 @@ public final class SecondLook implements Oracle {
 
   private void taken(StoredObject pod) {
     Instant since = named.getOrDefault(pod.uid().text(), looked);
-    if (!late && looked.isBefore(since.plus(LEAST)) && clock.settings() == settings) {
+    if (!late.isUnderWay() && looked.isBefore(since.plus(LEAST)) && clock.settings() == settings) {
       findings.report(
           this, pod.key() + " was taken with looks " + Duration.between(since, looked) + " apart");
     }

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.oracle.Fencing;
 import io.acko.adapters.simulation.oracle.Findings;
 import io.acko.adapters.simulation.oracle.Idempotence;
 import io.acko.adapters.simulation.oracle.LastCopy;
+import io.acko.adapters.simulation.oracle.LateWrite;
 import io.acko.adapters.simulation.oracle.NoPanic;
 import io.acko.adapters.simulation.oracle.OneAtATime;
 import io.acko.adapters.simulation.oracle.Oracle;
@@ -44,21 +45,23 @@ final class Jury {
     idempotence = new Idempotence(findings);
     ownership = new OwnedOnly(store, findings);
     thereAndBack = new ThereAndBack(findings);
+    LateWrite late = new LateWrite();
+    stage.operator().watch(late);
     all =
         List.of(
             stability,
             idempotence,
             ownership,
             new BreakerPermanent(stage.operator().clock(), findings),
-            new BreakerTransient(stage.operator().clock(), findings),
+            new BreakerTransient(stage.operator().clock(), late, findings),
             new BreakerExit(world, store, findings),
             new EventEconomy(world, findings),
             new NoPanic(findings),
             new OneAtATime(findings),
-            new Availability(store, stage.fabric(), findings),
+            new Availability(store, stage.fabric(), late, findings),
             new WriteEconomy(store, findings),
-            new ApiBudget(world, stage.operator().clock(), stage.kubernetes(), findings),
-            new SecondLook(world, store, stage.operator().clock(), findings),
+            new ApiBudget(world, stage.operator().clock(), stage.kubernetes(), late, findings),
+            new SecondLook(world, store, stage.operator().clock(), late, findings),
             new UnknownIsNotNo(findings),
             new TruthfulStatus(store, findings),
             new Fencing(stage.operator().lease(), findings));

@@ -175,8 +175,7 @@ final class Plants {
 
   private static void dropClaims(Stage stage, ObjectKey pod) {
     stage.kubernetes().store().get(pod).stream()
-        .flatMap(found -> found.spec().list("volumes").maps().stream())
-        .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())
+        .flatMap(found -> found.claims().stream())
         .flatMap(name -> stage.kubernetes().store().get(pod.beside(Kinds.CLAIM, name)).stream())
         .toList()
         .forEach(claim -> drop(stage, claim));
