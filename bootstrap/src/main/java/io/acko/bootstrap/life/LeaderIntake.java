@@ -21,7 +21,7 @@ public final class LeaderIntake implements DirtyListener {
   private final AtomicBoolean leading = new AtomicBoolean();
 
   /**
-   * @param shard whether a cluster is ours; what happens to others is not passed on
+   * @param shard whether a cluster is there and ours; what happens to others is not passed on
    */
   public LeaderIntake(ReconcileLoop loop, Predicate<ClusterKey> shard) {
     this.loop = loop;
@@ -35,8 +35,11 @@ public final class LeaderIntake implements DirtyListener {
     }
   }
 
-  /** One that was given away is a concern once more, so that it is forgotten. */
-  private boolean isConcern(ClusterKey key) {
+  /**
+   * One that is gone or was given away is a concern once more, so that it is forgotten. One
+   * informer at a time, or an older answer could put it back.
+   */
+  private synchronized boolean isConcern(ClusterKey key) {
     if (shard.test(key)) {
       known.add(key);
       return true;

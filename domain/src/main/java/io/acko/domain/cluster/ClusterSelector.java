@@ -83,10 +83,6 @@ public record ClusterSelector(List<Requirement> requirements) {
     return new Requirement(found.group("there"), Optional.empty(), found.group("not").equals("!"));
   }
 
-  public boolean selectsAll() {
-    return requirements.isEmpty();
-  }
-
   /** Whether a cluster with these labels is one of them. */
   public boolean selects(Map<String, String> labels) {
     return requirements.stream().allMatch(one -> one.fits(labels));

@@ -62,7 +62,6 @@ class ClusterSelectorTest {
   @Test
   void selectsAllWhereNothingIsSaid() {
     assertThat(ClusterSelector.parse(" ")).contains(ClusterSelector.ALL);
-    assertThat(ClusterSelector.ALL.selectsAll()).isTrue();
     assertThat(ClusterSelector.ALL.selects(Map.of())).isTrue();
   }
 }

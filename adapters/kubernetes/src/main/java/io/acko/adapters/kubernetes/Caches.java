@@ -271,6 +271,13 @@ final class Caches {
     return sizes.of(cluster);
   }
 
+  /** Of all objects that are there. */
+  Stream<String> uids() {
+    return informers.values().stream()
+        .flatMap(informer -> informer.getIndexer().list().stream())
+        .map(object -> object.getMetadata().getUid());
+  }
+
   /** An object has gone: nothing more is said of it. */
   void forget(String uid) {
     sizes.forget(uid);

@@ -29,8 +29,8 @@ public interface ClusterWatch extends AutoCloseable {
   Optional<String> behind();
 
   /**
-   * Whether a cluster has the labels of those that are looked after here, as the caches have them
-   * now. The others are followed as well, since the webhook answers for all.
+   * Whether a cluster is there and has the labels of those that are looked after here, as the
+   * caches have them now. The others are followed as well, since the webhook answers for all.
    */
   boolean isSelected(ClusterKey key);
 

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -55,6 +56,10 @@ final class ConversionCache {
 
   void forget(String uid) {
     latest.remove(uid);
+  }
+
+  void keepOnly(Set<String> uids) {
+    latest.keySet().retainAll(uids);
   }
 
   private ObservedObject convert(ObjectKind kind, HasMetadata object) {

@@ -36,6 +36,7 @@ final class DirtyMarker implements ResourceEventHandler<HasMetadata> {
     }
     if (!Objects.equals(old.getUid(), now.getUid())) {
       conversions.forget(old.getUid());
+      caches.forget(old.getUid());
     }
     Optional<ClusterKey> left = clusterOf(before);
     Optional<ClusterKey> joined = clusterOf(after);

@@ -11,10 +11,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The caches of all watched namespaces. */
 final class InformerClusterWatch implements ClusterWatch {
@@ -53,7 +55,12 @@ final class InformerClusterWatch implements ClusterWatch {
     Map<Caches, DirtyMarker> markers = new HashMap<>();
     all().forEach(caches -> markers.put(caches, new DirtyMarker(caches, conversions, listener)));
     markers.forEach(Caches::start);
-    patrol.start(() -> markers.forEach(Caches::invite));
+    patrol.start(() -> markers.forEach(Caches::invite), this::sweep);
+  }
+
+  /** A pass that holds an object may convert it after its deletion was heard of. */
+  void sweep() {
+    conversions.keepOnly(all().stream().flatMap(Caches::uids).collect(Collectors.toSet()));
   }
 
   @Override
@@ -86,12 +93,14 @@ final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public boolean isSelected(ClusterKey key) {
-    return selector.selectsAll()
-        || of(key)
-            .flatMap(caches -> caches.cluster(key))
-            .map(cluster -> cluster.getMetadata().getLabels())
-            .filter(selector::selects)
-            .isPresent();
+    return of(key)
+        .flatMap(caches -> caches.cluster(key))
+        .map(
+            cluster ->
+                Objects.requireNonNullElse(
+                    cluster.getMetadata().getLabels(), Map.<String, String>of()))
+        .filter(selector::selects)
+        .isPresent();
   }
 
   @Override

@@ -27,15 +27,17 @@ final class WatchPatrol implements AutoCloseable {
 
   /**
    * @param invite asks for kinds that need not be there, again and again
+   * @param sweep drops what is kept of objects that are gone
    */
-  void start(Runnable invite) {
+  void start(Runnable invite, Runnable sweep) {
     var _ =
         thread.scheduleWithFixedDelay(
-            () -> round(invite), ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
+            () -> round(invite, sweep), ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** A mistake in one round must not end all that follow. */
-  private void round(Runnable invite) {
+  private void round(Runnable invite, Runnable sweep) {
+    quietly(sweep);
     quietly(invite);
     quietly(() -> caches.forEach(one -> one.check(time.now())));
   }
