@@ -50,13 +50,14 @@ public final class Growth {
   }
 
   /**
-   * Whether an object is a StatefulSet that is to have more pods while there are others: on an old
-   * view of those the eighth place would be given twice (promise 4163).
+   * Whether an object is a StatefulSet that is to have more pods in a cluster that has sets
+   * already: on a view that shows another as it was, or not at all, the eighth place would be given
+   * twice (promise 4163).
    */
   public static boolean takesSharedRoom(ObservedCluster observed, ObjectRef ref, MapValue wanted) {
     Formation formation = Formation.of(observed);
     return ref.kind() == ObjectKind.STATEFUL_SET
-        && formation.sets().stream().anyMatch(set -> !set.name().equals(ref.name()))
+        && !formation.sets().isEmpty()
         && wanted.at("spec", "replicas").flatMap(Value::asInteger).orElse(0)
             > formation.named(ref.name()).map(RackSet::replicas).orElse(0);
   }

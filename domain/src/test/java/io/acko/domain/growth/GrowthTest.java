@@ -67,6 +67,20 @@ class GrowthTest {
     }
   }
 
+  /** Another may have been made by a write that timed out. */
+  @Test
+  void theOnlyRackThatIsSeenMayShareItsRoomWithOneThatIsNot() {
+    SmallWorld world = SmallWorld.calm(3);
+    ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+
+    assertThat(Growth.takesSharedRoom(world.view(), set, setOf(4))).isTrue();
+    assertThat(Growth.takesSharedRoom(world.view(), set, setOf(3))).isFalse();
+  }
+
+  private static MapValue setOf(int replicas) {
+    return MapValue.EMPTY.with("spec", MapValue.build().put("replicas", replicas).build());
+  }
+
   private static ClusterSpec racks(int size, int count) {
     List<MapValue> racks =
         IntStream.rangeClosed(1, count)
