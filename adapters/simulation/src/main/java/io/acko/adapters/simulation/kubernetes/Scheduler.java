@@ -90,7 +90,7 @@ final class Scheduler implements Change.Listener {
     return hosts.stream()
         .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || load(host) == 0)
-        .filter(host -> rooms.getOrDefault(host, HostRoom.AMPLE).takes(pod.spec(), guests(host)))
+        .filter(host -> rooms.getOrDefault(host, HostRoom.AMPLE).takes(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));
   }
 
@@ -112,14 +112,7 @@ final class Scheduler implements Change.Listener {
   }
 
   private long load(String host) {
-    return guests(host).size();
-  }
-
-  private List<MapValue> guests(String host) {
-    return store.list(Kinds.POD).stream()
-        .filter(pod -> pod.pod().node().equals(host))
-        .map(StoredObject::spec)
-        .toList();
+    return store.list(Kinds.POD).stream().filter(pod -> pod.pod().node().equals(host)).count();
   }
 
   private boolean claimsBound(StoredObject pod) {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HostRoomTest {
@@ -16,20 +14,10 @@ class HostRoomTest {
   }
 
   @Test
-  void requestsOfAllPodsTogetherHaveToFit() {
-    MapValue requests = MapValue.EMPTY.with("requests", MapValue.ofTexts(Map.of("memory", "1Ki")));
-    MapValue pod = with("containers", MapValue.EMPTY.with("resources", requests));
-    HostRoom room = new HostRoom(9, 2048, Optional.empty());
-
-    assertThat(room.takes(pod, List.of(pod))).isTrue();
-    assertThat(room.takes(pod, List.of(pod, pod))).isFalse();
-  }
-
-  @Test
   void aTaintKeepsOffWhoDoesNotTolerateIt() {
     MapValue pod = with("tolerations", MapValue.ofTexts(Map.of("key", "database")));
 
-    assertThat(HostRoom.tainted("database").takes(pod, List.of())).isTrue();
-    assertThat(HostRoom.tainted("other").takes(pod, List.of())).isFalse();
+    assertThat(HostRoom.tainted("database").takes(pod, 0)).isTrue();
+    assertThat(HostRoom.tainted("other").takes(pod, 0)).isFalse();
   }
 }
