@@ -4,8 +4,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.PassJournal.PassReport;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
 import io.acko.application.reconcile.PassEnd;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.Open;
@@ -24,27 +22,13 @@ public final class BreakerExit implements Oracle {
   private final World world;
   private final Store store;
   private final Findings findings;
-  private final Views views = new Views();
+  private final Views views;
 
-  public BreakerExit(World world, Store store, Findings findings) {
+  public BreakerExit(World world, Store store, Views views, Findings findings) {
     this.world = world;
     this.store = store;
+    this.views = views;
     this.findings = findings;
-  }
-
-  @Override
-  public void upgradedFrom(String version) {
-    views.upgradedFrom(version);
-  }
-
-  @Override
-  public void died() {
-    views.forget();
-  }
-
-  @Override
-  public void answered(ClusterKey key, Call call, Answer answer) {
-    views.heard(key, answer);
   }
 
   @Override

@@ -24,25 +24,16 @@ import java.util.TreeMap;
 public final class BreakerPermanent implements Oracle {
   private final OperatorClock clock;
   private final Findings findings;
-  private final Views views = new Views();
+  private final Views views;
   private final Map<String, Integer> attempts = new TreeMap<>();
 
   /** A trial that was due stays one, if the clock is set back in its midst. */
   private int settingsAtBeginning;
 
-  public BreakerPermanent(OperatorClock clock, Findings findings) {
+  public BreakerPermanent(OperatorClock clock, Views views, Findings findings) {
     this.clock = clock;
+    this.views = views;
     this.findings = findings;
-  }
-
-  @Override
-  public void upgradedFrom(String version) {
-    views.upgradedFrom(version);
-  }
-
-  @Override
-  public void died() {
-    views.forget();
   }
 
   @Override
@@ -52,7 +43,6 @@ public final class BreakerPermanent implements Oracle {
 
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    views.heard(key, answer);
     boolean shut =
         views
             .of(key)

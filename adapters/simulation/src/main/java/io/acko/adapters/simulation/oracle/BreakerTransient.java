@@ -45,21 +45,17 @@ public final class BreakerTransient implements Oracle {
 
   private final OperatorClock clock;
   private final Findings findings;
-  private final Views views = new Views();
+  private final Views views;
   private final Map<ClusterKey, Integer> settings = new TreeMap<>();
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
   private final Set<ClusterKey> failing = new TreeSet<>();
   private final LateWrite late;
 
-  public BreakerTransient(OperatorClock clock, LateWrite late, Findings findings) {
+  public BreakerTransient(OperatorClock clock, LateWrite late, Views views, Findings findings) {
     this.clock = clock;
     this.late = late;
+    this.views = views;
     this.findings = findings;
-  }
-
-  @Override
-  public void upgradedFrom(String version) {
-    views.upgradedFrom(version);
   }
 
   @Override

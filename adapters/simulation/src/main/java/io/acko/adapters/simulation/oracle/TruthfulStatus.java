@@ -38,20 +38,16 @@ import java.util.TreeMap;
 public final class TruthfulStatus implements Oracle {
   private final Store store;
   private final Findings findings;
-  private final Views views = new Views();
+  private final Views views;
   private final Map<ClusterKey, Long> began = new TreeMap<>();
   private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
   private final Map<ClusterKey, Collection<Reading<ObservedNode>>> probed = new TreeMap<>();
   private final Map<ObjectKey, Long> written = new TreeMap<>();
 
-  public TruthfulStatus(Store store, Findings findings) {
+  public TruthfulStatus(Store store, Views views, Findings findings) {
     this.store = store;
+    this.views = views;
     this.findings = findings;
-  }
-
-  @Override
-  public void died() {
-    views.forget();
   }
 
   @Override
@@ -75,7 +71,6 @@ public final class TruthfulStatus implements Oracle {
 
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    views.heard(key, answer);
     if (answer instanceof Answer.Probed(var nodes)) {
       probed.put(key, nodes.values());
     }

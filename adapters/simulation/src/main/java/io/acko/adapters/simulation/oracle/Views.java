@@ -1,7 +1,9 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.operator.OperatorWatch;
 import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
+import io.acko.application.reconcile.Call;
 import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
@@ -15,15 +17,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What each pass under way was shown of its cluster, whatever it made of it. */
-final class Views {
+/**
+ * What each pass under way was shown of its cluster, whatever it made of it. To be told before the
+ * oracles that ask it.
+ */
+public final class Views implements OperatorWatch {
   /** A trial that is further away comes from a clock that was wrong when it was written. */
   private static final Duration LONGEST_OPEN = Duration.ofHours(4);
 
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
   private final List<String> formerBuilds = new ArrayList<>();
 
-  void heard(ClusterKey key, Answer answer) {
+  @Override
+  public void answered(ClusterKey key, Call call, Answer answer) {
     if (answer instanceof Answer.Sighted(var sighting)) {
       if (sighting instanceof Seen(var cluster)) {
         shown.put(key, cluster);
@@ -41,7 +47,8 @@ final class Views {
     return view(key).map(ObservedCluster::resource);
   }
 
-  void forget() {
+  @Override
+  public void died() {
     shown.clear();
   }
 
@@ -66,7 +73,8 @@ final class Views {
                 || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
   }
 
-  void upgradedFrom(String version) {
+  @Override
+  public void upgradedFrom(String version) {
     formerBuilds.add(version);
   }
 

@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The operator creates and deletes each object at most as often as in a run in which nothing goes
- * wrong, and once more for each time that it is made to die; and it deletes nothing that the user
- * did not ask to lose: no claim of a pod that is to stay, and no object of a rack that is wanted.
+ * Counts what the operator creates and deletes, to be held against a run in which nothing goes
+ * wrong. It deletes nothing that the user did not ask to lose: no claim of a pod that is to stay,
+ * and no object of a rack that is wanted.
  */
 public final class WriteEconomy implements Oracle {
   private final Store store;
@@ -120,17 +120,6 @@ public final class WriteEconomy implements Oracle {
   /** How often each object was created and deleted so far. */
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
-  }
-
-  /** Requires that nothing was done much more often than in a run in which nothing went wrong. */
-  public void requireWithin(SortedMap<String, Integer> undisturbed, int crashes) {
-    counts.forEach(
-        (what, times) -> {
-          int allowed = undisturbed.getOrDefault(what, 0) + crashes;
-          if (times > allowed) {
-            findings.report(this, what + " " + times + " times, where " + allowed + " will do");
-          }
-        });
   }
 
   private static int replicas(StoredObject set) {

@@ -24,6 +24,7 @@ import io.acko.adapters.simulation.oracle.StableReconciliation;
 import io.acko.adapters.simulation.oracle.ThereAndBack;
 import io.acko.adapters.simulation.oracle.TruthfulStatus;
 import io.acko.adapters.simulation.oracle.UnknownIsNotNo;
+import io.acko.adapters.simulation.oracle.Views;
 import io.acko.adapters.simulation.oracle.WriteEconomy;
 import io.acko.adapters.simulation.world.World;
 import java.util.List;
@@ -35,6 +36,7 @@ final class Jury {
   private final Idempotence idempotence;
   private final OwnedOnly ownership;
   private final ThereAndBack thereAndBack;
+  private final WriteEconomy economy;
   private final List<Oracle> all;
 
   Jury(Stage stage) {
@@ -45,31 +47,40 @@ final class Jury {
     idempotence = new Idempotence(findings);
     ownership = new OwnedOnly(store, findings);
     thereAndBack = new ThereAndBack(findings);
-    LateWrite late = new LateWrite();
-    stage.operator().watch(late);
-    all =
-        List.of(
-            stability,
-            idempotence,
-            ownership,
-            new BreakerPermanent(stage.operator().clock(), findings),
-            new BreakerTransient(stage.operator().clock(), late, findings),
-            new BreakerExit(world, store, findings),
-            new EventEconomy(world, findings),
-            new NoPanic(findings),
-            new OneAtATime(findings),
-            new Availability(store, stage.fabric(), late, findings),
-            new WriteEconomy(store, findings),
-            new ApiBudget(world, stage.operator().clock(), stage.kubernetes(), late, findings),
-            new SecondLook(world, store, stage.operator().clock(), late, findings),
-            new UnknownIsNotNo(findings),
-            new TruthfulStatus(store, findings),
-            new Fencing(stage.operator().lease(), findings));
+    economy = new WriteEconomy(store, findings);
+    all = seat(stage);
     for (Oracle oracle : all) {
       store.listen(oracle);
       stage.kubernetes().front().observe(oracle);
       stage.operator().watch(oracle);
     }
+  }
+
+  /** The oracles; what they share hears of everything before they do. */
+  private List<Oracle> seat(Stage stage) {
+    World world = stage.world();
+    Store store = stage.kubernetes().store();
+    LateWrite late = new LateWrite();
+    Views views = new Views();
+    stage.operator().watch(late);
+    stage.operator().watch(views);
+    return List.of(
+        stability,
+        idempotence,
+        ownership,
+        new BreakerPermanent(stage.operator().clock(), views, findings),
+        new BreakerTransient(stage.operator().clock(), late, views, findings),
+        new BreakerExit(world, store, views, findings),
+        new EventEconomy(world, findings),
+        new NoPanic(findings),
+        new OneAtATime(findings),
+        new Availability(store, stage.fabric(), late, findings),
+        economy,
+        new ApiBudget(world, stage.operator().clock(), stage.kubernetes(), late, findings),
+        new SecondLook(world, store, stage.operator().clock(), late, findings),
+        new UnknownIsNotNo(findings),
+        new TruthfulStatus(store, views, findings),
+        new Fencing(stage.operator().lease(), findings));
   }
 
   /** Requires that servers run as wanted. */
@@ -112,6 +123,10 @@ final class Jury {
 
   OwnedOnly ownership() {
     return ownership;
+  }
+
+  WriteEconomy economy() {
+    return economy;
   }
 
   void ended() {

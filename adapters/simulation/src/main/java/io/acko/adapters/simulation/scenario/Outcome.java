@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param passes the operator's passes
  * @param picture what was there when everything had come to rest, one line for each object
  * @param tally how often the run met what it was made to meet
+ * @param turnover how often the operator created and deleted each object
  * @param lost keys that were acknowledged and not found at rest, whoever lost them
  */
 public record Outcome(
@@ -33,6 +34,7 @@ public record Outcome(
     long passes,
     List<String> picture,
     SortedMap<String, Integer> tally,
+    SortedMap<String, Integer> turnover,
     List<String> lost,
     List<Trace.Entry> latest) {
   public Outcome {
@@ -41,6 +43,7 @@ public record Outcome(
     findings = List.copyOf(findings);
     decided = List.copyOf(decided);
     tally = Collections.unmodifiableSortedMap(new TreeMap<>(tally));
+    turnover = Collections.unmodifiableSortedMap(new TreeMap<>(turnover));
     latest = List.copyOf(latest);
   }
 

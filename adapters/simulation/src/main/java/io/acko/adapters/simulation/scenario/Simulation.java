@@ -183,6 +183,7 @@ public final class Simulation implements OperatorWatch {
         passes,
         picture,
         tally.counts(stage),
+        jury.economy().counts(),
         lost,
         world.trace().latest());
   }

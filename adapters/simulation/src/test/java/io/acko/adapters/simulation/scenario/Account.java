@@ -2,28 +2,14 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.oracle.Findings;
-import io.acko.adapters.simulation.oracle.WriteEconomy;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A run with what the operator made and deleted in it, to be held against another. */
-record Account(Outcome outcome, WriteEconomy economy, Findings findings) {
+record Account(Outcome outcome) {
 
   static Account of(Scenario scenario) {
-    Findings findings = new Findings(new World(new Seed(1)));
-    List<WriteEconomy> kept = new ArrayList<>();
-    Outcome outcome =
-        Simulation.run(
-            scenario.with(
-                stage -> {
-                  scenario.disturbance().disturb(stage);
-                  kept.add(new WriteEconomy(stage.kubernetes().store(), findings));
-                  stage.kubernetes().store().listen(kept.getFirst());
-                }));
-    return new Account(outcome, kept.getFirst(), findings);
+    return new Account(Simulation.run(scenario));
   }
 
   /**
@@ -35,10 +21,18 @@ record Account(Outcome outcome, WriteEconomy economy, Findings findings) {
     disturbed.parallelStream().map(Account::of).forEach(this::requireAlike);
   }
 
+  void requireWithin(Map<String, Integer> undisturbed, int crashes) {
+    assertThat(outcome.turnover())
+        .allSatisfy(
+            (what, times) ->
+                assertThat(times)
+                    .as(what)
+                    .isLessThanOrEqualTo(undisturbed.getOrDefault(what, 0) + crashes));
+  }
+
   private void requireAlike(Account other) {
-    other.economy.requireWithin(economy.counts(), 1);
+    other.requireWithin(outcome.turnover(), 1);
     assertThat(other.outcome.findings()).as(other.outcome::text).isEmpty();
-    assertThat(other.findings.all()).isEmpty();
     assertThat(other.outcome.picture()).isEqualTo(outcome.picture());
     assertThat(other.outcome)
         .as("the fault fired")

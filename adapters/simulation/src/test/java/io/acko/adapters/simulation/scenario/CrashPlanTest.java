@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,9 +41,8 @@ class CrashPlanTest {
   void moreWritesThanADeathExplainsAreFound() {
     Account account = Account.of(Scenario.basic());
 
-    account.economy().requireWithin(Collections.emptySortedMap(), 0);
-
-    assertThat(account.findings().all()).isNotEmpty();
+    account.requireWithin(account.outcome().turnover(), 0);
+    assertThatThrownBy(() -> account.requireWithin(Map.of(), 0)).hasMessageContaining("create ");
   }
 
   private static Stream<Scenario> threeWays(long write) {
