@@ -2,12 +2,11 @@ package io.acko.application.port;
 
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.document.Table;
 import io.acko.domain.observation.Reading;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What all replicas share about the webhook: its keys, and whom the API server trusts when it calls
@@ -40,7 +39,7 @@ public interface WebhookRegistry {
    */
   record Keys(SortedMap<String, String> entries, Optional<Precondition> seen) {
     public Keys {
-      entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+      entries = Table.copyOf(entries);
     }
 
     /** Names only, since texts end in logs. */

@@ -1,9 +1,8 @@
 package io.acko.domain.access;
 
-import java.util.Collections;
+import io.acko.domain.document.Table;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** What was learnt of a cluster's users and roles. */
 public sealed interface AccessView {
@@ -40,7 +39,7 @@ public sealed interface AccessView {
   record Known(ObservedAccess access, String operator, SortedMap<String, PasswordReading> passwords)
       implements AccessView {
     public Known {
-      passwords = Collections.unmodifiableSortedMap(new TreeMap<>(passwords));
+      passwords = Table.copyOf(passwords);
     }
   }
 

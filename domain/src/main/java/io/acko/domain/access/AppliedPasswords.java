@@ -1,6 +1,6 @@
 package io.acko.domain.access;
 
-import java.util.Collections;
+import io.acko.domain.document.Table;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ public record AppliedPasswords(SortedMap<String, PasswordDigest> digests) {
   public static final String ANNOTATION = "acko.io/applied-passwords";
 
   public AppliedPasswords {
-    digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
+    digests = Table.copyOf(digests);
   }
 
   /** What a resource's annotations tell. */

@@ -1,5 +1,6 @@
 package io.acko.domain.access;
 
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,7 +17,7 @@ import java.util.TreeSet;
 public record ObservedAccess(
     SortedMap<String, Role> roles, SortedMap<String, SortedSet<String>> users) {
   public ObservedAccess {
-    roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
+    roles = Table.copyOf(roles);
     TreeMap<String, SortedSet<String>> copy = new TreeMap<>();
     for (Map.Entry<String, SortedSet<String>> user : users.entrySet()) {
       copy.put(user.getKey(), Collections.unmodifiableSortedSet(new TreeSet<>(user.getValue())));

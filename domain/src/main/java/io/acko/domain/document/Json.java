@@ -1,7 +1,6 @@
 package io.acko.domain.document;
 
 import java.util.Iterator;
-import java.util.Map;
 
 /**
  * Prints a document as compact JSON with sorted keys.
@@ -32,13 +31,10 @@ public final class Json {
 
   private static void appendMap(StringBuilder out, MapValue map) {
     out.append('{');
-    Iterator<Map.Entry<String, Value>> entries = map.entries().entrySet().iterator();
-    while (entries.hasNext()) {
-      Map.Entry<String, Value> entry = entries.next();
-      quote(out, entry.getKey());
-      out.append(':');
-      append(out, entry.getValue());
-      out.append(entries.hasNext() ? "," : "");
+    Table<String, Value> entries = map.entries();
+    for (int at = 0; at < entries.size(); at++) {
+      quote(at == 0 ? out : out.append(','), entries.key(at));
+      append(out.append(':'), entries.value(at));
     }
     out.append('}');
   }

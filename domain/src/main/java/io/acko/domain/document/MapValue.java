@@ -1,7 +1,5 @@
 package io.acko.domain.document;
 
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,29 +13,19 @@ public final class MapValue implements Value {
   /** The map without entries. */
   public static final MapValue EMPTY = new MapValue(new TreeMap<>());
 
-  private final TreeMap<String, Value> own;
-  private final Memo memo;
+  private final Table<String, Value> own;
+  private final Memo memo = new Memo();
 
   public MapValue(SortedMap<String, Value> entries) {
-    this(new TreeMap<>(entries), new Memo());
-  }
-
-  private MapValue(TreeMap<String, Value> own, Memo memo) {
-    this.own = own;
-    this.memo = memo;
+    this.own = Table.copyOf(entries);
   }
 
   public static MapValue of(Map<String, ? extends Value> entries) {
-    return owning(new TreeMap<>(entries));
+    return new MapValue(new TreeMap<>(entries));
   }
 
-  /** Takes a tree that nobody else has, without a copy. */
-  private static MapValue owning(TreeMap<String, Value> entries) {
-    return new MapValue(entries, new Memo());
-  }
-
-  public SortedMap<String, Value> entries() {
-    return Collections.unmodifiableSortedMap(own);
+  public Table<String, Value> entries() {
+    return own;
   }
 
   /**
@@ -54,7 +42,7 @@ public final class MapValue implements Value {
   public static MapValue ofTexts(Map<String, String> texts) {
     TreeMap<String, Value> entries = new TreeMap<>();
     texts.forEach((key, text) -> entries.put(key, new TextValue(text)));
-    return owning(entries);
+    return new MapValue(entries);
   }
 
   /** Starts a map that leaves out what is absent. */
@@ -70,10 +58,7 @@ public final class MapValue implements Value {
   public Optional<Value> at(String... path) {
     @Nullable Value found = this;
     for (String name : path) {
-      if (found == null) {
-        return Optional.empty();
-      }
-      found = found.asMap().own.get(name);
+      found = found instanceof MapValue map ? map.own.get(name) : null;
     }
     return Optional.ofNullable(found);
   }
@@ -85,12 +70,12 @@ public final class MapValue implements Value {
 
   /** The map under a name, or the empty map. */
   public MapValue map(String name) {
-    return get(name).map(Value::asMap).orElse(EMPTY);
+    return own.get(name) instanceof MapValue map ? map : EMPTY;
   }
 
   /** The list under a name, or the empty list. */
   public ListValue list(String name) {
-    return get(name).map(Value::asList).orElse(ListValue.EMPTY);
+    return own.get(name) instanceof ListValue list ? list : ListValue.EMPTY;
   }
 
   /** The scalars of this map as texts: labels, annotations, data. */
@@ -101,15 +86,11 @@ public final class MapValue implements Value {
   }
 
   public MapValue with(String name, Value value) {
-    TreeMap<String, Value> copy = new TreeMap<>(own);
-    copy.put(name, value);
-    return owning(copy);
+    return new MapValue(own.with(name, value));
   }
 
   public MapValue without(String name) {
-    TreeMap<String, Value> copy = new TreeMap<>(own);
-    copy.remove(name);
-    return owning(copy);
+    return new MapValue(own.without(name));
   }
 
   /** This map with another laid over it: maps merge recursively, everything else is replaced. */
@@ -124,27 +105,12 @@ public final class MapValue implements Value {
                     below instanceof MapValue lower && above instanceof MapValue upper
                         ? lower.overlaidBy(upper)
                         : above));
-    return owning(merged);
+    return new MapValue(merged);
   }
 
   @Override
   public boolean equals(Object other) {
-    return this == other || (other instanceof MapValue map && isSame(own, map.own));
-  }
-
-  /** Both are sorted, so that nothing need be looked up. */
-  private static boolean isSame(TreeMap<String, Value> some, TreeMap<String, Value> others) {
-    if (some.size() != others.size()) {
-      return false;
-    }
-    Iterator<Map.Entry<String, Value>> left = some.entrySet().iterator();
-    Iterator<Map.Entry<String, Value>> right = others.entrySet().iterator();
-    while (left.hasNext()) {
-      if (!left.next().equals(right.next())) {
-        return false;
-      }
-    }
-    return true;
+    return this == other || (other instanceof MapValue map && own.equals(map.own));
   }
 
   @Override

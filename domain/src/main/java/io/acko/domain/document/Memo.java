@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  * does it count when values are compared, nor does it matter whether another thread sees it.
  */
 public final class Memo {
+  /** Then it begins anew: a value that lives for months may be asked ever new questions. */
+  private static final int MOST = 128;
+
   /** The last answer, which leads to those before; only what is final is safe to share so. */
   private final @Nullable Known[] last = new Known[1];
 
-  private record Known(Object question, Object answer, @Nullable Known before) {}
+  private record Known(Object question, Object answer, int number, @Nullable Known before) {}
 
   /**
    * The answer to a question about a value, worked out once.
@@ -25,12 +28,17 @@ public final class Memo {
   @SuppressWarnings("unchecked") // The answer to a question is of its type.
   public <V, T> T answer(Function<? super V, ? extends T> question, V value) {
     for (Known one = last[0]; one != null; one = one.before()) {
-      if (one.question().equals(question)) {
+      // Most are other questions, which their class tells without a call.
+      if (one.question().getClass() == question.getClass() && one.question().equals(question)) {
         return (T) one.answer();
       }
     }
     T answer = question.apply(value);
-    last[0] = new Known(question, answer, last[0]);
+    Known before = last[0];
+    last[0] =
+        before == null || before.number() == MOST
+            ? new Known(question, answer, 1, null)
+            : new Known(question, answer, before.number() + 1, before);
     return answer;
   }
 

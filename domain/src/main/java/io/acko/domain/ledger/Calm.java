@@ -1,10 +1,9 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * All servers seen as one cluster at rest.
@@ -15,7 +14,7 @@ import java.util.TreeMap;
  */
 public record Calm(String clusterKey, SortedMap<String, Uid> pods, Instant since) {
   public Calm {
-    pods = Collections.unmodifiableSortedMap(new TreeMap<>(pods));
+    pods = Table.copyOf(pods);
   }
 
   /** Whether this is the same cluster of the same pods. */

@@ -1,10 +1,9 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A removal that has begun, until the others are at rest without the one that left, no record is
@@ -22,6 +21,6 @@ public record Departure(
     String clusterKey,
     Instant since) {
   public Departure {
-    pods = Collections.unmodifiableSortedMap(new TreeMap<>(pods));
+    pods = Table.copyOf(pods);
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.ledger;
 
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record Ledger(
           List.of());
 
   public Ledger {
-    lost = Collections.unmodifiableSortedMap(new TreeMap<>(lost));
+    lost = Table.copyOf(lost);
     withdrawn = List.copyOf(withdrawn);
   }
 

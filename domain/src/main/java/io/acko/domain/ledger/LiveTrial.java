@@ -1,6 +1,7 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -40,13 +41,12 @@ public record LiveTrial(
   }
 
   public LiveTrial {
-    servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
-    wanted = Collections.unmodifiableSortedMap(new TreeMap<>(wanted));
+    servers = Table.copyOf(servers);
+    wanted = Table.copyOf(wanted);
     TreeMap<String, SortedMap<String, String>> copy = new TreeMap<>();
-    before.forEach(
-        (pod, values) -> copy.put(pod, Collections.unmodifiableSortedMap(new TreeMap<>(values))));
+    before.forEach((pod, values) -> copy.put(pod, Table.copyOf(values)));
     before = Collections.unmodifiableSortedMap(copy);
-    refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
+    refused = Table.copyOf(refused);
   }
 
   /** Told once more in this stage. */

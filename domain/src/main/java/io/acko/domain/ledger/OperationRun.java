@@ -1,6 +1,7 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,7 +56,7 @@ public record OperationRun(
   }
 
   public OperationRun {
-    due = Collections.unmodifiableSortedMap(new TreeMap<>(due));
+    due = Table.copyOf(due);
     completed = Collections.unmodifiableSortedSet(new TreeSet<>(completed));
     failed = Collections.unmodifiableSortedSet(new TreeSet<>(failed));
   }

@@ -1,8 +1,7 @@
 package io.acko.domain.ledger;
 
-import java.util.Collections;
+import io.acko.domain.document.Table;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** What a disruption is for. */
 public sealed interface Purpose {
@@ -31,7 +30,7 @@ public sealed interface Purpose {
   record Removal(String statefulSet, int replicas, SortedMap<String, Long> records)
       implements Purpose {
     public Removal {
-      records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
+      records = Table.copyOf(records);
     }
   }
 

@@ -1,10 +1,9 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A cluster that is put to sleep, from the word that nothing speaks against it until all its
@@ -20,8 +19,8 @@ import java.util.TreeMap;
 public record Sleep(
     SortedMap<String, Integer> replicas, SortedMap<String, Uid> served, Instant since) {
   public Sleep {
-    replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
-    served = Collections.unmodifiableSortedMap(new TreeMap<>(served));
+    replicas = Table.copyOf(replicas);
+    served = Table.copyOf(served);
   }
 
   /** How many pods a StatefulSet gets back; none if it had none. */

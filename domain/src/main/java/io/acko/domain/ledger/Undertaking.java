@@ -1,10 +1,9 @@
 package io.acko.domain.ledger;
 
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.Table;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A disruption, written down before it is begun and until it is over.
@@ -26,7 +25,7 @@ public record Undertaking(
     Instant since) {
 
   public Undertaking {
-    pods = Collections.unmodifiableSortedMap(new TreeMap<>(pods));
+    pods = Table.copyOf(pods);
   }
 
   /** Whether this is the same but for the time. */

@@ -2,6 +2,7 @@ package io.acko.domain.live;
 
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Table;
 import io.acko.domain.document.Value;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedNode;
@@ -36,7 +37,7 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
   private static final Function<MapValue, Factors> IN_FILE = Factors::read;
 
   public Factors {
-    byNamespace = Collections.unmodifiableSortedMap(new TreeMap<>(byNamespace));
+    byNamespace = Table.copyOf(byNamespace);
   }
 
   /** Those that a spec wants. */

@@ -3,6 +3,7 @@ package io.acko.domain.live;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.Digest;
+import io.acko.domain.document.Table;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.RestartReason;
@@ -17,7 +18,6 @@ import io.acko.domain.server.change.ChangeClass;
 import io.acko.domain.server.change.ConfigurationChange;
 import io.acko.domain.server.change.LiveCommand;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,7 +55,7 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
   }
 
   public LivePlan {
-    targets = Collections.unmodifiableSortedMap(new TreeMap<>(targets));
+    targets = Table.copyOf(targets);
   }
 
   /** The plan, if there is anything to tell. */

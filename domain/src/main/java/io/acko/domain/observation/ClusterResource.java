@@ -8,8 +8,10 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Table;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.template.EffectiveSpec;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +19,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The AerospikeCluster resource as the API server last told.
@@ -104,7 +105,7 @@ public record ClusterResource(
 
   public ClusterResource {
     finalizers = Collections.unmodifiableSortedSet(new TreeSet<>(finalizers));
-    annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+    annotations = Table.copyOf(annotations);
     sizeWrites = List.copyOf(sizeWrites);
   }
 
@@ -132,13 +133,12 @@ public record ClusterResource(
 
   /** Every form of the wish that the resource carries; one trial serves all. */
   public List<RetryToken> retryTokens() {
-    return Stream.of(RetryToken.ANNOTATION, RetryToken.BARE_ANNOTATION)
-        .flatMap(
-            name ->
-                Optional.ofNullable(annotations.get(name))
-                    .map(value -> new RetryToken(name, value))
-                    .stream())
-        .toList();
+    List<RetryToken> tokens = new ArrayList<>();
+    for (String name : List.of(RetryToken.ANNOTATION, RetryToken.BARE_ANNOTATION)) {
+      Optional.ofNullable(annotations.get(name))
+          .ifPresent(value -> tokens.add(new RetryToken(name, value)));
+    }
+    return List.copyOf(tokens);
   }
 
   public ClusterResource withStatus(ClusterStatus other) {

@@ -2,7 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.cluster.Channel;
 import io.acko.domain.document.MapValue;
-import java.util.Collections;
+import io.acko.domain.document.Table;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 public record HostAddresses(
     String host, Optional<String> external, SortedMap<String, String> configured) {
   public HostAddresses {
-    configured = Collections.unmodifiableSortedMap(new TreeMap<>(configured));
+    configured = Table.copyOf(configured);
   }
 
   /** What a Node of Kubernetes says. */

@@ -9,6 +9,7 @@ import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.document.Digest;
 import io.acko.domain.document.Memo;
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -72,12 +73,12 @@ public record ObservedCluster(
   }
 
   public ObservedCluster {
-    objects = Collections.unmodifiableSortedMap(new TreeMap<>(objects));
+    objects = Table.copyOf(objects);
     pods = List.copyOf(pods);
-    nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    nodes = Table.copyOf(nodes);
     seenUpTo = Map.copyOf(seenUpTo);
     unserved = Set.copyOf(unserved);
-    hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
+    hosts = Table.copyOf(hosts);
   }
 
   public Optional<ObservedObject> object(ObjectRef ref) {

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,9 +16,7 @@ public record ObservedSettings(SortedMap<String, SortedMap<String, Reading<Strin
 
   public ObservedSettings {
     TreeMap<String, SortedMap<String, Reading<String>>> copy = new TreeMap<>();
-    byPod.forEach(
-        (pod, settings) ->
-            copy.put(pod, Collections.unmodifiableSortedMap(new TreeMap<>(settings))));
+    byPod.forEach((pod, settings) -> copy.put(pod, Table.copyOf(settings)));
     byPod = Collections.unmodifiableSortedMap(copy);
   }
 

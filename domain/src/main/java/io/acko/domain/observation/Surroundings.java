@@ -1,10 +1,10 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -28,9 +28,9 @@ public record Surroundings(
           Collections.emptySortedMap());
 
   public Surroundings {
-    objects = Collections.unmodifiableSortedMap(new TreeMap<>(objects));
+    objects = Table.copyOf(objects);
     machines = machines.map(names -> Collections.unmodifiableSortedSet(new TreeSet<>(names)));
-    reach = Collections.unmodifiableSortedMap(new TreeMap<>(reach));
+    reach = Table.copyOf(reach);
   }
 
   /** What came of looking an object up; unclear if nobody did. */

@@ -4,6 +4,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public record Versions(SortedMap<ObjectRef, ResourceVersion> all) {
   public static final Versions NONE = new Versions(Collections.emptySortedMap());
 
   public Versions {
-    all = Collections.unmodifiableSortedMap(new TreeMap<>(all));
+    all = Table.copyOf(all);
   }
 
   public static Versions of(ObservedCluster view) {

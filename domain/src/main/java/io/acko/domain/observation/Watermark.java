@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,7 +24,7 @@ public record Watermark(SortedMap<ObjectRef, ResourceVersion> written, ResourceV
       new Watermark(Collections.emptySortedMap(), ResourceVersion.ZERO);
 
   public Watermark {
-    written = Collections.unmodifiableSortedMap(new TreeMap<>(written));
+    written = Table.copyOf(written);
   }
 
   public Watermark after(ObjectRef ref, ResourceVersion version) {

@@ -1,5 +1,6 @@
 package io.acko.domain.revision;
 
+import io.acko.domain.document.Table;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.RestartReason;
@@ -7,7 +8,6 @@ import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ public record Revisions(
   private static final Function<ObservedCluster, Revisions> SEEN = Revisions::seen;
 
   public Revisions {
-    superseded = Collections.unmodifiableSortedMap(new TreeMap<>(superseded));
+    superseded = Table.copyOf(superseded);
     pending = List.copyOf(pending);
     unsettled = List.copyOf(unsettled);
   }

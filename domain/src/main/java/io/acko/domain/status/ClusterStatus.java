@@ -2,6 +2,7 @@ package io.acko.domain.status;
 
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Table;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
@@ -9,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The status of a cluster.
@@ -77,8 +77,8 @@ public record ClusterStatus(
           List.of());
 
   public ClusterStatus {
-    conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
-    pods = Collections.unmodifiableSortedMap(new TreeMap<>(pods));
+    conditions = Table.copyOf(conditions);
+    pods = Table.copyOf(pods);
     pendingRestartPods = List.copyOf(pendingRestartPods);
     restarts = List.copyOf(restarts);
   }

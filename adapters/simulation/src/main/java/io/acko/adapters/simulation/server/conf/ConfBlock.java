@@ -51,7 +51,8 @@ public final class ConfBlock {
 
   /** The last inner block of a kind, or an empty one. */
   public ConfBlock block(String wanted) {
-    return all(wanted).stream().reduce((_, last) -> last).orElse(new ConfBlock(wanted, ""));
+    List<ConfBlock> all = all(wanted);
+    return all.isEmpty() ? new ConfBlock(wanted, "") : all.getLast();
   }
 
   public boolean has(String wanted) {
@@ -60,7 +61,8 @@ public final class ConfBlock {
 
   /** The last value wins. */
   public Optional<String> value(String entry) {
-    return values(entry).stream().reduce((_, last) -> last);
+    List<String> all = values(entry);
+    return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
   }
 
   public List<String> values(String entry) {

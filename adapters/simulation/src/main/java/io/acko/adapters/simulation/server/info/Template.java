@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,12 +18,8 @@ import java.util.Set;
  * <p>Statistics are asked for all the time, so what never changes is put together once.
  */
 final class Template {
-  /** For a value, about. */
-  private static final int ROOM = 12;
-
   private final List<String> fixed = new ArrayList<>();
   private final List<String> live = new ArrayList<>();
-  private final int length;
 
   /** The lines of a resource beside this class. */
   static Template measured(String resource, Set<String> liveKeys) {
@@ -44,21 +40,18 @@ final class Template {
       }
     }
     fixed.add(text.toString());
-    length = fixed.stream().mapToInt(String::length).sum() + ROOM * live.size();
   }
 
   /** The whole with these values, and more behind it. */
   String with(Map<String, String> values, String... rest) {
-    int more = Arrays.stream(rest).mapToInt(String::length).sum();
-    StringBuilder text = new StringBuilder(length + more);
+    List<String> parts = new ArrayList<>(2 * fixed.size() + rest.length);
     for (int i = 0; i < live.size(); i++) {
-      text.append(fixed.get(i)).append(values.get(live.get(i)));
+      parts.add(fixed.get(i));
+      parts.add(values.get(live.get(i)));
     }
-    text.append(fixed.getLast());
-    for (String part : rest) {
-      text.append(part);
-    }
-    return text.toString();
+    parts.add(fixed.getLast());
+    Collections.addAll(parts, rest);
+    return String.join("", parts);
   }
 
   static List<String> lines(String resource) {
