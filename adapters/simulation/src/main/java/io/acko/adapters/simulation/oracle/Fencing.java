@@ -25,8 +25,8 @@ public final class Fencing implements Oracle {
   public void asked(ApiFront.Verb verb, ObjectKey key, Expectation expected) {
     boolean scales =
         key.kind().equals(Kinds.STATEFUL_SET)
-            && verb == ApiFront.Verb.APPLY
-            && expected.uid().isPresent();
+            && (verb == ApiFront.Verb.PATCH
+                || (verb == ApiFront.Verb.APPLY && expected.uid().isPresent()));
     if ((verb == ApiFront.Verb.DELETE || scales)
         && (expected.uid().isEmpty() || expected.version().isEmpty())) {
       findings.report(this, verb + " of " + key + ", whichever it is: " + expected);
