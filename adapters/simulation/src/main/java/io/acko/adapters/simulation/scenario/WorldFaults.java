@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.decision.Exposure;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.HostRoom;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -7,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.world.RandomStream;
+import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ObjectKind;
 import java.time.Duration;
@@ -19,7 +21,7 @@ import java.util.Locale;
  * with its process, its clock and its network, and with hosts.
  *
  * <p>Each family is there or not, and comes so often, by a stream of its own: one more family
- * leaves what all others do as it was.
+ * leaves what all others do as it was. So does one strike less, since each has its own stream too.
  */
 final class WorldFaults {
   private static final double SHARE = 0.3;
@@ -110,18 +112,22 @@ final class WorldFaults {
     boolean there = stage.decider().flag("surroundings", family.name(), chance.happens(SHARE));
     double seconds = chance.logarithmic(OFTENEST, RAREST);
     if (there) {
-      recur(family, chance, Duration.ofSeconds((long) (2 * seconds)).dividedBy(pace));
+      Exposure exposure = stage.decider().exposure(family.name());
+      recur(family, exposure, chance, Duration.ofSeconds((long) (2 * seconds)).dividedBy(pace));
     }
   }
 
-  private void recur(Family family, RandomStream chance, Duration longest) {
+  private void recur(Family family, Exposure exposure, RandomStream chance, Duration longest) {
     world.after(
         chance.between(Duration.ofSeconds(1), longest),
         () -> {
           if (!over) {
-            world.note("fault", family.name(), "");
-            strike(family, chance);
-            recur(family, chance, longest);
+            Seed own = new Seed(chance.next());
+            if (exposure.strikes(true, () -> true)) {
+              world.note("fault", family.name(), "");
+              strike(family, own.stream("strike"));
+            }
+            recur(family, exposure, chance, longest);
           }
         });
   }
