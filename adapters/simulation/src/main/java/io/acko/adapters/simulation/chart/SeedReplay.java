@@ -22,7 +22,17 @@ public final class SeedReplay {
 
   /** Who does or befalls something in a world, as its trace calls them. */
   private static final Map<String, Actor> CAUSES =
-      Map.of("wishes", Actor.USER, "drama", Actor.USER, "driver", Actor.USER, "mishap", Actor.FATE);
+      Map.of(
+          "wishes",
+          Actor.USER,
+          "drama",
+          Actor.USER,
+          "driver",
+          Actor.USER,
+          "mishap",
+          Actor.FATE,
+          "fault",
+          Actor.FATE);
 
   private final List<ChartRecorder> recorders = new ArrayList<>();
   private final Outcome outcome;
@@ -64,11 +74,12 @@ public final class SeedReplay {
 
   private static Entry cause(Trace.Entry noted, Timeline timeline) {
     Duration at = Duration.ofMillis(noted.atMillis());
-    boolean named = noted.actor().equals("mishap");
+    Actor actor = CAUSES.getOrDefault(noted.actor(), Actor.FATE);
+    boolean named = actor == Actor.FATE;
     String what = (named ? noted.what() : noted.subject()).toLowerCase(Locale.ROOT);
     String words = what.replace('_', ' ');
-    String text = named ? words + ": " + noted.subject() : "wishes: " + words;
-    Actor actor = CAUSES.getOrDefault(noted.actor(), Actor.FATE);
+    String whom = noted.subject().isEmpty() ? "" : ": " + noted.subject();
+    String text = named ? words + whom : "wishes: " + words;
     Entry before = new Entry(at, actor, text, "Closed", 0, "-", 0);
     for (Entry entry : timeline.entries()) {
       if (entry.at().compareTo(at) > 0) {

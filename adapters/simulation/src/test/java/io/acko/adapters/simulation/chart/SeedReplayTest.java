@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.decision.Decisions;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.adapters.simulation.story.Timeline.Actor;
@@ -23,6 +24,17 @@ class SeedReplayTest {
         .isEqualTo(Simulation.run(Scenario.promise(seed)).traceHash());
     assertThat(new SeedReplay(Scenario.of(seed)).outcome().traceHash())
         .isEqualTo(Simulation.run(Scenario.of(seed)).traceHash());
+  }
+
+  @Test
+  void itTellsWhatWentWrongAroundTheOperator() {
+    Decisions one =
+        Decisions.NONE
+            .setting("surroundings", "WATCH_DROPPED", "true")
+            .hit("WATCH_DROPPED", 1, "struck");
+
+    assertThat(texts(new SeedReplay(Scenario.promise(2).deciding(one)).performance("promise")))
+        .contains("watch dropped");
   }
 
   @Test
