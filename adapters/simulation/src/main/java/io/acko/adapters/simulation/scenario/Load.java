@@ -58,21 +58,21 @@ public final class Load {
    * Writes as many records more, once: what is written again after its loss is found again, and
    * hides that it was lost.
    */
-  public void fill() {
+  void fill() {
     for (int key = 0; key < keys; key++) {
       write("rest-" + key);
     }
   }
 
   /** Begins to write, and never ends: some records again and again, and others once. */
-  void begin() {
+  public void begin() {
     fill();
     rewrite();
     addNowAndThen();
   }
 
   /** Goes round among its keys for ever. */
-  public void rewrite() {
+  private void rewrite() {
     write("key-" + chance.below(keys));
     stage.world().after(pause, this::rewrite);
   }

@@ -112,8 +112,7 @@ public final class Player {
     for (Script.Writer writer : script.writers()) {
       String name = "writer-" + writer.namespace();
       Load load = new Load(stage, writer.namespace(), writer.keys(), writer.pause(), name);
-      load.fill();
-      load.rewrite();
+      load.begin();
     }
   }
 

@@ -22,6 +22,19 @@ class PlayerTest {
   private static final Moment ROLLING = new Moment.Rolling();
 
   @Test
+  void recordsThatNoOverwriteBringsBackAreAddedAllTheTime() {
+    Performance seen =
+        play(
+            script(new Sheet().size(2), 4),
+            cue(at(1_800), new Deed.Lose("demo-0-0")),
+            cue(at(1_800), new Deed.Lose("demo-0-1")));
+
+    assertThat(problems(seen))
+        .as("a hundred each: filled, rewritten and added")
+        .anyMatch(text -> text.matches("2\\d\\d of 3\\d\\d acknowledged records .*"));
+  }
+
+  @Test
   void aNodeThatIsDrainedDuringARollOfEightServersLosesNothing() {
     Performance seen =
         play(
