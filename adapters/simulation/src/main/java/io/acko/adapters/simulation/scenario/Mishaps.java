@@ -2,12 +2,20 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.decision.Decider.Planned;
 import io.acko.adapters.simulation.decision.Turn;
+import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.ApiAnswer;
+import io.acko.adapters.simulation.kubernetes.Change;
+import io.acko.adapters.simulation.kubernetes.Evictions;
+import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.RandomStream;
 import io.acko.adapters.simulation.world.World;
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.document.Value;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,9 +25,13 @@ import java.util.TreeSet;
  *
  * <p>With two copies more than that loses records whatever an operator does. Nor does a node fail
  * between the look of a pass and what comes of it, which nobody could know of.
+ *
+ * <p>An eviction waits for the budget instead, also in the midst of a change. Only after another
+ * mishap it lets the operator close that first: one that is away leaves it open (decision 0027).
  */
 final class Mishaps {
   private static final Duration AGAIN = Duration.ofMillis(700);
+  private static final Duration EVICT_AGAIN = Duration.ofSeconds(5);
   private static final Duration LONGEST_MISHAP = Duration.ofMinutes(5);
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(90);
 
@@ -30,13 +42,15 @@ final class Mishaps {
   private final RandomStream chance;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
+  private boolean unnoticed;
   private Instant mended = Instant.MIN;
 
   private enum Kind {
     POD_DELETED,
     SERVER_CRASHED,
     HOST_LOST,
-    SERVER_SILENT
+    SERVER_SILENT,
+    POD_EVICTED
   }
 
   Mishaps(Stage stage) {
@@ -46,6 +60,12 @@ final class Mishaps {
     this.chance = world.seed().stream("mishaps");
     this.pass = new PassUnderWay(stage.operator());
     stage.fabric().mute(pod -> silent.contains(pod.uid().text()));
+    stage.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
+  }
+
+  private static boolean closesBudget(Change change) {
+    return change.isOf(ObjectKind.POD_DISRUPTION_BUDGET.kind())
+        && change.after().spec().get("maxUnavailable").equals(Optional.of(Value.of(0)));
   }
 
   void plan(int count, Duration within) {
@@ -72,16 +92,33 @@ final class Mishaps {
     if (over) {
       return;
     }
-    if (pass.holds() || !wholeness.holds()) {
+    Kind kind = Kind.valueOf(turn.what());
+    boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !stage.user().pods().isEmpty();
+    if (pass.holds() || !(guarded || wholeness.holds())) {
       world.after(AGAIN, () -> strike(turn));
       return;
     }
-    turn.begins();
-    Kind kind = Kind.valueOf(turn.what());
     StoredObject pod = Picked.pod(turn, stage.user().pods(), chance);
+    if (kind == Kind.POD_EVICTED && !evict(pod)) {
+      world.after(EVICT_AGAIN, () -> strike(turn));
+    } else {
+      befall(turn, kind, pod);
+    }
+  }
+
+  private boolean evict(StoredObject pod) {
+    Evictions api = new Evictions(stage.kubernetes().store());
+    return !pod.terminating()
+        && !(api.evict(Actor.USER, pod.key(), Expectation.ANY) instanceof ApiAnswer.Refused);
+  }
+
+  private void befall(Turn turn, Kind kind, StoredObject pod) {
+    turn.begins();
+    unnoticed = true;
     world.note("mishap", kind.name(), pod.key().name());
     mended = world.now().plus(LONGEST_MISHAP);
     switch (kind) {
+      case POD_EVICTED -> {} // It goes already.
       case POD_DELETED -> stage.user().delete(Kinds.POD, pod.key().name());
       case SERVER_CRASHED -> {
         stage.fabric().kill(pod.key());

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.decision.Decisions;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Evictions;
@@ -95,6 +96,30 @@ class DrainTest {
 
     assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
     assertThat(budgetVersion()).isEqualTo(after);
+  }
+
+  @Test
+  void theDrainOfARandomWorldIsHeldBackByTheBudgetAlone() {
+    Load many = new Load(stage, "test", 1_000, PATIENCE, "many");
+    many.fill();
+    stage.user().sheet().image("aerospike:ce-8.1.2.0");
+    stage.user().applySheet();
+    stage
+        .decider()
+        .follow(Decisions.NONE.deed("mishaps", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
+    await("one is taken", () -> !new Wholeness(stage).holds());
+    new Mishaps(stage).plan(1, PATIENCE);
+    stage.world().run(Duration.ofSeconds(2));
+    assertThat(stage.decider().fired()).isEmpty();
+
+    stage.user().sheet().paused(true);
+    stage.user().applySheet();
+    stage.world().run(Duration.ofSeconds(1));
+    stage.user().delete("PodDisruptionBudget", budget().key().name());
+    await("evicted", () -> !stage.decider().fired().isEmpty());
+
+    stage.world().run(Duration.ofMinutes(10));
+    assertThat(many.lost()).isNotEmpty();
   }
 
   private boolean evicted(String pod) {
