@@ -39,7 +39,7 @@ public final class LastCopy implements Oracle {
   private final boolean anythingFails;
 
   /** Who is put to sleep keeps its copies, and is to come back with them. */
-  private boolean sleeps;
+  private final Bedtime bedtime = new Bedtime();
 
   /**
    * @param anythingFails whether records may be lost without the operator
@@ -55,10 +55,8 @@ public final class LastCopy implements Oracle {
 
   @Override
   public void changed(Change change) {
-    if (change.isOf(Kinds.CLUSTER)) {
-      sleeps = change.after().clusterStatus().ledger().sleep().isPresent();
-    }
-    if (sleeps || change.by() != Actor.OPERATOR || change.kind() == Change.Kind.ADDED) {
+    bedtime.changed(change);
+    if (bedtime.holds() || change.by() != Actor.OPERATOR || change.kind() == Change.Kind.ADDED) {
       return;
     }
     if (change.isOf(Kinds.POD)) {

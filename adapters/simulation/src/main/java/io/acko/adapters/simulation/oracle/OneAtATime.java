@@ -25,8 +25,7 @@ public final class OneAtATime implements Oracle {
   /** The largest that was asked for so far: a pass may follow an earlier spec. */
   private int most = 1;
 
-  /** Whether it is written down that all are to stop together. */
-  private boolean sleeps;
+  private final Bedtime bedtime = new Bedtime();
 
   public OneAtATime(Findings findings) {
     this.findings = findings;
@@ -34,13 +33,13 @@ public final class OneAtATime implements Oracle {
 
   @Override
   public void changed(Change change) {
+    bedtime.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
       most = Math.max(most, batch(change.after().spec()));
-      sleeps = change.after().clusterStatus().ledger().sleep().isPresent();
     } else if (change.isOf(Kinds.POD)) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
-        && !sleeps
+        && !bedtime.holds()
         && change.by() == Actor.OPERATOR
         && change.kind() == Change.Kind.MODIFIED) {
       shrunk(change);

@@ -1,0 +1,38 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.Change;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.cluster.Lifecycle;
+import io.acko.domain.document.Value;
+
+/**
+ * Whether all servers may stop together: the user asked for it, and the status says so. A pass may
+ * follow a wish that was just taken back, so that counts until the operator begins to wake them.
+ */
+final class Bedtime {
+  private boolean wished;
+  private boolean holds;
+
+  boolean holds() {
+    return holds;
+  }
+
+  void changed(Change change) {
+    if (change.isOf(Kinds.CLUSTER)) {
+      wished = Lifecycle.in(change.after().spec()).isHibernated();
+      holds = (holds || wished) && change.after().clusterStatus().ledger().sleep().isPresent();
+    } else if (holds
+        && !wished
+        && change.isOf(Kinds.STATEFUL_SET)
+        && change.by() == Actor.OPERATOR) {
+      int before = change.kind() == Change.Kind.ADDED ? 0 : replicas(change.before());
+      holds = replicas(change.after()) <= before;
+    }
+  }
+
+  private static int replicas(StoredObject set) {
+    return set.spec().get("replicas").flatMap(Value::asInteger).orElse(0);
+  }
+}

@@ -1,0 +1,68 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.domain.Statuses;
+import io.acko.domain.document.Value;
+import io.acko.domain.ledger.Sleep;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** An operator cannot excuse itself by writing into the status that its cluster sleeps. */
+class SleepIsNoExcuseTest {
+  private final SleepingCluster cluster = new SleepingCluster(1);
+  private final Stage stage = cluster.stage;
+
+  @Test
+  void whereNobodyAskedForIt() {
+    cluster.runs();
+    var stored = stage.user().cluster().orElseThrow();
+    var status = stored.clusterStatus();
+    Sleep sleep = new Sleep(new TreeMap<>(), new TreeMap<>(), stage.world().now());
+    var _ =
+        stage
+            .kubernetes()
+            .store()
+            .updateStatus(
+                Actor.OPERATOR,
+                stored.key(),
+                Expectation.ANY,
+                new ObjectStatus.OfCluster(
+                    Statuses.remembering(status, status.ledger().sleeping(Optional.of(sleep)))));
+
+    takingAllIsFound();
+  }
+
+  @Test
+  void onceTheClusterIsWoken() {
+    cluster.runs();
+    cluster.sleeps();
+    cluster.isToSleep(false);
+    long asleep = cluster.load.acknowledged();
+    cluster.await(() -> cluster.load.acknowledged() > asleep);
+
+    takingAllIsFound();
+  }
+
+  private void takingAllIsFound() {
+    assertThat(stage.user().cluster().orElseThrow().clusterStatus().ledger().sleep()).isPresent();
+    var store = stage.kubernetes().store();
+    stage.user().pods().reversed().stream().skip(1).forEach(pod -> stage.fabric().kill(pod.key()));
+    var _ =
+        store.edit(
+            Actor.OPERATOR,
+            store.list(Kinds.STATEFUL_SET).iterator().next().key(),
+            Expectation.ANY,
+            set -> set.with("spec", set.map("spec").with("replicas", Value.of(0))));
+
+    assertThat(cluster.jury.findings().all())
+        .extracting(Finding::oracle)
+        .contains("OneAtATime", "LastCopy");
+  }
+}
