@@ -26,6 +26,9 @@ import java.util.function.Supplier;
 
 /** The use case: takes one cluster one pass further, through the ports. */
 public final class ReconcileCluster {
+  private static final StepOutcome DEPOSED =
+      new StepOutcome.Superseded("this process does not lead any more");
+
   private final Reconciliation reconciliation;
   private final ClusterObserver observer;
   private final LatestVersions latest;
@@ -137,15 +140,15 @@ public final class ReconcileCluster {
 
   /** A process that may have lost its lease writes nothing, whatever it was about to do. */
   private Answer fenced(Supplier<StepOutcome> write) {
-    return new Answer.Ran(
-        leadership.holds()
-            ? write.get()
-            : new StepOutcome.Superseded("this process does not lead any more"));
+    return new Answer.Ran(leadership.holds() ? write.get() : DEPOSED);
   }
 
-  /** Gives the orders one after the other, as long as all servers answer. */
+  /** Gives the orders one after the other, as long as all servers answer and the lease holds. */
   private StepOutcome instruct(Step.Instruct step, Duration within) {
     for (NodeOrder order : step.orders()) {
+      if (!leadership.holds()) {
+        return DEPOSED;
+      }
       StepOutcome outcome = Instructed.outcome(order, control.order(step.nodes(), order, within));
       if (!(outcome instanceof StepOutcome.Unchanged)) {
         return outcome;

@@ -59,6 +59,11 @@ final class ApiServer {
     }
   }
 
+  /** The same, but it sends nothing unless this process leads at that moment. */
+  ApiServer forLeader() {
+    return new ApiServer(client, documents, timeout, limit.forLeader());
+  }
+
   ApiAnswer get(ApiPath path) {
     return inTurn(request(path));
   }

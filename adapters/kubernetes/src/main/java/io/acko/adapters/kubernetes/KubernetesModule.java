@@ -138,14 +138,14 @@ public final class KubernetesModule extends AbstractModule {
   @Singleton
   static ClusterWriter writer(
       ApiServer api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
-    return new KubernetesClusterWriter(api, mapper, settings.fieldManager());
+    return new KubernetesClusterWriter(api.forLeader(), mapper, settings.fieldManager());
   }
 
   @Provides
   @Singleton
   static StatusWriter statusWriter(
       ApiServer api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
-    return new KubernetesStatusWriter(api, mapper, settings.fieldManager());
+    return new KubernetesStatusWriter(api.forLeader(), mapper, settings.fieldManager());
   }
 
   @Provides
@@ -208,7 +208,7 @@ public final class KubernetesModule extends AbstractModule {
   @Singleton
   static NoticeBoard noticeBoard(
       ApiServer api, KubernetesFailureMapper mapper, Timekeeper time, KubernetesSettings settings) {
-    return new EventNoticeBoard(api, mapper, time, settings.lease().identity());
+    return new EventNoticeBoard(api.forLeader(), mapper, time, settings.lease().identity());
   }
 
   @Provides

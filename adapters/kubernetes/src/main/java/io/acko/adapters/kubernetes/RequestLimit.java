@@ -19,9 +19,15 @@ import java.util.function.Function;
 final class RequestLimit {
   private final Semaphore places;
   private final Leadership leadership;
+  private final boolean leaderOnly;
 
   RequestLimit(int inFlight, Leadership leadership) {
-    this.places = new Semaphore(inFlight, true);
+    this(new Semaphore(inFlight, true), leadership, false);
+  }
+
+  private RequestLimit(Semaphore places, Leadership leadership, boolean leaderOnly) {
+    this.places = places;
+    this.leaderOnly = leaderOnly;
     this.leadership = leadership;
   }
 
@@ -30,9 +36,14 @@ final class RequestLimit {
     return new RequestLimit(Integer.MAX_VALUE, () -> true);
   }
 
+  /** The same places for what only a leader may send, whenever its lease ended. */
+  RequestLimit forLeader() {
+    return new RequestLimit(places, leadership, true);
+  }
+
   /** Sends a request when its turn has come, with what is left of its time. */
   ApiAnswer inTurn(Duration timeout, Function<Duration, ApiAnswer> request) {
-    boolean led = leadership.holds();
+    boolean led = leaderOnly || leadership.holds();
     long begin = System.nanoTime();
     try {
       // The other half is the API server's: what is sent too late to be answered is only load.
@@ -45,7 +56,7 @@ final class RequestLimit {
     }
     try {
       if (led && !leadership.holds()) {
-        return unsent("the lease ran out while it waited");
+        return unsent("the lease has run out");
       }
       Duration left = timeout.minusMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
       return left.isPositive() ? request.apply(left) : unsent("its time ran out while it waited");

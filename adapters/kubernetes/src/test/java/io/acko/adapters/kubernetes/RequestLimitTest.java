@@ -5,6 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.cluster.Uid;
+import io.acko.domain.decision.Manifest;
+import io.acko.domain.decision.Step;
+import io.acko.domain.document.MapValue;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -100,6 +107,31 @@ class RequestLimitTest {
     assertThat(arrived).containsExactly("/slow", "/follower");
   }
 
+  @Test
+  void aLeaseThatEndsWhileAStepReadsLetsNoWriteFollowThoughAFollowerMayKeepKeys() {
+    Documents documents = new Documents(client.getKubernetesSerialization());
+    ApiServer api = new ApiServer(client, documents, LONG, new RequestLimit(1, leads::get));
+    var settings =
+        KubernetesSettings.usual(
+            Optional.empty(), KubernetesSettings.LeaseSettings.usual("ops", "one"), "1");
+    var owner =
+        client
+            .getKubernetesSerialization()
+            .unmarshal(
+                "metadata: {name: a, namespace: b, uid: c, resourceVersion: '2', generation: 1}",
+                GenericKubernetesResource.class);
+    Manifest manifest = new Manifest(new ObjectRef(ObjectKind.SERVICE, "deposing"), MapValue.EMPTY);
+
+    KubernetesModule.writer(api, new KubernetesFailureMapper(), settings)
+        .write(
+            new ConversionCache(documents).cluster(owner),
+            new Step.Apply(manifest, Optional.of(new Uid("u"))));
+
+    assertThat(arrived).hasSize(1);
+    assertThat(api.replace(new ApiPath("/keys"), MapValue.EMPTY))
+        .isInstanceOf(ApiAnswer.Accepted.class);
+  }
+
   @ParameterizedTest
   @CsvSource({"7, PT7S", "soon,", "-1,", "99999999999999999999,"})
   void theServersOwnLimitIsToldWithTheSecondsOfItsRetryAfter(
@@ -138,6 +170,9 @@ class RequestLimitTest {
       arrived.add(path);
       if (path.equals("/slow")) {
         let.join();
+      }
+      if (path.endsWith("/deposing")) {
+        leads.set(false);
       }
       boolean busy = path.equals("/busy");
       if (busy) {

@@ -1,0 +1,68 @@
+package io.acko.application.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.access.NoAccess;
+import io.acko.application.port.ClusterObserver;
+import io.acko.application.port.ClusterWriter;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.BreakerPolicy;
+import io.acko.domain.decision.Step;
+import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.server.info.NodeOrder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The lease may end in the middle of a step. */
+class DeposedLeaderTest {
+  private final ObedientServers servers = new ObedientServers();
+
+  @Test
+  void noOrderFollowsTheOneDuringWhichTheLeaseEnded() {
+    List<NodeOrder> orders = List.of(new NodeOrder.ForgetDeparted(), new NodeOrder.Recluster());
+    var step =
+        new Step.Instruct(Clusters.resource(Clusters.spec(1)).names().self(), List.of(), orders);
+
+    Answer answer =
+        leadingForOneOrder().perform(Clusters.KEY, new Call.Instruct(step, Duration.ofSeconds(1)));
+
+    assertThat(servers.told()).containsExactly(orders.getFirst());
+    assertThat(answer).asString().contains("does not lead any more");
+  }
+
+  private record Idle() implements ClusterWriter {
+    @Override
+    public StepOutcome write(ClusterResource owner, Step.OnObject step) {
+      return new StepOutcome.Unchanged();
+    }
+
+    @Override
+    public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
+      return Optional.empty();
+    }
+  }
+
+  private ReconcileCluster leadingForOneOrder() {
+    return new ReconcileCluster(
+        new Reconciliation("test", BreakerPolicy.DEFAULT),
+        _ -> new ClusterObserver.Gone(),
+        (_, _) -> {
+          throw new AssertionError("not asked for");
+        },
+        (_, _) -> new TreeMap<>(),
+        servers,
+        new NoAccess(),
+        new NoAccess(),
+        new Idle(),
+        (_, _, _) -> new StepOutcome.Unchanged(),
+        (_, _) -> {},
+        () -> servers.told().isEmpty(),
+        () -> Clusters.NOON);
+  }
+}
