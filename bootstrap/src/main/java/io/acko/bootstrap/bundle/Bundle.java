@@ -100,7 +100,7 @@ public record Bundle(
 
   private static String page(Consumer<Paper> printing) {
     StringWriter text = new StringWriter();
-    Paper paper = new Paper(new PrintWriter(text), WIDTH);
+    Paper paper = new Paper(new PrintWriter(text), WIDTH, Redaction::of);
     printing.accept(paper);
     paper.flush();
     return text.toString();

@@ -44,19 +44,35 @@ public final class Redaction {
           Pattern.compile("eyJ[\\w-]{8,}\\.[\\w-]+\\.?[\\w-]*"),
           Pattern.compile("(?i)(?<=\\bbearer )[\\w.~+/=-]+"),
           Pattern.compile("(?i)(?<=\\bbasic )[\\w+/=-]{6,}"),
-          Pattern.compile("(?<=://)[^/\\s:@\"]+:[^@\\s\"]+(?=@)"));
+          Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
+
+  /** Only as a part of a name: by itself the word is the operator's own. */
+  private static final Pattern PASS = Pattern.compile("(?:(?i:[_.-]pass)|(?-i:PASS))\\b");
 
   /** How the name of a secret ends, whatever it begins with: {@code DB_PASSWORD}. */
   private static final String ENDING =
-      "(?:password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret)[-_]?key)";
+      "(?:"
+          + PASS.pattern()
+          + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret)[-_]?key)";
 
   /** An option whose value is the next word. */
-  private static final Pattern OPTION = Pattern.compile("(?i)(?<![\\w.-])-[\\w.-]*" + ENDING);
+  private static final Pattern OPTION =
+      Pattern.compile("(?i)(?<![\\w.-])(?:(?-i:-P)|-[\\w.-]*" + ENDING + ")");
+
+  /** An option whose value is a secret if it has a colon: {@code curl -u name:password}. */
+  private static final Pattern USER = Pattern.compile("(?<![\\w.-])(?:-u|--user)");
+
+  private static final List<String> ANNOUNCEMENTS =
+      List.of(
+          ENDING + "[\"']?[ \\t]*[=:]{1,2}\\s?[ \\t]*",
+          OPTION.pattern() + "[ \\t]+(?!--)",
+          "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",
+          USER.pattern() + "[ \\t=]+(?=[^\\s:]*:)");
 
   /** What announces a secret, and the secret: one word, or all that is in quotes. */
   private static final Pattern ANNOUNCED =
       Pattern.compile(
-          "(?i)(%s[\"']?[=:]{1,2}\\s?|%s[ \\t]+(?!--))".formatted(ENDING, OPTION.pattern())
+          "(?i)(%s)".formatted(String.join("|", ANNOUNCEMENTS))
               + "(?:\"[^\"\\n]*\"|'[^'\\n]*'|\"?[^\\s\",;}&]+)");
 
   private Redaction() {}
@@ -73,10 +89,14 @@ public final class Redaction {
 
   private static ListValue of(ListValue list) {
     List<Value> kept = new ArrayList<>();
-    boolean announced = false;
+    String before = "";
     for (Value item : list.items()) {
+      String word = item instanceof TextValue(String text) ? text : "";
+      boolean announced =
+          OPTION.matcher(before).matches()
+              || (USER.matcher(before).matches() && word.contains(":"));
       kept.add(announced ? Value.of(TAKEN) : of(item));
-      announced = item instanceof TextValue(String word) && OPTION.matcher(word).matches();
+      before = word;
     }
     return ListValue.of(kept);
   }
@@ -108,6 +128,7 @@ public final class Redaction {
 
   private static boolean isSensitive(String name) {
     String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
-    return SENSITIVE.stream().anyMatch(plain::contains) && !plain.endsWith("name");
+    return (SENSITIVE.stream().anyMatch(plain::contains) || PASS.matcher(name).find())
+        && !plain.endsWith("name");
   }
 }

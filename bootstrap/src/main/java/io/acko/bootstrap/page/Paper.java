@@ -3,6 +3,7 @@ package io.acko.bootstrap.page;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Somewhere to print on, of some width; long texts go on below where they began. */
 public final class Paper {
@@ -10,8 +11,15 @@ public final class Paper {
 
   private final PrintWriter out;
   private final int width;
+  private final UnaryOperator<String> censor;
 
   public Paper(PrintWriter out, int width) {
+    this(out, width, UnaryOperator.identity());
+  }
+
+  /** With a censor that sees each text whole, before it is broken into lines. */
+  public Paper(PrintWriter out, int width, UnaryOperator<String> censor) {
+    this.censor = censor;
     this.out = out;
     this.width = width;
   }
@@ -28,7 +36,7 @@ public final class Paper {
   /** A word in its column and a text beside it. */
   public void entry(String indent, String word, int column, String text) {
     String head = indent + pad(word, column) + " ";
-    List<String> lines = wrap(text, Math.max(LEAST, width - head.length()));
+    List<String> lines = wrap(censor.apply(text), Math.max(LEAST, width - head.length()));
     for (int i = 0; i < lines.size(); i++) {
       line((i == 0 ? head : " ".repeat(head.length())) + lines.get(i));
     }
@@ -36,14 +44,14 @@ public final class Paper {
 
   /** A text below an indent. */
   public void text(String indent, String text) {
-    for (String line : wrap(text, Math.max(LEAST, width - indent.length()))) {
+    for (String line : wrap(censor.apply(text), Math.max(LEAST, width - indent.length()))) {
       line(indent + line);
     }
   }
 
   /** A text whose first line has a mark before it. */
   public void item(String mark, String text) {
-    List<String> lines = wrap(text, Math.max(LEAST, width - mark.length()));
+    List<String> lines = wrap(censor.apply(text), Math.max(LEAST, width - mark.length()));
     for (int i = 0; i < lines.size(); i++) {
       line((i == 0 ? mark : " ".repeat(mark.length())) + lines.get(i));
     }

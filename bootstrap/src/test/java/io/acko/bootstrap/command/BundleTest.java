@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,19 @@ class BundleTest {
         "command: ['agent --password hunter2 kept']",
         "command: ['agent --password \"a hunter2\" kept']",
         "note: '{\"password\": \"a hunter2\", \"user\": \"kept\"}'",
+        "note: 'asadm -U admin -P hunter2 kept'",
+        "note: 'asadm -Uadmin -Phunter2 kept'",
+        "note: 'password = \"hunter2\" kept'",
+        "note: '{\"password\" : \"hunter2\"} kept'",
+        "note: 'redis://:hunter2@h kept'",
+        "note: 'DB_PASS=hunter2 kept'",
+        "note: 'curl -u a:hunter2 kept'",
+        "note: 'curl --user \"a:b hunter2\" kept'",
+        "note: 'the next pass: kept'",
+        "note: '-Password: hunter2 kept'",
+        "note: 'sort -u kept'",
+        "args: ['-P', hunter2, '-u', 'a:hunter2', '-p', kept]",
+        "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
       })
   void aSecretIsFoundHoweverItIsNamedAndWhatStandsBesideItStays(String field)
@@ -145,6 +159,21 @@ class BundleTest {
     assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");
     assertThat(files.get("objects.json")).contains("StatefulSet");
     assertThat(files.get("plan.txt")).contains("3 of 3 servers answered", "has nothing to do");
+  }
+
+  @Test
+  void aSecretIsFoundWhereverItsLineIsBroken() throws UnreadableTextException {
+    List<Told> events =
+        IntStream.range(0, 50)
+            .mapToObj(words -> "x ".repeat(words) + "--password hunter2")
+            .map(text -> new Told(Notice.Severity.WARNING, "Failed", text, Optional.of(NOON)))
+            .toList();
+    for (Told event : events) {
+      Bundle bundle =
+          new Bundle(
+              "1.2.3", KEY, NOON, hostile().object(), new Reading.Known<>(List.of(event)), UNSEEN);
+      assertThat(bundle.files().get("status.txt")).contains("--password").doesNotContain("hunter2");
+    }
   }
 
   private static byte[] archive(Bundle bundle) throws IOException {
