@@ -94,6 +94,7 @@ final class Caches {
           }
         });
     prepare(clusters, new StrippingStore<>(sizes::saw), handler);
+    clusters.exceptionHandler((_, failure) -> source.retriesAfter(failure));
     Function<GenericKubernetesResource, List<String>> template =
         cluster -> TemplateChoice.nameIn(ClusterMapping.read(cluster).written()).stream().toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
@@ -162,6 +163,10 @@ final class Caches {
     Optional<ObjectKind> lacking = firstThat(informer -> !informer.hasSynced());
     lacking.filter(kind -> !served.isServed(kind)).ifPresent(kind -> ask(kind));
     return lacking;
+  }
+
+  boolean wasForbidden() {
+    return source.wasForbidden();
   }
 
   private boolean ask(ObjectKind kind) {

@@ -13,7 +13,10 @@ public interface ClusterWatch extends AutoCloseable {
   /** Starts to follow the API server and returns at once, even while it is down. */
   void start(DirtyListener listener);
 
-  /** Whether every cache has shown the API server's state at least once. */
+  /**
+   * Whether every cache has shown the API server's state at least once. A forbidden namespace is
+   * not waited for, unless all are.
+   */
   boolean synced();
 
   /** Whether every cache is following the API server right now, as far as can be told. */

@@ -65,7 +65,8 @@ final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public boolean synced() {
-    return all().stream().allMatch(caches -> caches.unsynced().isEmpty());
+    List<Caches> lacking = all().stream().filter(caches -> caches.unsynced().isPresent()).toList();
+    return lacking.size() < all().size() && lacking.stream().allMatch(Caches::wasForbidden);
   }
 
   @Override

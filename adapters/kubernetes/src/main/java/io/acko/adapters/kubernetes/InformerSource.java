@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -14,6 +15,9 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes informers over one namespace or all.
@@ -24,9 +28,12 @@ import java.util.TreeMap;
 final class InformerSource {
   private static final long PAGE = 500;
   private static final long NO_RESYNC = 0;
+  private static final int FORBIDDEN = 403;
+  private static final Logger LOG = LoggerFactory.getLogger(InformerSource.class);
 
   private final KubernetesClient client;
   private final Optional<String> namespace;
+  private final AtomicBoolean forbidden = new AtomicBoolean();
 
   InformerSource(KubernetesClient client, Optional<String> namespace) {
     this.client = client;
@@ -41,6 +48,27 @@ final class InformerSource {
     return namespace
         .map(name -> clusters.inNamespace(name).withLimit(PAGE).runnableInformer(NO_RESYNC))
         .orElseGet(() -> clusters.inAnyNamespace().withLimit(PAGE).runnableInformer(NO_RESYNC));
+  }
+
+  /** Hears why the clusters could not be followed; true, since it is always tried again. */
+  boolean retriesAfter(Throwable failure) {
+    if (isRefusal(failure) && !forbidden.getAndSet(true)) {
+      LOG.warn(
+          "the clusters of {} may not be listed and are not looked after until they may",
+          namespace.map(name -> "the namespace " + name).orElse("all namespaces"));
+    }
+    return true;
+  }
+
+  private static boolean isRefusal(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return (failure instanceof KubernetesClientException no && no.getCode() == FORBIDDEN)
+        || (cause != null && isRefusal(cause));
+  }
+
+  /** Whether its clusters were ever forbidden, as in a namespace that went with its binding. */
+  boolean wasForbidden() {
+    return forbidden.get();
   }
 
   /** What bears the application's label; whose it is its owner tells. */

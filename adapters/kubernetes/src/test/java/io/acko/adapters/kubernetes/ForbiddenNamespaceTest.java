@@ -1,0 +1,84 @@
+package io.acko.adapters.kubernetes;
+
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.acko.domain.cluster.ClusterSelector;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Before a server that forbids the namespace {@code gone} and fails for {@code broken}. */
+class ForbiddenNamespaceTest {
+  private final HttpServer server;
+  private final KubernetesClient client;
+
+  ForbiddenNamespaceTest() throws IOException {
+    server =
+        HttpServer.create(
+            new InetSocketAddress("127.0.0.1", 0), 0, "/", ForbiddenNamespaceTest::serve);
+    server.start();
+    Config config =
+        new ConfigBuilder(Config.empty())
+            .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+            .withRequestRetryBackoffLimit(0)
+            .build();
+    client = new KubernetesClientBuilder().withConfig(config).build();
+  }
+
+  @AfterEach
+  void end() {
+    client.close();
+    server.stop(0);
+  }
+
+  @Test
+  void aForbiddenNamespaceHoldsNoOtherUp() {
+    try (ClusterWatch watch = watching("a", "gone")) {
+      await().atMost(Duration.ofSeconds(30)).until(watch::synced);
+    }
+  }
+
+  @Test
+  void whoMayListNothingOrGetsNoListForAnotherReasonIsNotReady() {
+    try (ClusterWatch blind = watching("gone");
+        ClusterWatch early = watching("a", "broken")) {
+      await().during(Duration.ofSeconds(2)).until(() -> !blind.synced() && !early.synced());
+    }
+  }
+
+  private ClusterWatch watching(String... namespaces) {
+    var conversions = new ConversionCache(new Documents(client.getKubernetesSerialization()));
+    ClusterWatch watch =
+        new InformerClusterWatch(
+            client, Set.of(namespaces), ClusterSelector.ALL, conversions, Instant::now);
+    watch.start(_ -> {});
+    return watch;
+  }
+
+  private static void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String asked = exchange.getRequestURI().toString();
+      if (asked.contains("/a/") && !asked.contains("watch=true")) {
+        exchange.sendResponseHeaders(200, 0);
+        exchange
+            .getResponseBody()
+            .write(
+                "{\"metadata\":{\"resourceVersion\":\"1\"},\"items\":[]}"
+                    .getBytes(StandardCharsets.UTF_8));
+      } else {
+        exchange.sendResponseHeaders(asked.contains("/gone/") ? 403 : 500, -1);
+      }
+    }
+  }
+}
