@@ -11,8 +11,8 @@ import java.util.TreeMap;
  * Whether the cache of one kind keeps up with the API server.
  *
  * <p>A watch that says nothing may have nothing to say or may be dead, and no bookmark is promised.
- * So a quiet cache is compared with a list. It is behind for certain when a version that an earlier
- * list had is in the next one too and still not in the cache.
+ * So a quiet cache is compared with a list. It is behind for certain when two lists in a row differ
+ * from it in an object that has not moved in the cache meanwhile.
  */
 final class Freshness {
   /** So long a watch may be quiet before it is asked for proof. */
@@ -55,12 +55,12 @@ final class Freshness {
     listed.forEach(
         (name, listedVersion) -> {
           if (!listedVersion.equals(cached.get(name))) {
-            differs.put(name, listedVersion);
+            differs.put(name, cached.getOrDefault(name, ""));
           }
         });
-    cached.keySet().stream()
-        .filter(name -> !listed.containsKey(name))
-        .forEach(name -> differs.put(name, ""));
+    cached.entrySet().stream()
+        .filter(one -> !listed.containsKey(one.getKey()))
+        .forEach(one -> differs.put(one.getKey(), one.getValue()));
     if (differs.isEmpty()) {
       prove(now);
       return;

@@ -85,4 +85,11 @@ class FreshnessTest {
     pods.at("2", now);
     assertThat(pods.behind()).isEmpty();
   }
+
+  @Test
+  void aCacheThatStandsStillWhileItsObjectKeepsChangingIsBehind() {
+    compare(Map.of("a", "2"), Map.of("a", "1"));
+    compare(Map.of("a", "3"), Map.of("a", "1"));
+    assertThat(pods.behind()).contains("a");
+  }
 }
