@@ -210,7 +210,7 @@ spec:
         app.kubernetes.io/name: aerospike-ce-kubernetes-operator
     spec:
       serviceAccountName: aerospike-ce-kubernetes-operator
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 35
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -220,7 +220,6 @@ spec:
               app.kubernetes.io/name: aerospike-ce-kubernetes-operator
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -244,6 +243,10 @@ spec:
               containerPort: 8080
             - name: webhook
               containerPort: 9443
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
           startupProbe:
             httpGet:
               path: /healthz

@@ -35,7 +35,7 @@ selector: ""
 # namespace, selector, lease-name, lease-namespace, telemetry-port, and all that begin with webhook.
 settings: {}
 
-# Variables that others read, such as OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317 for traces.
+# Variables that others read, such as OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317 for traces; no ACKO_*.
 env: {}
 
 webhook:
@@ -82,7 +82,8 @@ resources:
   limits:
     memory: 512Mi
 
-terminationGracePeriodSeconds: 30
+# For the first 5 the webhook goes on answering, until nobody is sent to it; then comes settings.drain-time.
+terminationGracePeriodSeconds: 35
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Helm makes of the chart that {@code acko chart} writes. */
 class ChartTest {
@@ -87,8 +89,8 @@ class ChartTest {
               "topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone}]"),
           Map.entry("podAnnotations", "podAnnotations: {a: b}"),
           Map.entry("podLabels", "podLabels: {a: b}"),
-          Map.entry("cluster.enabled", "cluster: {enabled: true}"),
-          Map.entry("cluster.name", "cluster: {enabled: true, name: other}"),
+          Map.entry("cluster.enabled", "cluster: {enabled: true, spec: {size: 1}}"),
+          Map.entry("cluster.name", "cluster: {enabled: true, name: other, spec: {size: 1}}"),
           Map.entry("cluster.spec", "cluster: {enabled: true, spec: {size: 3}}"));
 
   @TempDir private static Path folder;
@@ -295,7 +297,7 @@ class ChartTest {
   @Test
   void aNamespaceThatLooksLikeANumberStaysAName() {
     String values =
-        "{namespaces: ['2024'], cluster: {enabled: true}, prometheusRule: {enabled: true}}";
+        "{namespaces: ['2024'], cluster: {enabled: true, spec: {size: 1}}, prometheusRule: {enabled: true}}";
 
     assertThat(chart.text("acko", "2024", values))
         .contains("\"2024\"")
@@ -304,7 +306,7 @@ class ChartTest {
 
   @Test
   void noClusterIsMadeThatItsReleaseWouldLeaveAlone() {
-    String cluster = "cluster: {enabled: true}\n";
+    String cluster = "cluster: {enabled: true, spec: {size: 1}}\n";
 
     assertThat(objects(cluster + "selector: 'shard=west, tier==1'"))
         .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
@@ -392,6 +394,44 @@ class ChartTest {
       Files.writeString(PLAIN, made);
     }
     assertThat(PLAIN).hasContent(made);
+  }
+
+  @Test
+  void aReplicaThatLeavesAnswersUntilNobodyIsSentToItAndStillHasTimeToDrain() {
+    List<HasMetadata> objects = objects("{}");
+    long sleep =
+        DeployedSettings.container(objects).getLifecycle().getPreStop().getSleep().getSeconds();
+    var pod = DeployedSettings.deployment(objects).getSpec().getTemplate().getSpec();
+
+    assertThat(sleep).isPositive();
+    assertThat(pod.getTerminationGracePeriodSeconds())
+        .isGreaterThan(sleep + read(objects).drainTime().toSeconds());
+    assertThat(
+            DeployedSettings.container(objects("terminationGracePeriodSeconds: 3")).getLifecycle())
+        .as("the API server refuses a sleep beyond the grace period")
+        .isNull();
+  }
+
+  @Test
+  void aReplicaRunsAsWhomTheImageOrThePlatformSaysButNeverAsRoot() {
+    assertThat(chart.text("acko", "ops", "crds: {install: false}"))
+        .contains("runAsNonRoot: true")
+        .doesNotContain("runAsUser");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "env: {ACKO_SELECTOR: shard=west} | env.ACKO_SELECTOR",
+        "settings: {open-for: soon} | /settings/open-for",
+        "settings: {drain-time: 0s} | /settings/drain-time",
+        "telemetry: {port: 9443} | must differ",
+        "settings: {status-page-port: 8080} | must differ",
+        "cluster: {enabled: true} | cluster.spec"
+      })
+  void whatCannotWorkIsRefusedBeforeAReplicaStarts(String values, String complaint) {
+    assertThat(chart.refusal(values)).contains(complaint);
   }
 
   private static List<HasMetadata> objects(String values) {

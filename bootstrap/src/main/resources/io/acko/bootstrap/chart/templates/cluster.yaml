@@ -2,6 +2,9 @@
 {{- if and .Values.namespaces (not (has .Release.Namespace .Values.namespaces)) }}
 {{- fail (printf "cluster.enabled: nobody would look after it; add %s to namespaces" .Release.Namespace) }}
 {{- end }}
+{{- if not .Values.cluster.spec }}
+{{- fail "cluster.enabled: cluster.spec is empty; say what the cluster is to be" }}
+{{- end }}
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,11 @@
 {{- $given := and .Values.webhook.enabled .Values.webhook.existingSecret -}}
+{{- $ports := list (int .Values.telemetry.port) (int (get (default dict .Values.settings) "status-page-port")) -}}
+{{- if .Values.webhook.enabled -}}
+{{- $ports = append $ports (int .Values.webhook.port) -}}
+{{- end -}}
+{{- if ne (len $ports) (len (uniq $ports)) -}}
+{{- fail "telemetry.port, webhook.port and settings.status-page-port must differ" -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -57,7 +64,6 @@ spec:
       {{- end }}
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -99,6 +105,9 @@ spec:
               value: {{ $value | toString | quote }}
             {{- end }}
             {{- range $name, $value := .Values.env }}
+            {{- if hasPrefix "ACKO_" $name }}
+            {{- fail (printf "env.%s: use settings or the value of that name, since lease, rights and ports follow from those" $name) }}
+            {{- end }}
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
@@ -109,6 +118,12 @@ spec:
             - name: webhook
               containerPort: {{ int .Values.webhook.port }}
             {{- end }}
+          {{- if and .Values.webhook.enabled (gt (int .Values.terminationGracePeriodSeconds) 5) }}
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          {{- end }}
           startupProbe:
             httpGet:
               path: /healthz
