@@ -153,6 +153,13 @@ enum Metric {
       "acko_webhook_certificate_expiry_timestamp_seconds",
       "When a certificate of the webhook ends, in Unix time",
       "certificate"),
+  CERTIFICATE_LIFETIME(
+      Kind.GAUGE,
+      Origin.OWN,
+      Scope.OPERATOR,
+      "acko_webhook_certificate_lifetime_seconds",
+      "For how long a certificate of the webhook was issued",
+      "certificate"),
   API_REQUESTS(
       Kind.COUNTER,
       Origin.OWN,

@@ -94,7 +94,9 @@ spec:
             description: '{{ $value | humanizePercentage }} of its requests were not answered, throttled or failed.'
         - alert: AerospikeOperatorWebhookCertificateEnding
           expr: |-
-            min by (certificate) (acko_webhook_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
+            min by (certificate) (
+              acko_webhook_certificate_expiry_timestamp_seconds - time()
+                < clamp_max(acko_webhook_certificate_lifetime_seconds / 10, 30 * 86400))
           for: 1h
           labels: {severity: warning}
           annotations:

@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.CertificateJournal.Term;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.time.Instant;
@@ -13,6 +14,10 @@ import org.junit.jupiter.api.Test;
 class CertificateGaugesTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final CertificateGauges gauges = new CertificateGauges(registry);
+
+  private static Term until(long second) {
+    return new Term(Instant.EPOCH, Instant.ofEpochSecond(second));
+  }
 
   private Map<String, Double> shown() {
     return registry.scrape().stream()
@@ -31,16 +36,13 @@ class CertificateGaugesTest {
 
   @Test
   void theEndOfEachCertificateIsShown() {
-    gauges.used(
-        new TreeMap<>(
-            Map.of(
-                "serving", Instant.ofEpochSecond(100), "authority", Instant.ofEpochSecond(200))));
+    gauges.used(new TreeMap<>(Map.of("serving", until(100), "authority", until(200))));
     assertThat(shown()).isEqualTo(Map.of("serving", 100.0, "authority", 200.0));
   }
 
   @Test
   void aCertificateThatIsNotUsedAnyMoreIsNotShown() {
-    gauges.used(new TreeMap<>(Map.of("serving", Instant.ofEpochSecond(100))));
+    gauges.used(new TreeMap<>(Map.of("serving", until(100))));
     gauges.used(new TreeMap<>());
     assertThat(shown()).isEmpty();
   }

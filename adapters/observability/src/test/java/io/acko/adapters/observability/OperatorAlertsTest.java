@@ -255,6 +255,21 @@ class OperatorAlertsTest {
                     .anySatisfy(one -> assertThat(one.firing()).isFalse()));
   }
 
+  @Test
+  void aCertificateForADayIsWarnedOfInItsLastHoursOnly() throws IOException, InterruptedException {
+    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(8)))).isEmpty();
+    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(3))))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeOperatorWebhookCertificateEnding");
+  }
+
+  private static String aDaysCertificateEndingIn(Duration left) {
+    return new Recording()
+        .with("acko_webhook_certificate_lifetime_seconds", 86_400)
+        .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left))
+        .lasting(LONG);
+  }
+
   private static boolean inside(Duration at) {
     return at.compareTo(BEGIN) >= 0 && at.compareTo(END) < 0;
   }

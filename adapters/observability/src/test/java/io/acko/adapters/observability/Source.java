@@ -1,6 +1,7 @@
 package io.acko.adapters.observability;
 
 import io.acko.adapters.observability.PassQueue.Standing;
+import io.acko.application.port.CertificateJournal.Term;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
@@ -37,7 +38,10 @@ final class Source {
           row.tell("list", "pods", "500", 0);
         });
     new CertificateGauges(registry)
-        .used(new TreeMap<>(Map.of("serving", Clusters.NOON.plus(Duration.ofDays(300)))));
+        .used(
+            new TreeMap<>(
+                Map.of(
+                    "serving", new Term(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
     past();
   }
 

@@ -53,7 +53,7 @@ final class CertificateKeeper implements AutoCloseable {
     Instant now = time.now();
     Offer offer = source.look(now, serving.served());
     offer.identity().ifPresent(serving::use);
-    journal.used(offer.expiries());
+    journal.used(offer.terms());
     tell(offer.trouble());
     return offer.trouble();
   }

@@ -1,5 +1,6 @@
 package io.acko.adapters.webhook;
 
+import io.acko.application.port.CertificateJournal.Term;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.WebhookRegistry;
 import io.acko.application.port.WebhookRegistry.Registration;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,20 +47,19 @@ final class MountedKeys implements KeySource {
     Optional<Identity> found = Pem.identity(text("tls.crt"), text("tls.key"));
     String mounted = text(AUTHORITY);
     List<X509Certificate> given = Pem.certificates(mounted);
-    SortedMap<String, Instant> expiries = new TreeMap<>();
-    found.ifPresent(
-        identity -> expiries.put(Offer.SERVING, identity.certificate().getNotAfter().toInstant()));
+    SortedMap<String, Term> terms = new TreeMap<>();
+    found.ifPresent(identity -> terms.put(Offer.SERVING, Offer.term(identity.certificate())));
     given.stream()
-        .map(authority -> authority.getNotAfter().toInstant())
-        .min(Instant::compareTo)
-        .ifPresent(end -> expiries.put(Offer.AUTHORITY, end));
+        .map(Offer::term)
+        .min(Comparator.comparing(Term::end))
+        .ifPresent(term -> terms.put(Offer.AUTHORITY, term));
     // While the mount changes, key and certificate may not fit for a moment.
     Optional<String> trouble =
         found.isPresent()
             ? trusted(given, now).or(() -> unreadable(mounted, given))
             : Optional.of(
                 "tls.crt and tls.key in " + directory + " are no certificate with its key");
-    return new Offer(found, expiries, trouble);
+    return new Offer(found, terms, trouble);
   }
 
   private Optional<String> trusted(List<X509Certificate> given, Instant now) {

@@ -1,6 +1,7 @@
 package io.acko.adapters.webhook;
 
-import java.time.Instant;
+import io.acko.application.port.CertificateJournal.Term;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,23 +11,26 @@ import java.util.TreeMap;
  * What a source of keys has to offer.
  *
  * @param identity what may be served from now on; absent if what is served is to stay
- * @param expiries when the certificates in use end, by what they are for
+ * @param terms how long the certificates in use hold, by what they are for
  * @param trouble what keeps the keys from being as they should be, for a person
  */
-record Offer(
-    Optional<Identity> identity, SortedMap<String, Instant> expiries, Optional<String> trouble) {
+record Offer(Optional<Identity> identity, SortedMap<String, Term> terms, Optional<String> trouble) {
   static final String SERVING = "serving";
   static final String AUTHORITY = "authority";
 
   Offer {
-    expiries = Collections.unmodifiableSortedMap(new TreeMap<>(expiries));
+    terms = Collections.unmodifiableSortedMap(new TreeMap<>(terms));
   }
 
   static Offer nothing(String trouble) {
     return new Offer(Optional.empty(), new TreeMap<>(), Optional.of(trouble));
   }
 
+  static Term term(X509Certificate certificate) {
+    return new Term(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
+  }
+
   Offer but(Optional<String> other) {
-    return new Offer(identity, expiries, other.or(() -> trouble));
+    return new Offer(identity, terms, other.or(() -> trouble));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.adapters.webhook;
 
+import io.acko.application.port.CertificateJournal.Term;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.WebhookRegistry;
 import io.acko.application.port.WebhookRegistry.Keys;
@@ -122,14 +123,14 @@ final class SharedKeys implements KeySource {
             .filter(authority -> keys.isServedBy(authority))
             .anyMatch(authority -> Trust.includes(found, authority));
     return isNews(keys, served) && !trusted && isAlive(served, now)
-        ? new Offer(Optional.empty(), expiries(keys), Optional.empty())
-        : new Offer(keys.serving(), expiries(keys), Optional.empty());
+        ? new Offer(Optional.empty(), terms(keys), Optional.empty())
+        : new Offer(keys.serving(), terms(keys), Optional.empty());
   }
 
   private static Offer unseen(Keyring keys, String why, Instant now, Optional<Identity> served) {
     Optional<Identity> offered = isAlive(served, now) ? Optional.empty() : keys.serving();
     return new Offer(
-        offered, expiries(keys), Optional.of("the configurations cannot be read: " + why));
+        offered, terms(keys), Optional.of("the configurations cannot be read: " + why));
   }
 
   private static boolean isNews(Keyring keys, Optional<Identity> served) {
@@ -144,15 +145,15 @@ final class SharedKeys implements KeySource {
     return stored.map(Keys::entries).map(Keyring::read).orElse(Keyring.EMPTY);
   }
 
-  private static SortedMap<String, Instant> expiries(Keyring keys) {
-    SortedMap<String, Instant> expiries = new TreeMap<>();
+  private static SortedMap<String, Term> terms(Keyring keys) {
+    SortedMap<String, Term> terms = new TreeMap<>();
     keys.serving()
         .map(Identity::certificate)
-        .ifPresent(leaf -> expiries.put(Offer.SERVING, leaf.getNotAfter().toInstant()));
+        .ifPresent(leaf -> terms.put(Offer.SERVING, Offer.term(leaf)));
     keys.authority()
         .map(Identity::certificate)
-        .ifPresent(ca -> expiries.put(Offer.AUTHORITY, ca.getNotAfter().toInstant()));
-    return expiries;
+        .ifPresent(ca -> terms.put(Offer.AUTHORITY, Offer.term(ca)));
+    return terms;
   }
 
   private static Optional<String> told(String why) {

@@ -2,6 +2,7 @@ package io.acko.adapters.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.CertificateJournal.Term;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -21,18 +22,21 @@ class CertificateKeeperTest {
 
   private Instant now = BEGIN;
   private Offer offer = Offer.nothing("no answer yet");
-  private SortedMap<String, Instant> told = new TreeMap<>();
+  private SortedMap<String, Term> told = new TreeMap<>();
   private final ServingKeys serving = new ServingKeys();
   private final CertificateKeeper keeper =
       new CertificateKeeper(
-          (_, _) -> offer, serving, expiries -> told = expiries, () -> now, Duration.ofHours(1));
+          (_, _) -> offer, serving, terms -> told = terms, () -> now, Duration.ofHours(1));
 
   private Identity offered() {
     Identity authority = ISSUER.authority(now);
     Identity identity = ISSUER.serving(authority, ServingNames.ofService("webhook", "acko"), now);
     Instant end = identity.certificate().getNotAfter().toInstant();
     offer =
-        new Offer(Optional.of(identity), new TreeMap<>(Map.of("serving", end)), Optional.empty());
+        new Offer(
+            Optional.of(identity),
+            new TreeMap<>(Map.of("serving", new Term(Instant.EPOCH, end))),
+            Optional.empty());
     return identity;
   }
 
@@ -66,7 +70,11 @@ class CertificateKeeperTest {
   void theEndOfEveryCertificateIsTold() {
     Identity identity = offered();
     keeper.look();
-    assertThat(told).isEqualTo(Map.of("serving", identity.certificate().getNotAfter().toInstant()));
+    assertThat(told)
+        .isEqualTo(
+            Map.of(
+                "serving",
+                new Term(Instant.EPOCH, identity.certificate().getNotAfter().toInstant())));
   }
 
   @Test

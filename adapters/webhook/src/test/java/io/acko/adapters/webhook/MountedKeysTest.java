@@ -3,6 +3,7 @@ package io.acko.adapters.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.registry.SimulatedWebhookRegistry;
+import io.acko.application.port.CertificateJournal.Term;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,8 +54,12 @@ class MountedKeysTest {
     Identity authority = ISSUER.authority(now);
     Identity leaf = mount(authority);
     assertThat(look().identity()).contains(leaf);
-    assertThat(look().expiries())
-        .containsEntry(Offer.SERVING, leaf.certificate().getNotAfter().toInstant());
+    assertThat(look().terms())
+        .containsEntry(
+            Offer.SERVING,
+            new Term(
+                leaf.certificate().getNotBefore().toInstant(),
+                leaf.certificate().getNotAfter().toInstant()));
     assertThat(trusted()).containsExactly(authority.certificate());
   }
 
