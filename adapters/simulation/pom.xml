@@ -11,8 +11,9 @@
   <description>A deterministic world at the ports, and on the wire a kubelet and servers for a bare control plane</description>
 
   <properties>
-    <!-- Worlds make megabytes that live for a moment: with room for them the collector rarely runs. -->
-    <surefire.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m --enable-native-access=ALL-UNNAMED</surefire.jvmArgs>
+    <!-- Worlds make megabytes that live for a moment: with room for them the collector rarely runs.
+         Large pages, which only Linux knows, make that room faster. -->
+    <surefire.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</surefire.jvmArgs>
   </properties>
 
   <dependencies>
