@@ -377,6 +377,31 @@
         <image.built>acko-sbom.json,acko.aot</image.built>
         <image.sharing>-XX:AOTCache=/opt/acko/acko.aot</image.sharing>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trained-before</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireFilesExist>
+                      <files>
+                        <file>${project.build.directory}/acko.aot</file>
+                      </files>
+                      <message>There is no cache yet: build the image without -Ptrained, then run bootstrap/image/train.</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 

@@ -20,7 +20,10 @@ public enum Setting {
       "the lease that one of several replicas holds; the peer uses this one too"),
   LEASE_DURATION("15s", "DURATION", "how long others wait for a silent leader"),
   LEASE_RENEW_DEADLINE("10s", "DURATION", "how long after a renewal a leader still writes"),
-  LEASE_RETRY_PERIOD("2s", "DURATION", "how often a leader renews"),
+  LEASE_RETRY_PERIOD(
+      "2s",
+      "DURATION",
+      "the time between tries for the lease; a leader tries once a third of its renew deadline has passed"),
   REQUEST_TIMEOUT("10s", "DURATION", "how long the API server has for an answer"),
   REQUESTS_IN_FLIGHT(
       "64", "NUMBER", "requests to the API server at once, besides the lease and watches"),

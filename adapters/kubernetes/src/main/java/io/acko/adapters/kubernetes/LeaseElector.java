@@ -58,10 +58,20 @@ final class LeaseElector implements Leadership {
 
   @Override
   public boolean holds() {
+    return isYoungerThan(settings.renewDeadline());
+  }
+
+  /**
+   * Whether an attempt is worth its request: renewals are all that an idle operator writes. A
+   * leader lets a third of its tenure pass, which leaves two thirds for attempts that fail.
+   */
+  boolean isDue() {
+    return !isYoungerThan(settings.renewDeadline().dividedBy(3));
+  }
+
+  private boolean isYoungerThan(Duration age) {
     Tenure now = tenure;
-    return !over
-        && now != null
-        && nanos.getAsLong() - now.renewed < settings.renewDeadline().toNanos();
+    return !over && now != null && nanos.getAsLong() - now.renewed < age.toNanos();
   }
 
   /** One attempt to renew or take the lease; after {@link Standing.Lost} there is no other. */

@@ -54,6 +54,9 @@ final class LeaseLeadership implements Leadership, LeaseCampaign {
   }
 
   private void attempt(Runnable onStarted, Runnable onLost) {
+    if (!elector.isDue()) {
+      return;
+    }
     try {
       switch (elector.attempt()) {
         case Standing.Leading _ -> leads(onStarted);

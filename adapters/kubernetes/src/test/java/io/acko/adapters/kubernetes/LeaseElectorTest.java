@@ -52,6 +52,24 @@ class LeaseElectorTest {
   }
 
   @Test
+  void aLeaderRestsForAThirdOfItsTenureAndThenTriesUntilItSucceeds() {
+    LeaseElector a = elector("a");
+    assertThat(a.isDue()).isTrue();
+    a.attempt();
+    pass(Duration.ofSeconds(3));
+    assertThat(a.isDue()).isFalse();
+
+    pass(Duration.ofSeconds(1));
+    store.silent = true;
+    a.attempt();
+    assertThat(a.isDue()).isTrue();
+
+    store.silent = false;
+    a.attempt();
+    assertThat(a.isDue()).isFalse();
+  }
+
+  @Test
   void aRenewalCountsFromBeforeItWasSent() {
     LeaseElector a = elector("a");
     a.attempt();
