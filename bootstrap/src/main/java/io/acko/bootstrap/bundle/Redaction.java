@@ -47,7 +47,7 @@ public final class Redaction {
           Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
 
   /** Only as a part of a name: by itself the word is the operator's own. */
-  private static final Pattern PASS = Pattern.compile("(?:(?i:[_.-]pass)|(?-i:PASS))\\b");
+  private static final Pattern PASS = Pattern.compile("(?:(?i:[_.-]pass)|(?-i:(?<!BY)PASS))\\b");
 
   /** How the name of a secret ends, whatever it begins with: {@code DB_PASSWORD}. */
   private static final String ENDING =
@@ -64,10 +64,11 @@ public final class Redaction {
 
   private static final List<String> ANNOUNCEMENTS =
       List.of(
-          ENDING + "[\"']?[ \\t]*[=:]{1,2}\\s?[ \\t]*",
+          // On the next line it may be a key, which announces a secret of its own.
+          ENDING + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
           OPTION.pattern() + "[ \\t]+(?!--)",
           "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",
-          USER.pattern() + "[ \\t=]+(?=[^\\s:]*:)");
+          USER.pattern() + "[ \\t=]++(?=[^\\s:]*:)");
 
   /** What announces a secret, and the secret: one word, or all that is in quotes. */
   private static final Pattern ANNOUNCED =

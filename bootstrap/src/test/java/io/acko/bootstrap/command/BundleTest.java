@@ -119,6 +119,9 @@ class BundleTest {
         "note: 'the next pass: kept'",
         "note: '-Password: hunter2 kept'",
         "note: 'sort -u kept'",
+        "note: 'BYPASS=kept'",
+        "note: \"credentials:\\n  password: hunter2\\n  user: kept\"",
+        "note: \"password:\\n  hunter2\\nkept\"",
         "args: ['-P', hunter2, '-u', 'a:hunter2', '-p', kept]",
         "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"

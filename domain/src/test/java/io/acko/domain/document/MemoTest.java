@@ -35,6 +35,18 @@ class MemoTest {
   }
 
   @Test
+  void everNewQuestionsDoNotPileUp() {
+    Memo memo = new Memo();
+    assertThat(memo.answer(length, "ab")).isEqualTo(2);
+    for (int i = 0; i < 200; i++) {
+      assertThat(memo.answer(new Times(i, worked), "ab")).hasSize(2 * i);
+    }
+
+    assertThat(memo.answer(length, "ab")).isEqualTo(2);
+    assertThat(worked).endsWith("length of ab");
+  }
+
+  @Test
   void whatIsKeptDoesNotCountWhenDocumentsAreCompared() {
     MapValue asked = MapValue.build().put("size", 3).build();
     MapValue unasked = MapValue.build().put("size", 3).build();

@@ -107,7 +107,7 @@ public record KubernetesSettings(
    * @param duration how long the others wait for a leader that has fallen silent
    * @param renewDeadline how long after its last renewal a leader still takes itself for one; less
    *     than {@code duration}, or two could lead at once
-   * @param retryPeriod how often a leader renews and the others look
+   * @param retryPeriod how often the others look, and a leader tries once its renewal is due
    */
   public record LeaseSettings(
       String namespace,

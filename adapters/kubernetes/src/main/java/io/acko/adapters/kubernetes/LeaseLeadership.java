@@ -35,9 +35,20 @@ final class LeaseLeadership implements Leadership, LeaseCampaign {
 
   @Override
   public void begin(Runnable onStarted, Runnable onLost) {
+    thread.execute(() -> keepTrying(onStarted, onLost));
+  }
+
+  /**
+   * An attempt that times out does not put off the next, and none that was slept through is made up
+   * for.
+   */
+  private void keepTrying(Runnable onStarted, Runnable onLost) {
     var _ =
-        thread.scheduleWithFixedDelay(
-            () -> attempt(onStarted, onLost), 0, retryPeriod.toMillis(), TimeUnit.MILLISECONDS);
+        thread.schedule(
+            () -> keepTrying(onStarted, onLost), retryPeriod.toMillis(), TimeUnit.MILLISECONDS);
+    if (elector.isDue()) {
+      attempt(onStarted, onLost);
+    }
   }
 
   @Override
@@ -54,9 +65,6 @@ final class LeaseLeadership implements Leadership, LeaseCampaign {
   }
 
   private void attempt(Runnable onStarted, Runnable onLost) {
-    if (!elector.isDue()) {
-      return;
-    }
     try {
       switch (elector.attempt()) {
         case Standing.Leading _ -> leads(onStarted);
@@ -65,7 +73,7 @@ final class LeaseLeadership implements Leadership, LeaseCampaign {
         case Standing.Lost(String holder) -> loses(holder, onLost);
       }
     } catch (RuntimeException mistake) {
-      // A scheduled task that throws is never run again.
+      // Nobody hears of what a scheduled task throws.
       LOG.error("an attempt for the lease failed", mistake);
     }
   }
