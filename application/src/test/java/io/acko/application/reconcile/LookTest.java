@@ -6,9 +6,12 @@ import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.port.LatestVersions.Unread;
+import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
+import io.acko.domain.StoredClaims;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Step;
@@ -18,6 +21,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
@@ -110,6 +114,24 @@ class LookTest {
     pass(view);
 
     assertThat(asked).noneMatch(Call.Write.class::isInstance);
+  }
+
+  @Test
+  void theFinalizerStaysWhileClaimsAreStoredThatNoCacheShows() {
+    MapValue storage = StoredClaims.storage("1Gi", true);
+    SmallWorld dying =
+        SmallWorld.calm(ClusterSpec.read(world.spec().document().with("storage", storage)))
+            .deleting();
+    ObservedCluster view = Clusters.bare(dying.view().resource());
+    TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.claimed().view().objects());
+    claims.keySet().removeIf(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM);
+    ObservedCluster stored =
+        new ObservedCluster(view.resource(), claims, view.pods(), view.nodes(), view.seenUpTo());
+    latest = _ -> new Stored(Versions.of(stored));
+    pass(view);
+
+    assertThat(asked).noneMatch(Call.Write.class::isInstance);
+    assertThat(remark).contains("PersistentVolumeClaim", "is old");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
+import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
@@ -14,10 +15,12 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +111,22 @@ class PatienceTest {
     pass(view);
 
     assertThat(memory.patience()).isEmpty();
+  }
+
+  @Test
+  void aForceThatCameOffAlthoughTheAnswerWasToWaitDoesNotEndTheWait() {
+    Map<String, String> force = Map.of(RetryToken.ANNOTATION, "true");
+    ObservedCluster there = Clusters.after(view, reconciliation.decide(view, at).plan().steps());
+    ObservedCluster forced =
+        there.withResource(Clusters.resource(Clusters.spec(3), 1, ClusterStatus.NONE, force));
+    published = new StepOutcome.Unchanged();
+    Instant until = at.plus(ASKED);
+    pass(forced);
+    assertThat(asked).containsOnlyOnce("Write").endsWith("Publish", "Write", "Finish");
+    at = until.minusMillis(1);
+
+    assertThat(pass(there)).contains(until);
+    assertThat(asked).containsExactly("Observe", "Finish");
   }
 
   @ParameterizedTest

@@ -1,0 +1,87 @@
+package io.acko.domain.reconciliation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.SmallWorld;
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.decision.Notice;
+import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.Phase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a pass comes to whose view may be old, or that did not write all there is to write. */
+class SettlingTest {
+  private static final StepOutcome LOST = new StepOutcome.Superseded("409");
+  private final SmallWorld world = SmallWorld.calm(3);
+
+  @Test
+  void aChangeThatLostItsRaceIsNotCompleted() {
+    world.withoutObject(world.view().resource().names().configMap(0)).pass(LOST);
+
+    assertThat(world.status().phase().orElseThrow()).isNotEqualTo(Phase.COMPLETED);
+  }
+
+  @Test
+  void aChangeThatTheBudgetLeftToTheNextPassIsNotCompleted() {
+    SmallWorld announcing = world.copy();
+    announcing.wanting(SmallWorld.changed(world.spec())).pass();
+    world.later(Duration.ofSeconds(1)).ledger(announcing.ledger());
+    world.withoutObject(world.view().resource().names().configMap(0));
+
+    assertThat(world.pass().plan().steps())
+        .extracting(step -> step.target().kind())
+        .containsExactly(ObjectKind.POD_DISRUPTION_BUDGET);
+    assertThat(world.status().phase().orElseThrow()).isNotEqualTo(Phase.COMPLETED);
+  }
+
+  @Test
+  void aWriteThatKeepsLosingItsRaceIsTriedLessAndLessOften() {
+    world.withoutObject(world.view().resource().names().configMap(0));
+    List<Long> waits = new ArrayList<>();
+    for (int i = 0; i < 7; i++) {
+      world.pass(LOST);
+      Duration wait = Duration.between(world.now(), world.settled().requeue().at().orElseThrow());
+      waits.add(wait.toMillis());
+      world.later(wait);
+    }
+
+    assertThat(waits).containsExactly(500L, 500L, 1_000L, 2_000L, 4_000L, 8_000L, 8_000L);
+  }
+
+  @Test
+  void thatATrialClosedTheBreakerIsToldOnlyByWhoIsSureOfTheStatus() {
+    world.withoutObject(world.view().resource().names().configMap(0));
+    world.pass(
+        new StepOutcome.Failed(new Failure.Refused(FailureReason.REFUSED_BY_API_SERVER, "no")));
+    world.later(Duration.ofHours(1)).pass();
+
+    assertThat(world.settled().news()).extracting(Notice::reason).contains("CircuitBreakerReset");
+    assertThat(world.settled().deeds())
+        .extracting(Notice::reason)
+        .doesNotContain("CircuitBreakerReset");
+  }
+
+  @Test
+  void anOverdueWaitIsTheSameEventWhicheverStatusWasWrittenMeanwhile() {
+    world.wanting(SmallWorld.changed(world.spec())).pod("demo-0-0").silent();
+    world.pass();
+    SmallWorld old = world.copy();
+    world.status(world.status().reconciledAt(Optional.of(world.now().plusSeconds(30))));
+
+    assertThat(overdue(old, 31)).hasSize(1).isEqualTo(overdue(world, 32));
+  }
+
+  private static List<String> overdue(SmallWorld seen, int minutesLater) {
+    seen.later(Duration.ofMinutes(minutesLater)).pass();
+    return seen.settled().news().stream()
+        .filter(notice -> notice.reason().equals("DisruptionOverdue"))
+        .map(Notice::once)
+        .toList();
+  }
+}
