@@ -10,7 +10,6 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Watermark;
 import java.time.Instant;
 import java.util.HashSet;
@@ -108,7 +107,8 @@ public record PassMemory(
   PassMemory forgettingWhatIsPast(ClusterResource resource, Instant now) {
     Set<RetryToken> there = new HashSet<>(handled);
     there.removeIf(token -> !token.value().equals(resource.annotations().get(token.annotation())));
-    return handled(there).waiting(patience.filter(asked -> asked.binds(resource, now)));
+    PassMemory rest = handled(there);
+    return rest.waiting(patience.filter(asked -> asked.binds(rest.withoutHandled(resource), now)));
   }
 
   /** A cluster that goes has no breaker that would wait: it waits by what it was asked for. */
@@ -116,13 +116,13 @@ public record PassMemory(
     return resource.deleting() ? waiting(Patience.askedBy(outcomes, now, resource)) : this;
   }
 
-  /** The cluster as it would be if the handled forces could have been taken away. */
-  ObservedCluster withoutHandled(ObservedCluster cluster) {
-    ClusterResource resource = cluster.resource();
+  /** The resource as it would be if the handled forces could have been taken away. */
+  ClusterResource withoutHandled(ClusterResource bearing) {
+    ClusterResource resource = bearing;
     for (RetryToken token : handled) {
       resource = resource.withoutAnnotation(token.annotation());
     }
-    return cluster.withResource(resource);
+    return resource;
   }
 
   PassMemory learnt(AccessMemory newer, Optional<Login> letIn) {

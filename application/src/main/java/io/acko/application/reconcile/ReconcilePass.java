@@ -108,7 +108,7 @@ public final class ReconcilePass {
         ObservedCluster cluster = Groundwork.recognised(view, memory.groundwork());
         Watermark watermark = memory.watermark().forgettingWhatIsSeenBy(cluster);
         memory = memory.with(watermark).forgettingWhatIsPast(cluster.resource(), now);
-        observed = Optional.of(cluster);
+        observed = Optional.of(cluster.withResource(memory.withoutHandled(cluster.resource())));
         watermark
             .unseenBy(cluster)
             .ifPresentOrElse(
@@ -116,7 +116,7 @@ public final class ReconcilePass {
                     finish(
                         Requeue.at(now.plus(PassTimes.CATCHING_UP)),
                         "the view is older than our write of " + ref),
-                () -> inquire(memory.withoutHandled(cluster)));
+                () -> inquire(seen()));
       }
     }
   }
@@ -325,7 +325,7 @@ public final class ReconcilePass {
       boolean stays = outcome instanceof StepOutcome.Failed;
       memory = memory.handled(new RetryToken(key, value), stays);
       if (stays) {
-        ClusterResource without = seen().resource().withoutAnnotation(key);
+        ClusterResource without = memory.withoutHandled(seen().resource());
         memory =
             memory.waiting(Patience.askedBy(List.of(outcome), now, without).or(memory::patience));
         ahead.comeBackBy(now.plus(PassTimes.TAKE_AWAY_AGAIN));

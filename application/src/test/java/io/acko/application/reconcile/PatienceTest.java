@@ -25,6 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the API server asks for is heeded although no status could be written that tells of it. */
 class PatienceTest {
@@ -113,8 +114,9 @@ class PatienceTest {
     assertThat(memory.patience()).isEmpty();
   }
 
-  @Test
-  void aForceThatCameOffAlthoughTheAnswerWasToWaitDoesNotEndTheWait() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWaitThatAnswersTheRemovalOfAForceHoldsWhetherItCameOffOrNot(boolean cameOff) {
     Map<String, String> force = Map.of(RetryToken.ANNOTATION, "true");
     ObservedCluster there = Clusters.after(view, reconciliation.decide(view, at).plan().steps());
     ObservedCluster forced =
@@ -125,7 +127,7 @@ class PatienceTest {
     assertThat(asked).containsOnlyOnce("Write").endsWith("Publish", "Write", "Finish");
     at = until.minusMillis(1);
 
-    assertThat(pass(there)).contains(until);
+    assertThat(pass(cameOff ? there : forced)).contains(until);
     assertThat(asked).containsExactly("Observe", "Finish");
   }
 

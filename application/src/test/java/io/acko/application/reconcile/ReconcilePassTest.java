@@ -218,6 +218,17 @@ class ReconcilePassTest {
     assertThat(memory.handled()).isEmpty();
   }
 
+  @Test
+  void aForceThatHadItsTrialIsLeftOutWhereServersAreAskedToo() {
+    ObservedCluster forced = SmallWorld.calm(3).annotate(RetryToken.ANNOTATION, "true").view();
+    nodes = forced.nodes();
+    memory = memory.handled(new RetryToken(RetryToken.ANNOTATION, "true"), true);
+
+    run(forced, ReconcilePassTest::refusingToTakeAway);
+
+    assertThat(names()).containsOnlyOnce("Probe", "Write");
+  }
+
   private static StepOutcome refusingToTakeAway(Step step) {
     return step instanceof Step.Amend
         ? new StepOutcome.Failed(new Failure.Unexpected("no"))
