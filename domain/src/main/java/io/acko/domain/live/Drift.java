@@ -57,8 +57,10 @@ public record Drift(String pod, LiveSetting setting, Optional<String> has) {
         : setting(value).map(setting -> new Drift(pod, setting, reading.known()));
   }
 
+  /** No replication factor is taken back: servers are always told the wanted one first. */
   private static Optional<LiveSetting> setting(Map.Entry<String, String> value) {
-    return LiveSetting.of(new LiveCommand(value.getKey() + value.getValue()));
+    return LiveSetting.of(new LiveCommand(value.getKey() + value.getValue()))
+        .filter(setting -> !setting.name().equals(Factors.NAME));
   }
 
   public String text() {

@@ -31,7 +31,7 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
   /** What a server takes if its file names none (8.1.2). */
   private static final int SERVERS_OWN = 2;
 
-  private static final String NAME = "replication-factor";
+  static final String NAME = "replication-factor";
 
   private static final Function<MapValue, Factors> WANTED = Factors::wanted;
   private static final Function<MapValue, Factors> IN_FILE = Factors::read;

@@ -249,6 +249,35 @@ class DynamicConfigPolicyTest {
     assertThat(world.ledger().live()).isEmpty();
   }
 
+  /** Promise 476: one concern told the wanted factor and this one the former, in turn, for good. */
+  @Test
+  void takingATrialBackLeavesTheReplicationFactorAsItIsWanted() {
+    SmallWorld world = world(true);
+    ClusterSpec before = world.spec();
+    world.wanting(SmallWorld.withCopies(SmallWorld.changed(before), 3));
+    haveCopies(world, "3");
+    play(world, 2);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+
+    haveCopies(world.wanting(before), "2");
+    play(world, 4);
+
+    assertThat(world.podNames())
+        .allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"))
+        .allMatch(pod -> world.pod(pod).setting(COPIES).equals("2"));
+    assertThat(world.ledger().live()).isEmpty();
+  }
+
+  private static void haveCopies(SmallWorld world, String copies) {
+    for (String pod : world.podNames()) {
+      world
+          .pod(pod)
+          .has(COPIES, copies)
+          .answers()
+          .set("namespace/test/effective_replication_factor", copies);
+    }
+  }
+
   /** Found by a seed: the operator died after the pods were recorded and before the status was. */
   @Test
   void whatIsRecordedAtThePodsIsNotTakenBackAlthoughTheStatusWasNotWritten() {
