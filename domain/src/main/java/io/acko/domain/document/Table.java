@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * that is handed one need not copy it. Views and documents are copied with one part changed many
  * times in a pass, and as trees they were an eighth of its time (ADR 0048).
  */
+@SuppressWarnings("JdkObsolete") // Records ask for a SortedMap, and none navigates in it.
 public final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
     implements SortedMap<K, V> {
 
