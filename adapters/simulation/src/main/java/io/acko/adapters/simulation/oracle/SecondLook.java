@@ -72,7 +72,8 @@ public final class SecondLook implements Oracle {
 
   @Override
   public void changed(Change change) {
-    if (change.isOf(Kinds.CLUSTER)) {
+    // A new cluster of the same name takes nothing back that was said of the former's pods.
+    if (change.isOf(Kinds.CLUSTER) && change.kind() != Change.Kind.ADDED) {
       named(change.after().clusterStatus().ledger());
     } else if (change.by() == Actor.OPERATOR && change.kind() != Change.Kind.ADDED) {
       if (change.isOf(Kinds.POD)) {
