@@ -13,6 +13,7 @@ public interface StatusWriter {
    * seen.
    *
    * @param version the version of the resource after the pass's own steps
+   * @return {@link StepOutcome.Unchanged} where that very status stood there already
    */
   StepOutcome publish(ClusterResource resource, ResourceVersion version, ClusterStatus status);
 }

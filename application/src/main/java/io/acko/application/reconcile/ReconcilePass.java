@@ -305,7 +305,10 @@ public final class ReconcilePass {
         memory = memory.told(publish.resource(), version);
         conclude(settled);
       }
-      case StepOutcome.Unchanged _ -> conclude(settled);
+      case StepOutcome.Unchanged _ -> {
+        memory = memory.unpublished(0);
+        conclude(settled);
+      }
       case StepOutcome.Superseded _, StepOutcome.Postponed _, StepOutcome.Failed _ ->
           finish(Untold.after(publish, outcome, runs, memory, now));
     }

@@ -64,7 +64,7 @@ public abstract class StatusWriterContract {
 
     StepOutcome again = writer().publish(cluster, first, COMPLETED);
 
-    assertThat(again).isIn(new StepOutcome.Done(first), new StepOutcome.Unchanged());
+    assertThat(again).isEqualTo(new StepOutcome.Unchanged());
     assertThat(reload(cluster).version()).isEqualTo(first);
   }
 

@@ -11,6 +11,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.ClusterStatus;
+import java.util.Optional;
 
 /**
  * Replaces the status through its subresource, if the resource is still the one that was seen.
@@ -38,14 +39,16 @@ final class KubernetesStatusWriter implements StatusWriter {
           JsonPatch.ofVersion(new Precondition(resource.uid(), version))
               .add("/status", StatusMapping.write(status))
               .build();
-      return outcome(resource, api.patch(path, ApiServer.Form.JSON_PATCH, patch));
+      return outcome(resource, version, api.patch(path, ApiServer.Form.JSON_PATCH, patch));
     } catch (RuntimeException mistake) {
       return mapper.outcome(new Unanswered(mistake));
     }
   }
 
-  private StepOutcome outcome(ClusterResource resource, ApiAnswer answer) {
+  private StepOutcome outcome(ClusterResource resource, ResourceVersion seen, ApiAnswer answer) {
     return switch (answer) {
+      case Accepted same when same.version().equals(Optional.of(seen)) ->
+          new StepOutcome.Unchanged();
       case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Superseded(resource.key() + " is gone");
