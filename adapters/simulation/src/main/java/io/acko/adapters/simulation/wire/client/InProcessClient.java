@@ -137,6 +137,10 @@ final class InProcessClient
 
     @Override
     public void event(MapValue event) {
+      // After a 410 the client lists again by a real timer, during which hours would go by here.
+      if (!isClosed() && event.get("type").equals(Optional.of(Value.of("ERROR")))) {
+        way.owes(asked);
+      }
       listener.onMessage(this, Json.print(event));
     }
 
