@@ -1,16 +1,20 @@
 package io.acko.adapters.simulation.script;
 
+import io.acko.adapters.simulation.chart.ChartRecorder;
 import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Evictions;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.Stage;
+import io.acko.adapters.simulation.story.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -21,6 +25,7 @@ public final class Nodes {
   private static final Duration AGAIN = Duration.ofSeconds(5);
 
   private final Stage stage;
+  private final ChartRecorder recorder;
   private final List<String> names;
   private final Evictions evictions;
   private final TreeSet<String> draining = new TreeSet<>();
@@ -28,8 +33,9 @@ public final class Nodes {
   /** Which node a word of the script meant when it was first used, by the word. */
   private final Map<String, String> meant = new TreeMap<>();
 
-  Nodes(Stage stage, int count) {
+  Nodes(Stage stage, int count, ChartRecorder recorder) {
     this.stage = stage;
+    this.recorder = recorder;
     names = names(count);
     evictions = new Evictions(stage.kubernetes().store());
     stage.kubernetes().hosts(names);
@@ -52,25 +58,41 @@ public final class Nodes {
   void drain(String word, String node) {
     meant.put(word, node);
     stage.kubernetes().cordon(node, true);
-    draining.add(node);
-    evictAll(node);
+    if (draining.add(node)) {
+      evictAll(node, new TreeSet<>());
+    }
   }
 
-  private void evictAll(String node) {
+  /** Asks until the node is empty, and tells only the first refusal for each pod. */
+  private void evictAll(String node, Set<String> refused) {
     if (!draining.contains(node)) {
       return;
     }
     for (StoredObject pod : on(node)) {
       if (!pod.terminating()) {
-        stage.world().note("drain", "evicts", pod.key().name());
-        var _ = evictions.evict(Actor.USER, pod.key(), Expectation.ANY);
+        evict(pod, refused);
       }
     }
     if (on(node).isEmpty()) {
       draining.remove(node);
+      tell("the drain of " + node + " is done");
     } else {
-      stage.world().after(AGAIN, () -> evictAll(node));
+      stage.world().after(AGAIN, () -> evictAll(node, refused));
     }
+  }
+
+  private void evict(StoredObject pod, Set<String> refused) {
+    String name = pod.key().name();
+    stage.world().note("drain", "evicts", name);
+    if (evictions.evict(Actor.USER, pod.key(), Expectation.ANY) instanceof ApiAnswer.Accepted) {
+      tell("the drain evicts " + name);
+    } else if (refused.add(name)) {
+      tell("the drain waits: the disruption budget keeps " + name);
+    }
+  }
+
+  private void tell(String text) {
+    recorder.tell(Timeline.Actor.KUBERNETES, text);
   }
 
   void lose(String word, String node) {

@@ -46,9 +46,9 @@ public final class Player {
     stage =
         new Stage(new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.slower()));
     world = stage.world();
-    nodes = new Nodes(stage, script.nodes());
     ApiWeather weather = new ApiWeather(world);
     recorder = new ChartRecorder(stage, script.cluster());
+    nodes = new Nodes(stage, script.nodes(), recorder);
     hand = new Hand(stage, script.cluster(), nodes, weather, recorder);
     rest = new Rest(stage, nodes, weather);
     findings = new Findings(world);

@@ -44,9 +44,25 @@ class PlayerTest {
             cue(SETTLED, new Deed.Back("host-c")));
 
     assertThat(seen.problems()).isEmpty();
-    assertThat(texts(seen)).containsSubsequence("drains host-c", "host-c takes pods again");
+    assertThat(texts(seen))
+        .containsSubsequence(
+            "drains host-c",
+            "the drain waits: the disruption budget keeps demo-0-2",
+            "the drain of host-c is done",
+            "host-c takes pods again")
+        .containsOnlyOnce("the drain waits: the disruption budget keeps demo-0-2");
     assertThat(seen.chart().fewestServing()).isEqualTo(7);
     assertThat(seen.chart().last().acknowledged()).isGreaterThan(100);
+  }
+
+  @Test
+  void aDrainOfAClusterAtRestEvictsAtOnceAndSaysWhenItIsDone() {
+    Performance seen = play(script(new Sheet().size(3), 4), cue(at(60), new Deed.Drain("host-c")));
+
+    assertThat(seen.problems()).isEmpty();
+    assertThat(texts(seen))
+        .containsSubsequence("the drain evicts demo-0-0", "the drain of host-c is done")
+        .noneMatch(text -> text.startsWith("the drain waits"));
   }
 
   @Test
