@@ -55,7 +55,7 @@ final class OperatorLife implements Execution, PassJournal {
                 new TemplatedClusters(process.observer(), process.templates(), operator.clock()),
                 process.surveyor()),
             process.latest(),
-            operator.fabric().nodes(),
+            operator.probe(),
             operator.fabric().nodes(),
             operator.access(),
             process.passwords(),

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.security.SimulatedAccessControl;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.Leadership;
+import io.acko.application.port.NodeProbe;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
@@ -31,6 +32,7 @@ public final class SimulatedOperator {
   private Sabotage sabotage = Sabotage.NONE;
   private Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::atThePorts;
+  private NodeProbe probe;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
   private String version = "simulated";
@@ -39,6 +41,7 @@ public final class SimulatedOperator {
     this.world = world;
     this.kubernetes = kubernetes;
     this.fabric = fabric;
+    this.probe = fabric.nodes();
     this.clock = new OperatorClock(world);
     this.access = new SimulatedAccessControl(kubernetes.store());
   }
@@ -114,6 +117,15 @@ public final class SimulatedOperator {
   /** From now on processes reach Kubernetes by this way instead of directly. */
   public void connectBy(KubernetesPorts.Connector way) {
     connector = way;
+  }
+
+  /** From now on processes ask this of the servers, instead of the simulated ones themselves. */
+  public void probeBy(NodeProbe own) {
+    probe = own;
+  }
+
+  NodeProbe probe() {
+    return probe;
   }
 
   KubernetesPorts connect(Consumer<ClusterKey> onChange) {

@@ -6,6 +6,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
 import com.google.inject.Provides;
 import com.google.inject.util.Modules;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulationModule;
 import io.acko.adapters.simulation.scenario.Sheet;
 import io.acko.adapters.simulation.scenario.Stage;
@@ -19,13 +20,17 @@ import io.acko.application.port.TemplateCatalog;
 import io.acko.application.port.Timekeeper;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.Uid;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.reconciliation.Reconciliation;
+import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A use case of the core works on the own adapter, wired over the profile of the simulation. */
+/** A use case, and the whole operator in its simulated world, work on the own adapter. */
 class OwnAdapterTest {
   private static final ClusterSpec ANOTHER_IMAGE =
       ClusterSpec.read(new Sheet().size(3).image("aerospike:ce-8.1.2.0").spec());
@@ -67,6 +72,31 @@ class OwnAdapterTest {
         .isEqualTo(new Reading.Unknown<>("no recording of demo-0-1"));
   }
 
+  @Test
+  void theWholeOperatorTakesNoPodUntilTheRecordingHasEveryServer() {
+    Stage stage = cluster.stage();
+    List<Uid> before = uids(stage);
+
+    restartOn(stage, cluster.recording().without("demo-0-1"));
+    stage.user().sheet().image("aerospike:ce-8.1.2.0");
+    stage.user().applySheet();
+    stage.world().run(Duration.ofMinutes(10));
+    assertThat(uids(stage)).as("the simulated servers would have answered").isEqualTo(before);
+
+    restartOn(stage, cluster.recording());
+    stage.world().run(Duration.ofMinutes(2));
+    assertThat(uids(stage)).isNotEqualTo(before);
+  }
+
+  private static void restartOn(Stage stage, Recording recording) {
+    stage.operator().probeBy(new RecordedNodeProbe(recording));
+    stage.operator().crash();
+  }
+
+  private static List<Uid> uids(Stage stage) {
+    return stage.user().pods().stream().map(StoredObject::uid).toList();
+  }
+
   private SortedMap<String, Reading<ObservedNode>> nodes(Recording recording) {
     PlanCluster plan =
         Guice.createInjector(
@@ -76,6 +106,6 @@ class OwnAdapterTest {
             .getInstance(PlanCluster.class);
     return plan.plan(Stage.CLUSTER, ANOTHER_IMAGE) instanceof Outlook.Foreseen(Preview preview)
         ? preview.seen().orElseThrow().nodes()
-        : new java.util.TreeMap<>();
+        : new TreeMap<>();
   }
 }

@@ -41,6 +41,10 @@ final class RecordedCluster {
     return answer;
   }
 
+  Stage stage() {
+    return stage;
+  }
+
   Recording recording() {
     return recording;
   }

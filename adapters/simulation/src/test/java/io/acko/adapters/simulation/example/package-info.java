@@ -7,7 +7,8 @@
  * contract shows that it may stand where the others stand ({@code RecordedNodeProbeTest}); it is an
  * abstract class in the test-jar of {@code acko-application}. A module of one binding goes over the
  * simulation's own ({@code RecordedProbeModule}, {@code OwnAdapterTest}), and the use cases never
- * know.
+ * know. The whole operator of a simulated world takes it by {@code SimulatedOperator.probeBy}, and
+ * adapters for Kubernetes by {@code connectBy}.
  */
 @NullMarked
 package io.acko.adapters.simulation.example;
