@@ -7,6 +7,7 @@ import io.acko.domain.document.Value;
 
 /**
  * The kinds that the operator writes, each in a few forms that set, change and leave out fields.
+ * Events, which are only ever created, and the kinds of other projects are left out.
  */
 enum Body {
   CLUSTER("acko.io/v1alpha1", "AerospikeCluster", "aerospikeclusters"),
@@ -15,6 +16,8 @@ enum Body {
   STATEFUL_SET("apps/v1", "StatefulSet", "statefulsets"),
   BUDGET("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets"),
   POD("v1", "Pod", "pods"),
+  CLAIM("v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
+  NETWORK_POLICY("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies"),
   SECRET("v1", "Secret", "secrets"),
   LEASE("coordination.k8s.io/v1", "Lease", "leases");
 
@@ -61,6 +64,8 @@ enum Body {
       case STATEFUL_SET -> spec(statefulSet(form));
       case BUDGET -> spec(budget(form));
       case POD -> spec(pod(form, call.slot()));
+      case CLAIM -> spec(claim(form));
+      case NETWORK_POLICY -> spec(networkPolicy(form));
       case LEASE -> spec(lease(form));
     };
   }
@@ -159,6 +164,25 @@ enum Body {
     MapBuilder pod =
         MapValue.build().put("schedulerName", "nobody").put("containers", containers(form % 2));
     return slot == 0 ? pod.put("nodeName", Site.NODE).build() : pod.build();
+  }
+
+  /** Of no class, so that nobody binds it. */
+  private static MapValue claim(int form) {
+    return MapValue.build()
+        .put("accessModes", ListValue.of(Value.of("ReadWriteOnce")))
+        .put("storageClassName", "")
+        .put("volumeMode", "Filesystem")
+        .put("resources", MapValue.EMPTY.with("requests", texts("storage", 1 + form / 3 + "Gi")))
+        .build();
+  }
+
+  private static MapValue networkPolicy(int form) {
+    MapValue port = MapValue.build().put("port", 3000 + form / 2).put("protocol", "TCP").build();
+    return MapValue.build()
+        .put("podSelector", MapValue.EMPTY.with("matchLabels", texts("app", "a" + form % 2)))
+        .put("policyTypes", ListValue.of(Value.of("Ingress")))
+        .put("ingress", ListValue.of(MapValue.EMPTY.with("ports", ListValue.of(port))))
+        .build();
   }
 
   private static MapValue lease(int form) {

@@ -75,8 +75,9 @@ record Call(
     return switch (verb) {
       case STATUS -> kind == Body.CLUSTER;
       case EVICT, DELETE_AT_ONCE -> kind == Body.POD;
-      case GET, LIST, CREATE, APPLY, MERGE, TEST_AND_ADD, REPLACE -> true;
-      case FINALIZE, RELEASE, DELETE -> true;
+      case GET, LIST, CREATE, APPLY, MERGE, TEST_AND_ADD -> true;
+      // A real controller puts the protection of a claim back, or takes it off, when it likes.
+      case REPLACE, FINALIZE, RELEASE, DELETE -> kind != Body.CLAIM;
     };
   }
 

@@ -21,7 +21,7 @@ final class Likeness {
           "namespace",
           "deletionGracePeriodSeconds");
 
-  /** What the real one fills in and the simulated one does not: the operator never asks for it. */
+  /** What the real one fills in and the simulated one does not: no body here asks for it. */
   private static final Set<String> FILLED_IN =
       Set.of(
           "allocateLoadBalancerNodePorts",
@@ -35,7 +35,6 @@ final class Likeness {
           "persistentVolumeClaimRetentionPolicy",
           "preemptionPolicy",
           "priority",
-          "resources",
           "restartPolicy",
           "revisionHistoryLimit",
           "schedulerName",

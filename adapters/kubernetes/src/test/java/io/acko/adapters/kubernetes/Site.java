@@ -209,6 +209,11 @@ final class Site {
 
   /** The object once its controller, where it has one, has seen what is wanted of it. */
   private Optional<MapValue> rested(Call call) {
+    if (call.kind() == Body.CLAIM) {
+      // A real one gives a new claim another version at its first write, though nothing differs
+      // (1.35).
+      var _ = api.patch(path(call), ApiServer.Form.MERGE_PATCH, MapValue.EMPTY);
+    }
     Optional<MapValue> now = find(path(call));
     for (int i = 0; i < 400 && now.filter(one -> isUnrested(call, one)).isPresent(); i++) {
       pause();

@@ -38,6 +38,17 @@ final class Defaults {
     return kind.equals(Kinds.SERVICE) ? service(written, SERVICE.overlaidBy(spec)) : written;
   }
 
+  /**
+   * What admission adds to a new object, and no manager owns: a claim is protected from the start.
+   */
+  static MapValue atBirth(String kind, MapValue written) {
+    if (!kind.equals(Kinds.CLAIM)) {
+      return written;
+    }
+    ListValue finalizers = ListValue.of(Value.of(ClaimController.PROTECTION));
+    return written.with("metadata", written.map("metadata").with("finalizers", finalizers));
+  }
+
   /** Ports of hosts are allotted by name here, and a balancer has an address at once. */
   private static MapValue service(MapValue written, MapValue spec) {
     String type = spec.text("type").orElse("");

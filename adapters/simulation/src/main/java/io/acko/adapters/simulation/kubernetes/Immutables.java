@@ -24,6 +24,9 @@ final class Immutables {
   private static final Set<String> OF_PODS =
       Set.of("containers", "tolerations", "activeDeadlineSeconds", "terminationGracePeriodSeconds");
 
+  /** {@code ValidatePersistentVolumeClaimUpdate}: one that is not bound yet cannot even grow. */
+  private static final Set<String> OF_BOUND_CLAIMS = Set.of("resources");
+
   private Immutables() {}
 
   static Optional<Refused> refusal(StoredObject live, MapValue next) {
@@ -33,7 +36,10 @@ final class Immutables {
         kind.equals(Kinds.POD)
             && (differs(live, next, OF_PODS)
                 || !exceptImages(live.spec()).equals(exceptImages(next.map("spec"))));
-    if (set || pod) {
+    boolean claim =
+        kind.equals(Kinds.CLAIM)
+            && differs(live, next, ClaimController.isBound(live) ? OF_BOUND_CLAIMS : Set.of());
+    if (set || pod || claim) {
       return Optional.of(
           Refused.because(422, "Invalid", "spec: Forbidden: updates to fields that cannot change"));
     }

@@ -61,8 +61,7 @@ final class PodMaker {
         template
             .map("metadata")
             .with("name", Value.of(key.name()))
-            .with("namespace", Value.of(key.namespace()))
-            .with("finalizers", ListValue.of(Value.of(ClaimController.PROTECTION)));
+            .with("namespace", Value.of(key.namespace()));
     return template.with("metadata", metadata);
   }
 

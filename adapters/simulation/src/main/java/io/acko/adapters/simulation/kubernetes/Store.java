@@ -244,7 +244,9 @@ public final class Store {
 
   private ApiAnswer add(Actor by, ObjectKey key, MapValue next, FieldOwners owners) {
     Uid uid = new Uid(Long.toHexString(uids.next()));
-    StoredObject fresh = StoredObject.created(key, uid, ++version, next).ownedBy(owners);
+    StoredObject fresh =
+        StoredObject.created(key, uid, ++version, Defaults.atBirth(key.kind(), next))
+            .ownedBy(owners);
     return accept(Change.Kind.ADDED, by, fresh, fresh);
   }
 
