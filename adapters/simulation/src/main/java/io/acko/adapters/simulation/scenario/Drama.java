@@ -130,10 +130,12 @@ final class Drama {
   }
 
   private void deletePart(Turn turn) {
-    switch (turn.number("part", () -> chance.below(3))) {
+    switch (turn.number("part", () -> chance.below(5))) {
       case 0 -> user.delete(Kinds.SERVICE, "demo");
       case 1 -> user.delete(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
-      default -> user.delete(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb");
+      case 2 -> user.delete(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb");
+      case 3 -> user.delete(Kinds.STATEFUL_SET, "demo-0");
+      default -> user.delete(Kinds.CLAIM, "data-vol-demo-0-0");
     }
   }
 }
