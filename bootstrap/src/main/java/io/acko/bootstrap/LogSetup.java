@@ -8,10 +8,13 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.JsonEscapeUtil;
 import io.acko.bootstrap.settings.OperatorSettings;
 import java.io.Console;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.KeyValuePair;
 
 /** Sends log lines to standard output, as text for a person and as JSON for everything else. */
 final class LogSetup {
@@ -51,7 +54,7 @@ final class LogSetup {
       pattern.start();
       return pattern;
     }
-    JsonEncoder json = new JsonEncoder();
+    JsonEncoder json = new FlatJson();
     json.setContext(context);
     // The sentence itself once, without what is the same in every line or only of use to
     // programmers.
@@ -62,7 +65,21 @@ final class LogSetup {
     json.setWithNanoseconds(false);
     json.setWithContext(false);
     json.setWithMDC(false);
+    json.setWithKVPList(false);
     json.start();
     return json;
+  }
+
+  /** Keys such as {@code cluster} are members of the line: no filter finds them in a list. */
+  private static final class FlatJson extends JsonEncoder {
+    @Override
+    protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
+      for (KeyValuePair pair : Optional.ofNullable(event.getKeyValuePairs()).orElse(List.of())) {
+        appenderMember(
+            line.append(','),
+            pair.key,
+            JsonEscapeUtil.jsonEscapeString(String.valueOf(pair.value)));
+      }
+    }
   }
 }

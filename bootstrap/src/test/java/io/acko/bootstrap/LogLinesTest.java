@@ -164,10 +164,6 @@ class LogLinesTest {
   }
 
   private static String value(MapValue line, String key) {
-    return line.list("kvpList").maps().stream()
-        .flatMap(pair -> pair.get(key).stream())
-        .flatMap(value -> value.asText().stream())
-        .findFirst()
-        .orElse("");
+    return line.text(key).orElse("");
   }
 }
