@@ -238,10 +238,27 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What was kept of the first build would make the second one equal whatever happens. -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
+            <!-- What the tests of an earlier build asked for would hide a verb that none needs now. -->
+            <id>forget-asked-verbs</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/asked-verbs</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- What was kept of the first build would make the second one equal whatever happens. -->
             <id>forget-the-first-image</id>
             <phase>integration-test</phase>
             <goals>

@@ -108,6 +108,23 @@ class DistributionIT {
   }
 
   @Test
+  void nothingOfOpenTelemetryIsLoadedWhereNoCollectorIsNamed()
+      throws IOException, InterruptedException {
+    Path log = folder.resolve("classes.txt");
+    String main = "io.acko.bootstrap.Main";
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+
+    Shell.Result ran =
+        shell.run(
+            java.toString(), "-Xlog:class+load:file=" + log, "-cp", home + "/lib/*", main, "train");
+
+    assertThat(ran.code()).as(ran.out()).isZero();
+    assertThat(Files.readAllLines(log))
+        .anyMatch(line -> line.contains("] io.acko.application.reconcile.ReconcilePass "))
+        .noneMatch(line -> line.contains("] io.opentelemetry."));
+  }
+
+  @Test
   void itHoldsWhatRunsAndNothingOfWhoeverBuiltIt() throws IOException {
     List<TarArchiveEntry> entries = entries();
     assertThat(entries)
