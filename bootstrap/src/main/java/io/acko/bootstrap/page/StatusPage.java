@@ -93,7 +93,7 @@ public final class StatusPage {
             one ->
                 paper.entry(
                     "  ",
-                    "waits for",
+                    "under way",
                     COLUMN,
                     one.text("message").orElse("") + since(one, "lastTransitionTime")));
   }

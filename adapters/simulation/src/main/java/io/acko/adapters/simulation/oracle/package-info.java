@@ -1,5 +1,10 @@
 /**
- * What must hold in every run, one small class each, listening to everything that happens.
+ * What must hold, one small class each, listening to everything that happens.
+ *
+ * <p>Most judge every run. Those of records need clients, which one seed in ten of a build's
+ * mixture has, and the crash plans; {@link AckedWrites} judges half of these seeds. {@link
+ * ThereAndBack} judges a fifth of the worlds that are not brief. {@link WriteEconomy} compares
+ * counts only in crash plans, which have a run without faults to compare with.
  *
  * <p>An oracle knows the world as it is, so it needs no tolerance for what it might not have seen.
  * Each class states exactly what it requires; in short:
