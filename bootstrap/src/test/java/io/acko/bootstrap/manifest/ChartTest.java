@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Helm makes of the chart that {@code acko chart} writes. */
 class ChartTest {
@@ -294,6 +295,25 @@ class ChartTest {
     assertThat(read(objects("namespaces: [one]")).lease().name()).isEqualTo(NAME);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "acko-production",
+        "acko.v2",
+        "a-release-whose-name-is-as-long-as-helm-lets-it-be-53"
+      })
+  void theOperatorStartsWhateverItsReleaseIsCalled(String release) {
+    List<HasMetadata> objects = parsed(chart.text(release, "ops", "crds: {install: false}"));
+    String name = read(objects).webhook().name();
+
+    assertThat(objects).anyMatch(one -> isNamed(one, "Service", name + "-webhook"));
+  }
+
+  @Test
+  void aVariableThatLooksLikeATruthValueKeepsItsName() {
+    assertThat(chart.text("acko", "ops", "env: {'NO': one}")).contains("name: \"NO\"");
+  }
+
   @Test
   void aNamespaceThatLooksLikeANumberStaysAName() {
     String values =
@@ -426,6 +446,10 @@ class ChartTest {
         "env: {ACKO_SELECTOR: shard=west} | env.ACKO_SELECTOR",
         "settings: {open-for: soon} | /settings/open-for",
         "settings: {drain-time: 0s} | /settings/drain-time",
+        "settings: {failure-threshold: 1001} | /settings/failure-threshold",
+        "replicaCount: null | replicaCount",
+        "fullnameOverride: 1st | must begin with a letter",
+        "podLabels: {app.kubernetes.io/name: other} | podLabels",
         "telemetry: {port: 9443} | must differ",
         "settings: {status-page-port: 8080} | must differ",
         "cluster: {enabled: true} | cluster.spec"

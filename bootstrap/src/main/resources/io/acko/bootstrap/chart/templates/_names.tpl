@@ -1,15 +1,15 @@
-{{- /* The release's name if it holds the chart's, else both: as the peer's chart has it. */ -}}
+{{- /*
+The release's name if it holds the chart's, else both: as the peer's chart has it, but in the form and
+length that a Service and --webhook-name take.
+*/ -}}
 {{- define "acko.name" -}}
-{{- if .Values.fullnameOverride -}}
-{{- .Values.fullnameOverride | trunc 53 | trimSuffix "-" -}}
-{{- else -}}
 {{- $chart := default .Chart.Name .Values.nameOverride -}}
-{{- if contains $chart .Release.Name -}}
-{{- .Release.Name | trunc 53 | trimSuffix "-" -}}
-{{- else -}}
-{{- printf "%s-%s" .Release.Name $chart | trunc 53 | trimSuffix "-" -}}
+{{- $both := ternary .Release.Name (printf "%s-%s" .Release.Name $chart) (contains $chart .Release.Name) -}}
+{{- $name := regexReplaceAll "-+$" (default $both .Values.fullnameOverride | replace "." "-" | trunc 47) "" -}}
+{{- if not (regexMatch "^[a-z]" $name) -}}
+{{- fail (printf "the name %s must begin with a letter; give another as fullnameOverride" $name) -}}
 {{- end -}}
-{{- end -}}
+{{- $name -}}
 {{- end -}}
 
 {{- define "acko.selector" -}}

@@ -6,6 +6,9 @@
 {{- if ne (len $ports) (len (uniq $ports)) -}}
 {{- fail "telemetry.port, webhook.port and settings.status-page-port must differ" -}}
 {{- end -}}
+{{- if hasKey (default dict .Values.podLabels) "app.kubernetes.io/name" -}}
+{{- fail "podLabels: app.kubernetes.io/name selects the replicas; choose it by fullnameOverride" -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -108,7 +111,7 @@ spec:
             {{- if hasPrefix "ACKO_" $name }}
             {{- fail (printf "env.%s: use settings or the value of that name, since lease, rights and ports follow from those" $name) }}
             {{- end }}
-            - name: {{ $name }}
+            - name: {{ $name | quote }}
               value: {{ $value | quote }}
             {{- end }}
           ports:
