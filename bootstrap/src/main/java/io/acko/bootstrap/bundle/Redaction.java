@@ -59,6 +59,9 @@ public final class Redaction {
   private static final Pattern OPTION =
       Pattern.compile("(?i)(?<![\\w.-])(?:(?-i:-P)|-[\\w.-]*" + ENDING + ")");
 
+  /** An argument that is such an option and its value, which goes on to the argument's end. */
+  private static final Pattern JOINED = Pattern.compile("(?s)\\A(" + OPTION.pattern() + "=).+");
+
   /** An option whose value is a secret if it has a colon: {@code curl -u name:password}. */
   private static final Pattern USER = Pattern.compile("(?<![\\w.-])(?:-u|--user)");
 
@@ -66,7 +69,10 @@ public final class Redaction {
       List.of(
           // On the next line it may be a key, which announces a secret of its own.
           ENDING + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
-          OPTION.pattern() + "[ \\t]+(?!--)",
+          OPTION.pattern() + "[ \\t]+(?:\\\\\\n[ \\t]*+)?+(?!--)",
+          // Of a variable, in the copy of a resource that a deploying tool keeps in an annotation.
+          "\"value\"[ \\t]*:[ \\t]*+",
+          "authorization[\"']?[ \\t]*:[ \\t]*+(?:[a-z]+[ \\t]+)?",
           "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",
           USER.pattern() + "[ \\t=]++(?=[^\\s:]*:)");
 
@@ -74,7 +80,7 @@ public final class Redaction {
   private static final Pattern ANNOUNCED =
       Pattern.compile(
           "(?i)(%s)".formatted(String.join("|", ANNOUNCEMENTS))
-              + "(?:\"[^\"\\n]*\"|'[^'\\n]*'|\"?[^\\s\",;}&]+)");
+              + "(?:\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*\"|'[^'\\n]*'|\"?[^\\s\",;}&]+)");
 
   private Redaction() {}
 
@@ -96,10 +102,16 @@ public final class Redaction {
       boolean announced =
           OPTION.matcher(before).matches()
               || (USER.matcher(before).matches() && word.contains(":"));
-      kept.add(announced ? Value.of(TAKEN) : of(item));
+      kept.add(announced ? Value.of(TAKEN) : argument(item));
       before = word;
     }
     return ListValue.of(kept);
+  }
+
+  private static Value argument(Value item) {
+    return item instanceof TextValue(String text)
+        ? Value.of(of(JOINED.matcher(text).replaceFirst("$1" + TAKEN)))
+        : of(item);
   }
 
   static MapValue of(MapValue map) {

@@ -122,6 +122,10 @@ class BundleTest {
         "note: 'BYPASS=kept'",
         "note: \"credentials:\\n  password: hunter2\\n  user: kept\"",
         "note: \"password:\\n  hunter2\\nkept\"",
+        "original: '{\"env\":[{\"name\":\"kept\",\"value\":\"a \\\" hunter2\"}]}'",
+        "note: 'curl -H \"Authorization: Token hunter2\" kept'",
+        "note: \"agent --password \\\\\\n  hunter2 kept\"",
+        "args: ['--password=a,b hunter2', kept]",
         "args: ['-P', hunter2, '-u', 'a:hunter2', '-p', kept]",
         "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
