@@ -20,10 +20,7 @@ final class KubernetesClients {
       Optional<Path> kubeconfig, String version, Duration timeout, RequestTally tally) {
     int millis = Math.toIntExact(timeout.toMillis());
     // Without a file: KUBECONFIG or ~/.kube/config where there is one, else the pod's account.
-    Config found =
-        kubeconfig
-            .map(KubernetesClients::read)
-            .orElseGet(() -> inhabited(Config.autoConfigure(null)));
+    Config found = kubeconfig.map(KubernetesClients::read).orElseGet(() -> inhabited(lookedFor()));
     Config config =
         new ConfigBuilder(found)
             .withUserAgent("acko/" + version)
@@ -40,7 +37,17 @@ final class KubernetesClients {
 
   /** Whether anything says which API server is meant. */
   static boolean leadsSomewhere(Optional<Path> kubeconfig) {
-    return kubeconfig.isPresent() || !isGuessed(Config.autoConfigure(null));
+    return kubeconfig.isPresent() || !isGuessed(lookedFor());
+  }
+
+  /** Why it cannot be read is not passed on: the parser quotes the line, which may hold a token. */
+  private static Config lookedFor() {
+    try {
+      return Config.autoConfigure(null);
+    } catch (RuntimeException _) {
+      throw new IllegalStateException(
+          "the file of KUBECONFIG, or else ~/.kube/config, is not a kubeconfig that can be read");
+    }
   }
 
   private static boolean isGuessed(Config found) {

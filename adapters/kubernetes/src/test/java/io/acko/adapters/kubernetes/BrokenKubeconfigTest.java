@@ -1,0 +1,36 @@
+package io.acko.adapters.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The parser quotes the line of a mistake, and in a kubeconfig that may be a credential. */
+class BrokenKubeconfigTest {
+  @AfterEach
+  void forgetTheFile() {
+    System.clearProperty(Config.KUBERNETES_KUBECONFIG_FILE);
+  }
+
+  @Test
+  void oneThatNobodyNamedIsRefusedWithoutALineOfIt(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("config"), "users:\n- user: {token: \"hunter2\" x\n");
+    System.setProperty(Config.KUBERNETES_KUBECONFIG_FILE, file.toString());
+
+    assertThatThrownBy(
+            () ->
+                KubernetesClients.create(
+                    Optional.empty(), "test", Duration.ofSeconds(1), new RequestTally()))
+        .hasMessageContaining("KUBECONFIG")
+        .hasMessageNotContaining("hunter2")
+        .hasNoCause();
+  }
+}
