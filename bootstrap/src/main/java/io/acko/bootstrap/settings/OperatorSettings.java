@@ -93,7 +93,7 @@ public record OperatorSettings(
     SettingReader reader = new SettingReader(given);
     return new OperatorSettings(
         reader.file(Setting.KUBECONFIG),
-        reader.list(Setting.NAMESPACE),
+        reader.namespaces(Setting.NAMESPACE),
         reader.selector(Setting.SELECTOR),
         lease(reader),
         reader.duration(Setting.REQUEST_TIMEOUT),
@@ -111,7 +111,7 @@ public record OperatorSettings(
   private static LeaseChoice lease(SettingReader reader) {
     LeaseChoice lease =
         new LeaseChoice(
-            reader.text(Setting.LEASE_NAMESPACE).orElse(Setting.LEASE_NAMESPACE.standard()),
+            reader.namespace(Setting.LEASE_NAMESPACE),
             reader.object(Setting.LEASE_NAME),
             reader.duration(Setting.LEASE_DURATION),
             reader.duration(Setting.LEASE_RENEW_DEADLINE),

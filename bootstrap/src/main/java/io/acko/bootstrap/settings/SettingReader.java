@@ -21,6 +21,8 @@ final class SettingReader {
 
   private static final Pattern NAME = Pattern.compile("[a-z](?:[a-z0-9-]*[a-z0-9])?");
 
+  private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?");
+
   private static final Pattern OBJECT =
       Pattern.compile("[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*");
   private static final int LONGEST_OBJECT = 253;
@@ -48,12 +50,25 @@ final class SettingReader {
     throw wrong(setting, value, "a file that is there and may be read");
   }
 
-  List<String> list(Setting setting) {
+  List<String> namespaces(Setting setting) {
     return text(setting).stream()
         .flatMap(value -> Arrays.stream(value.split(",", -1)))
         .map(String::strip)
         .filter(part -> !part.isEmpty())
+        .map(part -> namespace(setting, part))
         .toList();
+  }
+
+  /** The usual one where it is set to nothing. */
+  String namespace(Setting setting) {
+    return namespace(setting, text(setting).orElse(setting.standard()));
+  }
+
+  private static String namespace(Setting setting, String value) {
+    if (NAMESPACE.matcher(value).matches()) {
+      return value;
+    }
+    throw wrong(setting, value, "a namespace: at most 63 small letters, digits and dashes");
   }
 
   int number(Setting setting, int least, int most) {
