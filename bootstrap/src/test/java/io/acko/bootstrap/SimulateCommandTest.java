@@ -11,6 +11,8 @@ import java.util.Locale;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SimulateCommandTest {
@@ -83,6 +85,19 @@ class SimulateCommandTest {
     Acko.Result result = new Acko().run("simulate", "--shrink");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).contains("--shrink is for one --seed of a --world");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--seeds -5, --seeds is -5",
+    "--seeds 0, --seeds is 0",
+    "--from 7, --from is the first of --seeds",
+    "--seeds 5 --from 9223372036854775806, beyond the last seed"
+  })
+  void refusesSeedsOfWhichItWouldPlayOthersOrNone(String options, String told) {
+    Acko.Result result = new Acko().run(("simulate " + options).split(" ", -1));
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.err()).hasLineCount(1).contains(told);
   }
 
   @Test

@@ -113,6 +113,7 @@ public final class SimulateCommand implements Callable<Integer> {
     if (shrink && (world.isEmpty() || seeds > 0)) {
       throw new WrongInput("--shrink is for one --seed of a --world");
     }
+    requireSeeds();
     if (file.isPresent()) {
       Script script = ScriptFile.read(file.get(), around.input());
       String title = file.get().equals("-") ? "a rehearsal" : file.get();
@@ -128,6 +129,20 @@ public final class SimulateCommand implements Callable<Integer> {
       return shrink ? worlds.shrunk(scenario) : worlds.one(scenario.get());
     }
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::story) : story();
+  }
+
+  /** A range that is passed over, or is empty, would end as if all of it had gone well. */
+  private void requireSeeds() {
+    boolean given = spec.commandLine().getParseResult().hasMatchedOption("--seeds");
+    if (given && seeds < 1) {
+      throw new WrongInput("--seeds is " + seeds + "; it has to be 1 or more");
+    }
+    if (!given && from.isPresent()) {
+      throw new WrongInput("--from is the first of --seeds; one alone is played by --seed");
+    }
+    if (from.or(() -> seed).orElse(1L) > Long.MAX_VALUE - seeds) {
+      throw new WrongInput(seeds + " seeds from there go beyond the last seed; begin earlier");
+    }
   }
 
   private int seeded(long first, LongFunction<Performance> play) {
