@@ -57,6 +57,41 @@ class RehearsalFileTest {
   }
 
   @Test
+  void whereNoServerIsLeftNobodySaysThatNoRecordIsMissing() throws IOException {
+    Acko.Result result =
+        simulate(
+            CLUSTER
+                + "nodes: 3\nlimit: 3m\nevents:\n"
+                + "  - {at: 10s, lose: host-a}\n"
+                + "  - {at: 10s, lose: host-b}\n"
+                + "  - {at: 1m, lose: host-c}\n");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out())
+        .contains("records missing in the end: unknown, no server takes clients")
+        .containsPattern("⚡ \\d+ acknowledged records are not found")
+        .doesNotContain("every acknowledged record is found");
+    assertThat(Files.readString(folder.resolve("report.html")))
+        .contains("records missing: unknown in the end");
+  }
+
+  @Test
+  void aClusterThatSleepsHasSettledAndCanBeWoken() {
+    Acko.Result result =
+        simulate(
+            """
+            cluster: samples/file-3.yaml
+            limit: 20m
+            events:
+              - {at: 10s, change: {spec: {lifecycle: {hibernated: true}}}}
+              - {when: settled, change: {spec: {lifecycle: {hibernated: false}}}}
+            """);
+
+    assertThat(result.code()).as(result.out()).isZero();
+    assertThat(result.out()).containsSubsequence("phase Hibernated", "phase Completed");
+  }
+
+  @Test
   void manySeedsAreCountedAsTheyAreRun() {
     Acko.Result result =
         new Acko()
@@ -105,6 +140,7 @@ class RehearsalFileTest {
           events: [{at: 1m, drain: host-a, back: host-a}] | <stdin>:2: events[0]: says drain and back
           events: [{at: soon, drain: host-a}]            | <stdin>:2: events[0].at: 'soon' is no length of time
           events: [{at: 9h, drain: host-a}]              | <stdin>:2: events[0].at: '9h' comes after the limit of 240m
+          events: [{at: 5m, lose: host-a}, {at: 1m, lose: host-b}] | <stdin>:2: events[1].at: '1m' is earlier than an event above it; write them in the order of time
           events: [{when: settle, drain: host-a}]        | <stdin>:2: events[0].when: 'settle' is none of the words; did you mean settled?
           events: [{at: 1m, drain: host-z}]              | <stdin>:2: events[0].drain: 'host-z' is no node and no pod of the cluster; write a node (host-a to host-d)
           events: [{at: 1m, crash: other-0-1}]           | <stdin>:2: events[0].crash: 'other-0-1' is no pod of the cluster; write the name of a pod, such as memory-3-0-1
@@ -147,6 +183,7 @@ class RehearsalFileTest {
           """
           events: []                          | <stdin>:1: there is no cluster; write `cluster: FILE`
           cluster: [a]                        | <stdin>:1: cluster: is no word; write `cluster: FILE`
+          cluster: "a\\0b"                    | cannot be the name of a file
           cluster: no.yaml                    | <stdin>:1: cluster: 'no.yaml' cannot be used; no.yaml does not exist
           cluster: samples/rehearse-drain.yaml | <stdin>:1: cluster: 'samples/rehearse-drain.yaml' cannot be used; samples/rehearse-drain.yaml:
           cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: a rehearsal reads no template

@@ -9,6 +9,7 @@ import io.acko.bootstrap.rehearse.UnusableScriptException;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import java.io.InputStream;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,9 @@ final class ScriptFile implements Clusters {
         throw new WrongInput(beside + " has " + all.size() + " clusters; name a file with one");
       }
       return all.getFirst().given();
+    } catch (InvalidPathException noName) {
+      throw new UnusableScriptException(
+          List.of("it cannot be the name of a file: " + noName.getReason()));
     } catch (WrongInput unusable) { // told where the file is named
       throw new UnusableScriptException(List.of(String.valueOf(unusable.getMessage())));
     }

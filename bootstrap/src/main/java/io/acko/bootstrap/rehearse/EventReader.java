@@ -30,6 +30,7 @@ final class EventReader {
   private final Versions versions;
   private final List<String> nodes;
   private final Duration limit;
+  private Duration latest = Duration.ZERO;
 
   EventReader(Versions versions, int nodes, Duration limit) {
     this.versions = versions;
@@ -73,6 +74,11 @@ final class EventReader {
       part.wrong("comes after the limit of " + limit.toMinutes() + "m", "give limit more");
       return Optional.empty();
     }
+    if (time.filter(there -> there.compareTo(latest) < 0).isPresent()) {
+      part.wrong("is earlier than an event above it", "write them in the order of time");
+      return Optional.empty();
+    }
+    latest = time.orElse(latest);
     return time.map(Moment.At::new);
   }
 

@@ -12,7 +12,7 @@
  *   - {namespace: test, keys: 100, writesPerSecond: 1}  # and 100 records written only once
  * events:                    # one after the other, each with `at` or `when`, and one thing
  *   - {at: 30s, change: {spec: {size: 8}}}   # since the cluster was ready; a merge patch
- *   - {when: settled, apply: other.yaml}     # nothing is under way any more
+ *   - {when: settled, apply: other.yaml}     # nothing is under way any more, or it sleeps
  *   - {when: rolling, drain: host-c}         # the operator has taken a pod; or a pod's name
  *   - {at: 5m, lose: memory-8-0-1}           # the node with everything on it
  *   - {at: 9m, back: host-c}                 # a drained or lost node, by the same word

@@ -28,7 +28,11 @@ public record Facts(SequencedMap<String, String> all, String verdict, List<Strin
     if (last.tried() > 0) {
       facts.put("acknowledged writes", String.valueOf(last.acknowledged()));
       facts.put("writes not acknowledged", String.valueOf(last.tried() - last.acknowledged()));
-      facts.put("records missing in the end", String.valueOf(last.missing()));
+      facts.put(
+          "records missing in the end",
+          last.isOutOfReach()
+              ? "unknown, no server takes clients"
+              : String.valueOf(last.missing()));
     }
     facts.put("breaker opened", openings(performance) + " ×");
     facts.put("writes to the API server", String.valueOf(performance.timeline().writes()));

@@ -57,7 +57,7 @@ final class Strips {
           "tall",
           curve.writes());
       strip(
-          "records missing: " + last.missing() + " in the end",
+          "records missing: " + (last.isOutOfReach() ? "unknown" : last.missing()) + " in the end",
           "",
           curve.area(Level::missing, "gone"));
     }

@@ -164,17 +164,26 @@ public final class ChartRecorder implements Change.Listener, OperatorWatch {
             .flatMap(pod -> stage.fabric().server(pod.key()).stream())
             .toList();
     List<Load> loads = stage.loads();
+    int wanted = stage.user().cluster().flatMap(ChartRecorder::size).orElse(0);
+    int serving = (int) servers.stream().filter(ChartRecorder::serves).count();
     Level level =
         new Level(
             elapsed(),
-            stage.user().cluster().flatMap(ChartRecorder::size).orElse(0),
-            (int) servers.stream().filter(ChartRecorder::serves).count(),
+            wanted,
+            serving,
             servers.stream().mapToInt(ChartRecorder::migrating).sum(),
             loads.stream().mapToLong(Load::tried).sum(),
             loads.stream().mapToLong(Load::acknowledged).sum(),
-            loads.stream().mapToLong(Load::missing).sum());
+            missing(wanted > 0 && serving == 0));
     compare(levels.isEmpty() ? level : levels.getLast(), level);
     levels.add(level);
+  }
+
+  /** Where nobody can be asked nothing is found again: it stays as it was seen last. */
+  private long missing(boolean outOfReach) {
+    return outOfReach && !levels.isEmpty()
+        ? levels.getLast().missing()
+        : stage.loads().stream().mapToLong(Load::missing).sum();
   }
 
   private void compare(Level before, Level after) {

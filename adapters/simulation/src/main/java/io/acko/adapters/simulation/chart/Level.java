@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param migrating partitions that are still to be moved, as all servers together count them
  * @param tried writes that clients have tried so far
  * @param acknowledged writes that were acknowledged so far
- * @param missing acknowledged records that a client does not find now; they may come back
+ * @param missing acknowledged records that a client does not find now; they may come back; as it
+ *     was seen last while no server serves
  */
 public record Level(
     Duration at,
@@ -23,6 +24,11 @@ public record Level(
 
   /** What is known before anything was looked at. */
   static final Level NONE = new Level(Duration.ZERO, 0, 0, 0, 0, 0, 0);
+
+  /** Servers are wanted and none takes clients, so that nobody knows what is missing. */
+  public boolean isOutOfReach() {
+    return wanted > 0 && serving == 0;
+  }
 
   Level since(Duration begin) {
     return new Level(at.minus(begin), wanted, serving, migrating, tried, acknowledged, missing);

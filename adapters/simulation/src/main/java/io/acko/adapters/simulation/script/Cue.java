@@ -15,7 +15,7 @@ public record Cue(String place, Moment moment, Deed deed) {
     /** So long after the cluster was ready for the first time. */
     record At(Duration since) implements Moment {}
 
-    /** Nothing is under way any more. */
+    /** Nothing is under way any more, be it that the cluster sleeps. */
     record Settled() implements Moment {}
 
     /** The operator has taken a pod, and its successor is not ready yet. */

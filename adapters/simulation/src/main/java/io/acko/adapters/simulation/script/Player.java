@@ -125,7 +125,7 @@ public final class Player {
             world.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
-          case Moment.Settled() -> world.runUntil(rest::holds, left());
+          case Moment.Settled() -> world.runUntil(() -> rest.holds() || rest.isAsleep(), left());
           case Moment.Rolling() -> world.runUntil(taken::any, left());
         };
     if (!there) {

@@ -25,6 +25,11 @@ record Rest(Stage stage, Nodes nodes, ApiWeather weather) {
         && new Wholeness(stage).holds();
   }
 
+  /** The cluster sleeps as it was asked to: nothing is under way, but nothing can be read back. */
+  boolean isAsleep() {
+    return hasReached(Phase.HIBERNATED) && weather.isFair();
+  }
+
   /** What is under way, in words. */
   String missing() {
     List<String> homeless =
@@ -47,8 +52,12 @@ record Rest(Stage stage, Nodes nodes, ApiWeather weather) {
   }
 
   private boolean isCompleted() {
+    return hasReached(Phase.COMPLETED);
+  }
+
+  private boolean hasReached(Phase phase) {
     ClusterStatus status = status();
-    return status.phase().equals(Optional.of(Phase.COMPLETED))
+    return status.phase().equals(Optional.of(phase))
         && status.observedGeneration()
             == stage.user().cluster().map(StoredObject::generation).orElse(-1L);
   }
