@@ -24,7 +24,10 @@ final class WriteAudit {
                 + client.acknowledged()
                 + " acknowledged records of namespace "
                 + namespace
-                + " are not found, first "
+                + (wrong.stream().allMatch(Verdict.Unknown.class::isInstance)
+                    ? " cannot be read back"
+                    : " are not found")
+                + ", first "
                 + text(wrong.getFirst()));
   }
 

@@ -126,6 +126,19 @@ class PlayerTest {
   }
 
   @Test
+  void recordsOfAClusterThatSleepsInTheEndAreNotCalledLost() {
+    MapValue asleep = new Sheet().size(3).claims(true).asleep(true).spec();
+    Performance seen =
+        play(
+            script(new Sheet().size(3).claims(true), 4),
+            cue(at(60), new Deed.Apply(asleep, "sleeps")));
+
+    assertThat(problems(seen))
+        .anyMatch(text -> text.contains("cannot be read back"))
+        .noneMatch(text -> text.contains("not found"));
+  }
+
+  @Test
   void whatIsNotThereIsSaid() {
     Performance seen =
         play(
