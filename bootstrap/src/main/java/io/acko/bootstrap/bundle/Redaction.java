@@ -32,7 +32,8 @@ public final class Redaction {
           "credential",
           "privatekey",
           "apikey",
-          "accesskey");
+          "accesskey",
+          "licensekey");
 
   /** A copy of everything as it was applied, and who wrote what: of no use here. */
   private static final Set<String> LEFT_OUT =
@@ -44,6 +45,8 @@ public final class Redaction {
           Pattern.compile("eyJ[\\w-]{8,}\\.[\\w-]+\\.?[\\w-]*"),
           Pattern.compile("(?i)(?<=\\bbearer )[\\w.~+/=-]+"),
           Pattern.compile("(?i)(?<=\\bbasic )[\\w+/=-]{6,}"),
+          // Whoever has the address of such a hook may post to it.
+          Pattern.compile("(?<=://hooks\\.slack\\.com/)[\\w/-]+"),
           Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
 
   /** Only as a part of a name: by itself the word is the operator's own. */
@@ -53,7 +56,7 @@ public final class Redaction {
   private static final String ENDING =
       "(?:"
           + PASS.pattern()
-          + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret)[-_]?key)";
+          + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret|license)[-_]?key)";
 
   /** An option whose value is the next word. */
   private static final Pattern OPTION =

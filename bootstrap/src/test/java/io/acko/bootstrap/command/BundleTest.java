@@ -126,6 +126,8 @@ class BundleTest {
         "note: 'curl -H \"Authorization: Token hunter2\" kept'",
         "note: \"agent --password \\\\\\n  hunter2 kept\"",
         "args: ['--password=a,b hunter2', kept]",
+        "note: 'license_key=hunter2 kept'",
+        "note: 'https://hooks.slack.com/services/T0/B0/hunter2 kept'",
         "args: ['-P', hunter2, '-u', 'a:hunter2', '-p', kept]",
         "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
