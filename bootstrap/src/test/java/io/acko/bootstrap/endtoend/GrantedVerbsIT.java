@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.kubernetes.controlplane.AskedVerbs;
 import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.manifest.Rights;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -46,29 +43,10 @@ class GrantedVerbsIT {
 
   private static Set<String> granted() {
     KubernetesSerialization yaml = new KubernetesSerialization();
-    return Arrays.stream(Wiring.run("role").split("(?m)^---$"))
-        .map(document -> (HasMetadata) yaml.unmarshal(document))
-        .flatMap(GrantedVerbsIT::rules)
-        .flatMap(GrantedVerbsIT::verbs)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Those of the operator: what people may do is for them to need. */
-  private static Stream<PolicyRule> rules(HasMetadata object) {
-    return switch (object) {
-      case Role role -> role.getRules().stream();
-      case ClusterRole role when role.getMetadata().getLabels().isEmpty() ->
-          role.getRules().stream();
-      default -> Stream.empty();
-    };
-  }
-
-  private static Stream<String> verbs(PolicyRule rule) {
-    return rule.getVerbs().stream()
-        .flatMap(
-            verb ->
-                rule.getResources().stream()
-                    .map(kind -> verb + " " + rule.getApiGroups().getFirst() + "/" + kind));
+    return Rights.of(
+        Arrays.stream(Wiring.run("role").split("(?m)^---$"))
+            .<HasMetadata>map(yaml::unmarshal)
+            .toList());
   }
 
   private static Set<String> asked() throws IOException {

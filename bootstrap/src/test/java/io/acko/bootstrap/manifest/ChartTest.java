@@ -362,6 +362,27 @@ class ChartTest {
     assertThat(DeployedSettings.environment(objects)).containsEntry("ACKO_WEBHOOK", "off");
   }
 
+  @Test
+  void noRightIsGivenForKeysOrBundlesThatTheOperatorDoesNotKeep() {
+    assertThat(rights("{}"))
+        .contains(
+            "create /secrets",
+            "patch admissionregistration.k8s.io/validatingwebhookconfigurations");
+    assertThat(rights("webhook: {existingSecret: issued}"))
+        .contains(
+            "patch admissionregistration.k8s.io/validatingwebhookconfigurations",
+            "update coordination.k8s.io/leases")
+        .doesNotContain("create /secrets", "patch /secrets");
+    assertThat(rights("webhook: {enabled: false}"))
+        .contains("get /persistentvolumes", "update coordination.k8s.io/leases")
+        .doesNotContain("create /secrets", "patch /secrets")
+        .noneMatch(right -> right.contains("webhook"));
+  }
+
+  private static Set<String> rights(String values) {
+    return Rights.of(objects(values));
+  }
+
   // F162: the peer's chart changed the Service alone.
   @Test
   void thePortOfTheWebhookIsTheSameWhereverItStands() {

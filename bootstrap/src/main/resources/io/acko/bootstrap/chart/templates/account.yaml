@@ -1,4 +1,11 @@
 {{- $account := include "acko.filled" (list . "role.yaml" "") }}
+{{- /* Rights of the webhook are the last of their roles, and are cut off from their comment on. */}}
+{{- if not .Values.webhook.enabled }}
+{{- $account = regexReplaceAllLiteral "  # To keep the bundles.*\n(  .*\n)+" $account "" }}
+{{- end }}
+{{- if or (not .Values.webhook.enabled) .Values.webhook.existingSecret }}
+{{- $account = regexReplaceAllLiteral "  # The webhook's keys.*\n(  .*\n)+" $account "" }}
+{{- end }}
 {{- with .Values.serviceAccount.annotations }}
 {{- $annotations := printf "metadata:\n  annotations:\n%s\n" (toYaml . | indent 4) }}
 {{- $account = regexReplaceAllLiteral "^(apiVersion: v1\nkind: ServiceAccount\n)metadata:\n" $account (printf "apiVersion: v1\nkind: ServiceAccount\n%s" $annotations) }}
