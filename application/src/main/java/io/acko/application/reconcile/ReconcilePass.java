@@ -279,7 +279,12 @@ public final class ReconcilePass {
     }
   }
 
-  private void reassured(Call.Publish publish, StepOutcome outcome) {
+  /** A status that was only confirmed lets the pass go on; a new one is the end of it. */
+  private void afterPublish(Call.Publish publish, StepOutcome outcome) {
+    boolean isNew = !publish.status().equals(publish.resource().status());
+    if (isNew) {
+      published = Optional.of(outcome);
+    }
     switch (outcome) {
       case StepOutcome.Done(ResourceVersion version) -> {
         memory = memory.told(publish.resource(), version);
@@ -289,28 +294,11 @@ public final class ReconcilePass {
       case StepOutcome.Superseded _, StepOutcome.Postponed _, StepOutcome.Failed _ -> {
         ahead.clear();
         finish(Untold.after(publish, outcome, runs, memory, now));
+        return;
       }
     }
-  }
-
-  private void afterPublish(Call.Publish publish, StepOutcome outcome) {
-    if (publish.status().equals(publish.resource().status())) {
-      reassured(publish, outcome);
-      return;
-    }
-    published = Optional.of(outcome);
-    Settlement settled = settlement.get();
-    switch (outcome) {
-      case StepOutcome.Done(ResourceVersion version) -> {
-        memory = memory.told(publish.resource(), version);
-        conclude(settled);
-      }
-      case StepOutcome.Unchanged _ -> {
-        memory = memory.unpublished(0);
-        conclude(settled);
-      }
-      case StepOutcome.Superseded _, StepOutcome.Postponed _, StepOutcome.Failed _ ->
-          finish(Untold.after(publish, outcome, runs, memory, now));
+    if (isNew) {
+      conclude(settlement.orElseThrow());
     }
   }
 
