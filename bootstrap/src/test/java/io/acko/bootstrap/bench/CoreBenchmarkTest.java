@@ -33,7 +33,7 @@ class CoreBenchmarkTest {
                 measured
                     ? options
                         .forks(1)
-                        .warmupIterations(3)
+                        .warmupIterations(10)
                         .warmupTime(TimeValue.seconds(1))
                         .measurementIterations(5)
                         .measurementTime(TimeValue.seconds(1))
