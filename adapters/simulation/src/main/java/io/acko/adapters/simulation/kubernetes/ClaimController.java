@@ -85,8 +85,10 @@ final class ClaimController implements Change.Listener {
     }
   }
 
+  /** One that has no node yet holds no claim back ({@code podUsesPVC} of 1.35). */
   private static boolean uses(StoredObject pod, StoredObject claim) {
-    return pod.key().namespace().equals(claim.key().namespace())
+    return !pod.pod().node().isEmpty()
+        && pod.key().namespace().equals(claim.key().namespace())
         && pod.claims().stream().anyMatch(claim.key().name()::equals);
   }
 

@@ -24,28 +24,42 @@ final class PodMaker {
 
   /** Makes what is missing; nothing while an old claim is on its way out. */
   void make(StoredObject set, ObjectKey key, String revision, MapValue template) {
+    if (!makeClaims(set, key)) {
+      return;
+    }
     List<Value> volumes = new ArrayList<>(template.map("spec").list("volumes").items());
     for (MapValue claim : set.spec().list("volumeClaimTemplates").maps()) {
       String volume = claim.text("metadata", "name").orElse("");
-      ObjectKey claimKey = key.beside(Kinds.CLAIM, volume + "-" + key.name());
-      if (store.get(claimKey).filter(StoredObject::terminating).isPresent()) {
-        return;
-      }
-      if (store.get(claimKey).isEmpty() && !create(set, claimKey, claim(claimKey, claim))) {
-        return;
-      }
       volumes.add(
           MapValue.build()
               .put("name", volume)
               .put(
                   "persistentVolumeClaim",
-                  MapValue.build().put("claimName", claimKey.name()).build())
+                  MapValue.build().put("claimName", claimKey(key, claim).name()).build())
               .build());
     }
     MapValue spec = template.map("spec").with("volumes", ListValue.of(volumes));
     MapValue pod =
         template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
     var _ = create(set, key, pod);
+  }
+
+  /** Makes the claims that a pod lacks; false if one is on its way out or cannot be made. */
+  boolean makeClaims(StoredObject set, ObjectKey pod) {
+    for (MapValue claim : set.spec().list("volumeClaimTemplates").maps()) {
+      ObjectKey key = claimKey(pod, claim);
+      if (store.get(key).filter(StoredObject::terminating).isPresent()) {
+        return false;
+      }
+      if (store.get(key).isEmpty() && !create(set, key, claim(key, claim))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static ObjectKey claimKey(ObjectKey pod, MapValue claim) {
+    return pod.beside(Kinds.CLAIM, claim.text("metadata", "name").orElse("") + "-" + pod.name());
   }
 
   private boolean create(StoredObject set, ObjectKey key, MapValue object) {

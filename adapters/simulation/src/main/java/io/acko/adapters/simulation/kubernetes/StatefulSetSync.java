@@ -51,6 +51,9 @@ final class StatefulSetSync {
       Optional<StoredObject> pod = pod(ordinal);
       if (pod.isEmpty()) {
         make(ordinal);
+      } else if (pod.get().pod().node().isEmpty()) {
+        // As createMissingPersistentVolumeClaims of 1.35 does for a pod that is pending.
+        var _ = maker.makeClaims(set, key(ordinal));
       }
       if (inOrder && pod.filter(StatefulSetSync::isHealthy).isEmpty()) {
         return false;

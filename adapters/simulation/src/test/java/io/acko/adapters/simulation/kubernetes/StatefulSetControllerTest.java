@@ -142,6 +142,23 @@ class StatefulSetControllerTest {
   }
 
   @Test
+  void aClaimThatIsDeletedUnderAPodWithoutANodeGoesAndIsMadeAgain() {
+    kubernetes.hosts(List.of("host"));
+    kubernetes.cordon("host", true);
+    create("Parallel", "OnDelete", 1);
+    world.run(LONG);
+    ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
+    String before = store.get(claim).orElseThrow().uid().text();
+
+    store.delete(Actor.USER, claim, Expectation.ANY);
+    kubernetes.cordon("host", false);
+    world.run(LONG);
+
+    assertThat(store.get(claim).orElseThrow().uid().text()).isNotEqualTo(before);
+    assertThat(ready()).isEqualTo(1);
+  }
+
+  @Test
   void aCrashingPodSaysSoAndComesUpOnceItsCauseIsGone() {
     kubernetes.decideFatesBy(new Crashing());
     create("Parallel", "OnDelete", 1);
