@@ -53,9 +53,7 @@ class AdaptersTest {
           if (!layout.isIn(target, layout.application()) || layout.isIn(target, layout.ports())) {
             return true;
           }
-          String stray = " -> " + Bytecode.outermost(target).getName();
-          return NotYet.STRAY_PORT_TYPES.stream().anyMatch(known -> known.endsWith(stray))
-              || ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
+return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
                   .anyMatch(use -> layout.isIn(target, layout.root() + ".application." + use));
         });
   }
@@ -66,8 +64,7 @@ class AdaptersTest {
   }
 
   static ArchRule onlyModulesArePublic(Layout layout) {
-    ArchRule rule =
-        classes()
+    return classes()
             .that()
             .resideInAPackage(layout.adapters())
             .and()
@@ -85,10 +82,6 @@ class AdaptersTest {
                     }
                   }
                 });
-    return NotYet.unlessEmpty(
-        rule,
-        layout,
-        BuildModule.adapters().stream().filter(module -> module != BuildModule.CRD).toList());
   }
 
   static ArchRule onlyBootstrapSeesSeveralAdapters(Layout layout) {
@@ -118,8 +111,7 @@ class AdaptersTest {
   }
 
   private static ArchRule adapterRule(Layout layout, String text, Permission permission) {
-    ArchRule rule =
-        classes()
+    return classes()
             .that()
             .resideInAPackage(layout.adapters())
             .should(
@@ -138,7 +130,6 @@ class AdaptersTest {
                                         type, dependency.getDescription())));
                   }
                 });
-    return NotYet.unlessEmpty(rule, layout, BuildModule.adapters());
   }
 
   private static boolean isPublicBesideAModule(JavaClass type, Layout layout) {
@@ -202,9 +193,7 @@ class AdaptersTest {
 
   @Test
   void everyAdapterButTheWireTypesHasOnePublicModule() {
-    assertThat(adaptersWithoutOneModule(Layout.PRODUCTION, Bytecode.production()))
-        .as(NotYet.TAKE_OFF)
-        .isEqualTo(NotYet.ADAPTERS_WITHOUT_A_MODULE);
+    assertThat(adaptersWithoutOneModule(Layout.PRODUCTION, Bytecode.production())).isEmpty();
     assertThat(adaptersWithoutOneModule(Layout.planted("adapters"), Bytecode.planted("adapters")))
         .contains("kubernetes", "observability")
         .doesNotContain("aerospike");

@@ -68,12 +68,12 @@ class CompletenessTest {
   }
 
   @Test
-  void modulesWithoutAClassAreListedAndNoOthers() {
+  void everyModuleHasClasses() {
     Set<BuildModule> empty =
         Arrays.stream(BuildModule.values())
             .filter(module -> Bytecode.of(module).isEmpty())
             .collect(Collectors.toSet());
-    assertThat(empty).as(NotYet.TAKE_OFF).isEqualTo(NotYet.EMPTY_MODULES);
+    assertThat(empty).isEmpty();
   }
 
   @Test

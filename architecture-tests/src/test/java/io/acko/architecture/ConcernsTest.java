@@ -149,6 +149,6 @@ class ConcernsTest {
                             .resolve(policy.getName().replace('.', '/') + "Test.java")))
             .map(JavaClass::getSimpleName)
             .collect(Collectors.toSet());
-    assertThat(untested).as(NotYet.TAKE_OFF).isEqualTo(NotYet.CONCERNS_WITHOUT_A_TEST);
+    assertThat(untested).isEmpty();
   }
 }

@@ -14,19 +14,9 @@ class CyclesTest {
         .matching(layout.root() + ".(**)")
         .should()
         .beFreeOfCycles()
-        .as("packages are free of cycles")
-        .ignoreDependency(
-            describe("has a known stray", type -> isListed(type.getName() + " -> ", "")),
-            describe(
-                "is a known stray",
-                type -> isListed("", " -> " + Bytecode.outermost(type).getName())));
+        .as("packages are free of cycles");
   }
 
-  /** The strays of ports make a cycle as long as they are listed. */
-  private static boolean isListed(String beginning, String ending) {
-    return NotYet.STRAY_PORT_TYPES.stream()
-        .anyMatch(stray -> stray.startsWith(beginning) && stray.endsWith(ending));
-  }
 
   @Test
   void packagesHaveNoCycles() {

@@ -84,7 +84,7 @@ class GuiceTest {
     if (Bytecode.production().stream().noneMatch(GuiceTest::knowsInjector)) {
       unused.add("injector in Main");
     }
-    assertThat(unused).as(NotYet.TAKE_OFF).isEqualTo(NotYet.UNUSED_GUICE);
+    assertThat(unused).isEmpty();
   }
 
   private static boolean knowsInjector(JavaClass type) {

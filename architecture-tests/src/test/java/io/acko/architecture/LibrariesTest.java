@@ -98,7 +98,7 @@ class LibrariesTest {
             .filter(library -> Bytecode.production().stream().noneMatch(library::isUsedBy))
             .map(library -> library.text)
             .collect(Collectors.toSet());
-    assertThat(unused).as(NotYet.TAKE_OFF).isEqualTo(NotYet.UNUSED_LIBRARIES);
+    assertThat(unused).isEmpty();
   }
 
   /** Of the clients' transports only this one notices a peer that died without a word. */

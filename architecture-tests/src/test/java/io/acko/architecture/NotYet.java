@@ -14,18 +14,6 @@ final class NotYet {
   static final String TAKE_OFF =
       "gaps; what is no gap any more is to be taken off the list in NotYet";
 
-  /** Modules without a class. */
-  static final Set<BuildModule> EMPTY_MODULES = Set.of();
-
-  /** Libraries that nothing uses, not even where they are allowed. */
-  static final Set<String> UNUSED_LIBRARIES = Set.of();
-
-  /** What of Guice nothing uses. */
-  static final Set<String> UNUSED_GUICE = Set.of();
-
-  /** Adapters without the one public Guice module. */
-  static final Set<String> ADAPTERS_WITHOUT_A_MODULE = Set.of();
-
   /** Public types of adapters that bootstrap needs beside their modules. */
   static final Set<String> PUBLIC_BESIDE_A_MODULE =
       Set.of(
@@ -47,9 +35,6 @@ final class NotYet {
           "io.acko.adapters.webhook.WebhookServer",
           "io.acko.adapters.webhook.WebhookSettings");
 
-  /** Concerns whose policy has no test of its name. */
-  static final Set<String> CONCERNS_WITHOUT_A_TEST = Set.of();
-
   /** Ports whose contract does not run on both a real and a simulated adapter. */
   static final Set<String> PORTS_WITHOUT_A_CONTRACT =
       Set.of(
@@ -60,14 +45,6 @@ final class NotYet {
           "TemplateCatalog",
           "Timekeeper");
 
-  /** Types that ports should not mention, as port and type. */
-  static final Set<String> STRAY_PORT_TYPES = Set.of();
-
   private NotYet() {}
 
-  /** Lets a rule about modules pass on nothing in production while all of them are still empty. */
-  static ArchRule unlessEmpty(ArchRule rule, Layout layout, Collection<BuildModule> modules) {
-    return rule.allowEmptyShould(
-        layout.equals(Layout.PRODUCTION) && EMPTY_MODULES.containsAll(modules));
-  }
 }

@@ -43,7 +43,6 @@ class PortsTest {
               @Override
               public void check(JavaClass type, ConditionEvents events) {
                 strays(type, layout)
-                    .filter(stray -> !NotYet.STRAY_PORT_TYPES.contains(stray))
                     .forEach(stray -> events.add(SimpleConditionEvent.violated(type, stray)));
               }
             });
@@ -79,14 +78,4 @@ class PortsTest {
     rule.failsOnNothing();
   }
 
-  @Test
-  void theListedStraysAreStillStrays() {
-    Set<String> found =
-        Bytecode.production().stream()
-            .filter(type -> Layout.PRODUCTION.isIn(type, Layout.PRODUCTION.ports()))
-            .filter(type -> !type.getSimpleName().equals("package-info"))
-            .flatMap(type -> strays(type, Layout.PRODUCTION))
-            .collect(Collectors.toSet());
-    assertThat(found).as(NotYet.TAKE_OFF).isEqualTo(NotYet.STRAY_PORT_TYPES);
-  }
 }

@@ -26,10 +26,6 @@ record Sources(List<Source> all) {
   /** One file with what is needed to ask about it. */
   record Source(String name, CompilationUnitTree unit, DocTrees trees, Types types) {
 
-    int lines() {
-      String text = text();
-      return (int) text.lines().count();
-    }
 
     String text() {
       try {
@@ -44,10 +40,6 @@ record Sources(List<Source> all) {
           .getLineNumber(trees.getSourcePositions().getStartPosition(unit, tree));
     }
 
-    int linesOf(Tree tree) {
-      long end = trees.getSourcePositions().getEndPosition(unit, tree);
-      return (int) (unit.getLineMap().getLineNumber(end) - line(tree)) + 1;
-    }
 
     String at(Tree tree) {
       return name + ":" + line(tree);

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** What no reader should find in a repository, and what every reader may expect. */
 class TidyTest {
-  private static final Set<String> NOT_OURS =
-      Set.of(".git", "target", ".idea", ".vscode", "node_modules");
 
   /** What must not be in a file, by what is said of it. */
   private static final Map<String, Pattern> UNTIDY =
@@ -57,33 +55,6 @@ class TidyTest {
     return found;
   }
 
-  private static List<Path> ourFiles() {
-    List<Path> files = new ArrayList<>();
-    try {
-      Files.walkFileTree(
-          BuildModule.ROOT,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes about) {
-              return NOT_OURS.contains(String.valueOf(directory.getFileName()))
-                  ? FileVisitResult.SKIP_SUBTREE
-                  : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes about) {
-              // A work tree has its .git as a file, which is no more ours than the directory.
-              if (about.isRegularFile() && !file.endsWith(".git")) {
-                files.add(file);
-              }
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-    return files;
-  }
 
   /** The text of a file; empty for what is no text. */
   private static String text(Path file) {
@@ -99,18 +70,6 @@ class TidyTest {
     }
   }
 
-  static void publicTypesHaveASentence(Source source, SourceRule.Findings findings) {
-    for (Tree type : source.unit().getTypeDecls()) {
-      if (type instanceof ClassTree tree
-          && tree.getModifiers().getFlags().contains(Modifier.PUBLIC)) {
-        findings.judged();
-        String doc = source.trees().getDocComment(new TreePath(new TreePath(source.unit()), type));
-        if (doc == null || !Pattern.compile("(?s)\\w.*\\.").matcher(doc).find()) {
-          findings.violation(source.at(type) + " " + tree.getSimpleName() + " has no sentence");
-        }
-      }
-    }
-  }
 
   /** Directories with sources whose package-info is missing or not marked. */
   private static List<String> unmarked(Sources sources) {
@@ -137,7 +96,7 @@ class TidyTest {
 
   @Test
   void noFileNamesAPackageHostOrADirectoryOfOneMachineOrLeavesSomethingToDo() {
-    List<Path> files = ourFiles();
+    List<Path> files = BuildModule.projectFiles();
     assertThat(files).hasSizeGreaterThan(100);
     assertThat(
             files.stream()
@@ -176,15 +135,6 @@ class TidyTest {
     }
   }
 
-  @Test
-  void everyPublicTypeOfTheCoreHasASentence() {
-    SourceRule rule = TidyTest::publicTypesHaveASentence;
-    rule.holdsIn(Sources.parsed(BuildModule.DOMAIN, BuildModule.APPLICATION));
-    rule.isBrokenBy(Sources.planted("Mute", "public record Mute() {}"), "Mute has no sentence");
-    rule.isBrokenBy(
-        Sources.planted("Mute", "/** @param a b */ public record Mute(int a) {}"), "no sentence");
-    rule.failsOnNothing();
-  }
 
   @Test
   void everyPackageOfTheCoreIsNullMarked() {

@@ -2,6 +2,7 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.yaml.GivenResource;
@@ -37,14 +38,15 @@ import org.junit.jupiter.api.Test;
 class SamplesRunTest {
   private static final String COMPLETED = Phase.COMPLETED.text();
 
-  // F182.
   @Test
+  @Tag("F182")
   void ourOwnBecomeReady() throws IOException, UnreadableTextException {
     assertThat(ends(Path.of("samples")).values()).isNotEmpty().containsOnly(COMPLETED);
   }
 
-  // F093: two of its templates want volumes of the host.
+  // Two of its templates want volumes of the host.
   @Test
+  @Tag("F093")
   void thoseOfThePeerBecomeReadyWithTheirTemplates() throws IOException, UnreadableTextException {
     Optional<Path> samples = Surroundings.find("samples");
     Assumptions.assumeTrue(samples.isPresent(), "the samples are not here");

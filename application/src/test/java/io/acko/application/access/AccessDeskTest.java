@@ -2,6 +2,7 @@ package io.acko.application.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.AccessControl;
 import io.acko.application.port.PasswordSource;
 import io.acko.domain.Clusters;
@@ -155,15 +156,15 @@ class AccessDeskTest {
     assertThat(world.logins).isEmpty();
   }
 
-  // F083.
   @Test
+  @Tag("F083")
   void serversHaveAsLongToAnswerAsTheSpecSays() {
     inspect();
     assertThat(world.patience).containsExactly(Duration.ofMillis(1_234));
   }
 
-  // F081.
   @Test
+  @Tag("F081")
   void adminsAreTriedInTheOrderOfTheSpecThenWhoWasLetInLastThenTheFactorys() {
     world.password("boss", "b", "1");
     world.password("deputy", "d", "2");

@@ -2,6 +2,7 @@ package io.acko.application.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterObserver.Gone;
 import io.acko.application.port.ClusterObserver.Seen;
@@ -107,8 +108,9 @@ class AdmitResourceTest {
         .isEmpty();
   }
 
-  /** G003, F054: autoscalers bring a cluster below its replication factor no more. */
+  /** Autoscalers bring a cluster below its replication factor no more. */
   @Test
+  @Tag("F054")
   void aScaleIsJudgedLikeEveryOtherUpdate() {
     AdmitResource admit = withCluster(new Seen(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
     assertThat(admit.scale(Clusters.KEY, 2)).isInstanceOf(Admission.Allowed.class);

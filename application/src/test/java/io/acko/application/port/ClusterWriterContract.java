@@ -2,6 +2,7 @@ package io.acko.application.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
@@ -109,8 +110,8 @@ public abstract class ClusterWriterContract {
     assertThat(object(owner).version()).isEqualTo(version);
   }
 
-  // B130.
   @Test
+  @Tag("B130")
   void aFieldLeftOutIsTakenAwayAndWhatOthersAddedStays() {
     ClusterResource owner = world().createCluster();
     done(create(owner, Fixtures.configMap(owner, Map.of("kept", "1", "dropped", "1"))));
@@ -124,8 +125,9 @@ public abstract class ClusterWriterContract {
         .containsKey(ContractWorld.TOUCHED);
   }
 
-  // B123, F151.
   @Test
+  @Tag("B123")
+  @Tag("F151")
   void whatSomebodyElseChangedOfOursIsChangedBack() {
     ClusterResource owner = world().createCluster();
     ObservedObject theirs =
@@ -222,8 +224,8 @@ public abstract class ClusterWriterContract {
     assertThat(reload(owner).finalizers()).containsExactly("example.com/theirs");
   }
 
-  // B153.
   @Test
+  @Tag("B153")
   void aFinalizerIsNotTouchedOnAResourceThatChangedMeanwhile() {
     ClusterResource owner = world().createCluster(Map.of(), Set.of(FINALIZER));
     world().touch(owner.key());
@@ -298,8 +300,8 @@ public abstract class ClusterWriterContract {
     superseded(amend(owner, new Amendment.PutAnnotation(ANNOTATION, "one")));
   }
 
-  // B153.
   @Test
+  @Tag("B153")
   void amendingAResourceThatIsGoneIsSuperseded() {
     ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());
     world().deleteCluster(owner.key());
@@ -411,8 +413,8 @@ public abstract class ClusterWriterContract {
     assertThat(world().podStays(owner.key(), pod)).isFalse();
   }
 
-  // B135.
   @Test
+  @Tag("B135")
   void aPodOtherThanTheOneThatWasSeenIsNotTakenByDeletion() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);
@@ -477,8 +479,8 @@ public abstract class ClusterWriterContract {
         .containsEntry(ObjectNames.CHANGED_IN, "containerd://1");
   }
 
-  // F116.
   @Test
+  @Tag("F116")
   void aPodIsToldThatItMayBeCalledReadyAndThatItMayNot() {
     ClusterResource owner = world().createCluster();
     String pod = owner.names().pod(0, 0);

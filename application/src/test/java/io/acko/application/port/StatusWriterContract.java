@@ -2,6 +2,7 @@ package io.acko.application.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.ClusterResource;
@@ -68,8 +69,8 @@ public abstract class StatusWriterContract {
     assertThat(reload(cluster).version()).isEqualTo(first);
   }
 
-  // F007.
   @Test
+  @Tag("F007")
   void aStatusMadeFromAnOldViewIsSuperseded() {
     ClusterResource cluster = world().createCluster();
     world().touch(cluster.key());

@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.access.Inspection;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
@@ -156,8 +157,8 @@ class AccessPassTest {
     assertThat(done.subList(done.indexOf("Synchronise"), done.size())).doesNotContain("Write");
   }
 
-  // B169.
   @Test
+  @Tag("B169")
   void nothingThatIsReportedCarriesAPassword() {
     view = outOfStep();
     pass(cluster(true));

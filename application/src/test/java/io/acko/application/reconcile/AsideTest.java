@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
@@ -32,6 +33,7 @@ class AsideTest {
   }
 
   @Test
+  @Tag("F160")
   void theirFailureIsTriedAgainAndCountsForNothing() {
     for (Step step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
       assertThat(Aside.outcome(step, FORBIDDEN))

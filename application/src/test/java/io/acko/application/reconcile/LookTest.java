@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.application.port.LatestVersions.Stored;
@@ -60,6 +61,7 @@ class LookTest {
 
   /** B017 and its kind: a cache that is behind, and a person who was a moment quicker. */
   @Test
+  @Tag("B017")
   void nobodyIsTakenWhenAnotherPodIsNotWhatWasSeen() {
     latest =
         view -> {

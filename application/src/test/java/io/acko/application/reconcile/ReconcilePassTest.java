@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.domain.Clusters;
@@ -249,8 +250,8 @@ class ReconcilePassTest {
   }
 
   /** What ails the cluster is judged and waited out all the same. */
-  // B085.
   @Test
+  @Tag("B085")
   void waitsLongerEachTimeTheStatusCannotBeWritten() {
     Duration before = Duration.ZERO;
     for (int i = 0; i < 6; i++) {
@@ -300,9 +301,10 @@ class ReconcilePassTest {
   }
 
   /** Somebody edits the resource while a pass runs over it. */
-  // F007.
   @Test
-  void aStatusThatLosesARaceIsNoFailureAndIsWrittenSoonB146() {
+  @Tag("B146")
+  @Tag("F007")
+  void aStatusThatLosesARaceIsNoFailureAndIsWrittenSoon() {
     for (int edit = 0; edit < 15; edit++) {
       Call.Finish end =
           run(

@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Requeue;
 import java.time.Duration;
@@ -56,8 +57,9 @@ class WorkQueueTest {
     assertThat(queue.take(began.plus(WorkQueue.SPACING))).contains(A);
   }
 
-  // B084, B166.
   @Test
+  @Tag("B084")
+  @Tag("B166")
   void comesBackAtTheTimeThatWasAskedForUnlessAChangeIsSooner() {
     queue.changed(A, T0);
     queue.take(T0.plusSeconds(1));
@@ -80,8 +82,8 @@ class WorkQueueTest {
     assertThat(queue.take(yesterday.plus(WorkQueue.SPACING))).contains(A);
   }
 
-  // B156.
   @Test
+  @Tag("B156")
   void tellsWhatIsDueAndHasNotBegunAndHowLongWhatBeganHasTaken() {
     assertThat(queue.state(T0)).isEqualTo(new QueueState(0, 0, 0, Duration.ZERO, Duration.ZERO));
     queue.changed(A, T0);
@@ -105,8 +107,8 @@ class WorkQueueTest {
   }
 
   /** Whatever the order of calls: one pass at a time each, and no change is ever lost. */
-  // B084.
   @RepeatedTest(100)
+  @Tag("B084")
   void losesNoChange(RepetitionInfo repetition) {
     Random random = new Random(repetition.getCurrentRepetition());
     Map<ClusterKey, Boolean> running = new TreeMap<>();

@@ -6,70 +6,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The pages on tasks. */
+/** Reads the parts of the documentation that tests compare with the code. */
 public final class Pages {
-  /** Where they are. */
-  public static final Path FOLDER = Path.of("docs").toAbsolutePath();
-
-  private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
   private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]{3,})`");
 
   private Pages() {}
 
-  /** One page. */
-  public record Page(Path file, String text) {
-    /** The commands that it shows, block by block. */
-    public List<String> commands() {
-      return BLOCK
-          .matcher(text)
-          .results()
-          .filter(block -> block.group(1).equals("sh"))
-          .map(block -> block.group(2))
-          .toList();
-    }
-
-    /** The languages of its blocks. */
-    List<String> languages() {
-      return BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
-    }
-
-    /** Whether it changes or reads a Kubernetes cluster. */
-    public boolean needsACluster() {
-      return commands().stream().anyMatch(block -> block.contains("kubectl"));
-    }
-
-    @Override
-    public String toString() {
-      return file.getFileName().toString();
-    }
+  /** Returns the shell blocks of the quick start, in order. */
+  public static List<String> quickStart() {
+    return matches(SHELL_BLOCK, "quick-start.md");
   }
 
-  /** All of them, by name. */
-  public static List<Page> all() {
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      return files
-          .filter(file -> file.toString().endsWith(".md"))
-          .sorted()
-          .map(Pages::read)
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-  }
-
-  /** The conditions, phases and reasons that the page on troubleshooting names. */
+  /** Returns the conditions, phases and reasons that the troubleshooting page names. */
   public static List<String> wordsOfTrouble() {
-    String text = read(FOLDER.resolve("troubleshooting.md")).text();
-    return NAMED.matcher(text).results().map(found -> found.group(1)).distinct().toList();
+    return matches(NAMED, "troubleshooting.md").stream().distinct().toList();
   }
 
-  static Page read(Path file) {
+  private static List<String> matches(Pattern pattern, String page) {
+    return pattern.matcher(read(Path.of("docs", page))).results().map(m -> m.group(1)).toList();
+  }
+
+  static String read(Path file) {
     try {
-      return new Page(file, Files.readString(file));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

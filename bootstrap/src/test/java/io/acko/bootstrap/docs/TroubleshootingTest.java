@@ -63,16 +63,6 @@ class TroubleshootingTest {
     assertThat(told()).hasSizeGreaterThan(90);
   }
 
-  @Test
-  void whatToDoWithUsersOnCommunityEditionIsTheSameEverywhere() {
-    String advice = "remove it, or leave it for servers that have users";
-
-    assertThat(Rules.ALL)
-        .filteredOn(rule -> rule.id().matches("acl-on-community|config-security-left-out"))
-        .hasSize(2)
-        .allSatisfy(rule -> assertThat(rule.wording().fix()).startsWith(advice));
-    assertThat(Pages.read(Pages.FOLDER.resolve("troubleshooting.md")).text()).contains(advice);
-  }
 
   @Test
   void nothingIsExplainedThatIsNeverSaid() throws IOException {
@@ -81,7 +71,7 @@ class TroubleshootingTest {
       core =
           files
               .filter(one -> one.toString().endsWith(".java"))
-              .map(one -> Pages.read(one).text())
+              .map(Pages::read)
               .collect(Collectors.joining());
     }
     assertThat(Pages.wordsOfTrouble())

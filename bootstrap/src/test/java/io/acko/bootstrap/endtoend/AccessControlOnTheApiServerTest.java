@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -31,8 +32,8 @@ class AccessControlOnTheApiServerTest {
             roles: [reader]
       """;
 
-  // B108.
   @Test
+  @Tag("B108")
   void isSaidOnceAndCostsNeitherALoginNorASecretNorAWrite(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {

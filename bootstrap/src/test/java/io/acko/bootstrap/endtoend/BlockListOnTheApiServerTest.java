@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.Node;
@@ -31,8 +32,8 @@ class BlockListOnTheApiServerTest {
     return places;
   }
 
-  // F131.
   @Test
+  @Tag("F131")
   void whoIsOnAListedNodeLeavesItAndNobodyElseIsTouched(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane);

@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -24,8 +25,9 @@ import org.junit.jupiter.api.Test;
 class BreakerOnTheApiServerTest {
   private static final String NAME = "memory-3";
 
-  // F001.
   @Test
+  @Tag("F001")
+  @Tag("F002")
   void opensAtOnceOnAPermanentErrorAndClosesWithTheFix(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
@@ -78,7 +80,6 @@ class BreakerOnTheApiServerTest {
     assertThat(rig.events("PermanentError")).hasSize(1);
   }
 
-  // F002.
   private static void triesOnceEachTimeItIsForced(Rig rig, ControlPlane controlPlane)
       throws InterruptedException {
     for (int time = 1; time <= 2; time++) {
@@ -112,8 +113,11 @@ class BreakerOnTheApiServerTest {
     }
   }
 
-  // B082, F005.
   @Test
+  @Tag("B075")
+  @Tag("B076")
+  @Tag("B082")
+  @Tag("F005")
   void backsOffOpensAfterTenSurvivesARestartAndTriesAfterHalfAnHour(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {

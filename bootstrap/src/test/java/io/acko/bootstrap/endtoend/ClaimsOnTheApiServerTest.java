@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -23,8 +24,8 @@ class ClaimsOnTheApiServerTest {
   private static final String NAME = "kept";
   private static final int PODS = 3;
 
-  // F065.
   @Test
+  @Tag("F065")
   void claimsGrowInPlaceGoWithTheirPodAndWithTheirCluster(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
@@ -78,8 +79,8 @@ class ClaimsOnTheApiServerTest {
     }
   }
 
-  // F065.
   @Test
+  @Tag("F065")
   void aClassThatCannotGrowIsToldBeforeAnythingIsTouched(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, false)) {

@@ -10,7 +10,6 @@ import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.Acko;
-import io.acko.bootstrap.Readme;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -134,11 +133,19 @@ class CommandsOnTheApiServerTest {
   }
 
   @Test
-  void theCommandsOfTheReadmeWork(ControlPlane controlPlane) {
+  void everydayCommandsSucceedInSequence(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.apply(SAMPLE);
       rig.awaitPhase(NAME, "Completed");
-      for (String[] words : Readme.withACluster()) {
+      for (String command :
+          List.of(
+              "plan -f samples/memory-3.yaml",
+              "status memory-3",
+              "pause memory-3",
+              "resume memory-3",
+              "restart memory-3 --pod memory-3-0-1",
+              "force-reconcile memory-3")) {
+        String[] words = command.split(" ", -1);
         Acko.Result result = typed(rig, controlPlane, words);
         assertThat(result.code()).as("%s: %s", List.of(words), result.err()).isZero();
         assertThat(result.out()).as("%s", List.of(words)).isNotEmpty();

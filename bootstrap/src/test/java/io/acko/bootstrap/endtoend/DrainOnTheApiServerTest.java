@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import java.time.Duration;
@@ -16,6 +17,7 @@ class DrainOnTheApiServerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   @Test
+  @Tag("B001")
   void aSecondPodIsRefusedWhileTheFirstFillsAndLetGoOnceAllAreAtRest(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.slow(controlPlane);

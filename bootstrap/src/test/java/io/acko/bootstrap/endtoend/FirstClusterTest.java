@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -28,8 +29,9 @@ import org.junit.jupiter.api.Test;
 class FirstClusterTest {
   private static final int WRITES_TO_CREATE = 12;
 
-  // B074, F146.
   @Test
+  @Tag("B074")
+  @Tag("F146")
   void becomesReadyWithFewWritesAndThenCostsNone(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {

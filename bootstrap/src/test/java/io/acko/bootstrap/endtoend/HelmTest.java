@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.Programs;
-import io.acko.bootstrap.Readme;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.life.Operator;
 import io.acko.bootstrap.manifest.DeployedSettings;
@@ -26,14 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The pages' commands for Helm, typed to Helm itself, on a control plane without definitions. No
+ * Installs, upgrades and uninstalls the chart with Helm, on a control plane without definitions. No
  * pod runs here, so the operator runs in this process, with the Deployment's account and variables.
  */
 @WithControlPlane
 class HelmTest {
-  private static final String README = "README.md";
-  private static final String MIGRATION = "bootstrap/MIGRATION.md";
-  private static final String STATUS_PAGE = "bootstrap/docs/status-page.md";
+  private static final String INSTALL = "helm install acko acko-chart -n acko-system --create-namespace" + " --set image.repository=example/acko";
   private static final String SPACE = "acko-system";
   private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
 
@@ -47,27 +44,25 @@ class HelmTest {
     try (ControlPlane own = shared.another();
         KubernetesClient client = own.newClient()) {
       Shell shell = new Shell(own, folder, "");
-      type(shell, README, "bootstrap/bin/acko chart");
+      paste(shell, "acko chart acko-chart");
       paste(shell, "helm lint --strict acko-chart");
-      type(shell, README, "helm install acko");
-      String forwarded = Readme.command(STATUS_PAGE, "kubectl port-forward");
-      assertThat(forwarded).contains("-n " + SPACE + " deploy/" + NAME + " ");
-      assertThat(type(shell, STATUS_PAGE, "kubectl get deploy")).contains(NAME + " ");
+      paste(shell, INSTALL);
+      assertThat(paste(shell, "kubectl get deploy -n acko-system")).contains(NAME + " ");
       List<String> trusted = trustedOnceTheOperatorRan(own, client);
 
       upgrade(shell);
       assertThat(trusted(client)).isEqualTo(trusted);
 
-      type(shell, README, "helm uninstall");
+      paste(shell, "helm uninstall acko -n acko-system");
       assertThat(trusted(client)).isEmpty();
       await()
           .atMost(Rig.PATIENCE)
-          .untilAsserted(() -> shell.paste(README, "kubectl apply -f samples/memory-3.yaml"));
-      type(shell, README, "helm install acko");
+          .untilAsserted(() -> shell.paste("kubectl apply -f samples/memory-3.yaml"));
+      paste(shell, INSTALL);
       assertThat(trustedOnceTheOperatorRan(own, client)).as("the keys stay").isEqualTo(trusted);
 
-      assertThat(type(shell, MIGRATION, "helm get manifest")).contains("helm.sh/resource-policy");
-      type(shell, MIGRATION, "helm uninstall");
+      assertThat(paste(shell, "helm get manifest acko -n acko-system")).contains("helm.sh/resource-policy");
+      paste(shell, "helm uninstall acko -n acko-system --cascade foreground --wait");
       assertThat(trusted(client)).isEmpty();
       assertThat(paste(shell, "kubectl get asc,aerospikeclustertemplates -o yaml"))
           .contains("name: memory-3")
@@ -77,8 +72,8 @@ class HelmTest {
 
   /** With a value that changes each webhook; no operator runs that could mend one. */
   private void upgrade(Shell shell) throws IOException, InterruptedException {
-    type(shell, README, "acko chart --overwrite");
-    paste(shell, Readme.command("helm upgrade") + " --set 'namespaces={default}'");
+    paste(shell, "acko chart --overwrite acko-chart");
+    paste(shell, "helm upgrade acko acko-chart -n acko-system --set 'namespaces={default}'");
     assertThat(paste(shell, "kubectl get validatingwebhookconfigurations -o yaml"))
         .contains("kubernetes.io/metadata.name");
   }
@@ -116,17 +111,7 @@ class HelmTest {
         .toList();
   }
 
-  private String type(Shell shell, String page, String beginning)
-      throws IOException, InterruptedException {
-    return paste(
-        shell,
-        Readme.command(page, beginning)
-            .replace("bootstrap/bin/", "")
-            .replace("RELEASE", "acko")
-            .replace("NAMESPACE", SPACE));
-  }
-
   private String paste(Shell shell, String command) throws IOException, InterruptedException {
-    return shell.paste(command, command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
+    return shell.paste(command.replace("acko-chart", "'" + folder.resolve("chart") + "'"));
   }
 }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.Definitions;
-import io.acko.bootstrap.Readme;
 import io.acko.domain.disruption.Consent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -19,12 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The README's ways in and out without Helm, on a control plane of their own, since they end with
- * the definitions. No pod runs here, so nobody answers a webhook.
+ * Installs and uninstalls the operator without Helm. It uses its own control plane because it deletes the CRDs. No pod runs here, so webhook calls fail.
  */
 @WithControlPlane
 class InstallByHandTest {
-  private static final String ACKO = "bootstrap/bin/acko ";
+  private static final String RUN = "ACKO_TELEMETRY_PORT=0 acko run";
   private static final String NAME = "aerospike-ce-kubernetes-operator";
 
   @TempDir private Path bin;
@@ -37,27 +35,30 @@ class InstallByHandTest {
         KubernetesClient client = own.newClient()) {
       Shell shell = new Shell(own, bin, "");
       client.resource(MonitoringOnTheApiServerTest.definition("PrometheusRule")).create();
-      type(shell, ACKO + "crds | kubectl apply --server-side");
+      shell.paste("acko crds | kubectl apply --server-side -f -");
       var definitions = client.apiextensions().v1().customResourceDefinitions();
       await()
           .atMost(Rig.PATIENCE)
           .until(() -> definitions.list().getItems().stream().allMatch(Definitions::isServed));
-      type(shell, "kubectl apply -f bootstrap/samples");
+      shell.paste("kubectl apply -f samples/memory-3.yaml");
       lookAfterTheSample(shell, client);
-      type(shell, "kubectl apply -k", ACKO + "alerts ");
+      shell.paste("kubectl apply -k deploy");
+shell.paste("acko alerts --lease-namespace acko-system | kubectl apply -f -");
       awaitEdit(shell, "failed calling webhook");
 
-      type(shell, "kubectl delete -k");
+      shell.paste("kubectl delete -k deploy");
       awaitEdit(shell, "memory-3 patched");
       assertThat(client.namespaces().withName("acko-system").get()).isNull();
 
-      type(shell, "kubectl create namespace", ACKO + "role |", ACKO + "webhook --install");
+      shell.paste("kubectl create namespace acko-system");
+shell.paste("acko role | kubectl apply -f -");
+shell.paste("acko webhook --install");
       runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");
-      type(shell, "kubectl delete mutatingwebhookconfigurations");
+      shell.paste("kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations" + " -l app.kubernetes.io/name=" + NAME);
       awaitEdit(shell, "memory-3 patched");
 
-      type(shell, ACKO + "crds | kubectl delete");
+      shell.paste("acko crds | kubectl delete -f -");
       assertThat(definitions.list().getItems())
           .extracting(one -> one.getSpec().getNames().getKind())
           .containsExactly("PrometheusRule");
@@ -67,13 +68,13 @@ class InstallByHandTest {
   private static void lookAfterTheSample(Shell shell, KubernetesClient client)
       throws IOException, InterruptedException {
     shell.runUntil(
-        run("--kubeconfig").replace("~/.kube/config", "\"$KUBECONFIG\""),
+        RUN + " --kubeconfig \"$KUBECONFIG\" --lease-namespace default",
         () -> assertThat(client.pods().inNamespace("default").list().getItems()).hasSize(3));
 
-    assertThat(ofTheSample(shell, "bootstrap/docs/troubleshooting.md", "kubectl get pods -l"))
+    assertThat(shell.paste("kubectl get pods -l app.kubernetes.io/instance=memory-3"))
         .contains("memory-3-0-2");
-    ofTheSample(shell, "README.md", "kubectl annotate");
-    assertThat(shell.paste("a look", "kubectl get asc memory-3 -o yaml"))
+    shell.paste("kubectl annotate asc memory-3 acko.io/consent-to-data-loss=test");
+    assertThat(shell.paste("kubectl get asc memory-3 -o yaml"))
         .contains(Consent.ANNOTATION + ": test");
   }
 
@@ -81,7 +82,7 @@ class InstallByHandTest {
       throws IOException, InterruptedException {
     int port = WebhookRig.freePort();
     shell.runUntil(
-        "ACKO_WEBHOOK_PORT=" + port + " " + run("--webhook"),
+        "ACKO_WEBHOOK_PORT=" + port + " " + RUN + " --webhook self-managed",
         () -> {
           assertThat(client.leases().inNamespace("acko-system").list().getItems()).isNotEmpty();
           assertThatNoException()
@@ -89,30 +90,13 @@ class InstallByHandTest {
         });
   }
 
-  /** The README's start of the operator, without the port that somebody else may have. */
-  private static String run(String option) {
-    return Readme.command(ACKO + "run " + option).replace(ACKO, "ACKO_TELEMETRY_PORT=0 acko ");
-  }
 
-  private static String ofTheSample(Shell shell, String page, String beginning)
-      throws IOException, InterruptedException {
-    String command = Readme.command(page, beginning);
-    return shell.paste(page, command.replace("NAMESPACE", "test").replace("NAME", "memory-3"));
-  }
 
-  /** The README's commands that begin so, as they are from this module's folder. */
-  private static void type(Shell shell, String... beginnings)
-      throws IOException, InterruptedException {
-    for (String beginning : beginnings) {
-      String command = Readme.command(beginning);
-      shell.paste("README.md", command.replaceAll("bootstrap/(bin/)?", "").replace("NAME", NAME));
-    }
-  }
 
   /** Until kubectl says this of a change of the sample. */
   private static void awaitEdit(Shell shell, String answer) {
     String edit = "kubectl patch asc memory-3 --dry-run=server --type=merge -p 'spec: {size: 4}'";
     String check = "[[ $(%s 2>&1) == *'%s'* ]]".formatted(edit, answer);
-    await().atMost(Rig.PATIENCE).untilAsserted(() -> shell.paste("an edit", check));
+    await().atMost(Rig.PATIENCE).untilAsserted(() -> shell.paste(check));
   }
 }

@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.server.ServerBehaviour;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class ManyClustersTest {
   private static final int CLUSTERS = 40;
 
-  // F152.
   @Test
+  @Tag("F152")
   void holdsNobodyUpForOneWhoseServersAreMute(ControlPlane controlPlane) throws IOException {
     String sample =
         Files.readString(Path.of("samples/memory-3.yaml"))

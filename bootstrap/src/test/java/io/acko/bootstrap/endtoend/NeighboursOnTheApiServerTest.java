@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -27,8 +28,9 @@ class NeighboursOnTheApiServerTest {
       PeersCluster.of("demo-0", 2, Trait.CLAIM, Trait.POD_SERVICES);
   private static final PeersCluster ENDS_ALIKE = PeersCluster.of("x-demo", 2, Trait.CLAIM);
 
-  // F048, B137.
   @Test
+  @Tag("B137")
+  @Tag("F048")
   void noneTouchesAnothersObjectsAlsoWhenOneIsChangedAndOneGoes(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         ScratchNamespace other = ScratchNamespace.create(rig.client, "acko-other")) {

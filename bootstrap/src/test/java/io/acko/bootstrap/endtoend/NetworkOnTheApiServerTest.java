@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -210,7 +211,8 @@ class NetworkOnTheApiServerTest {
   }
 
   @Test
-  void anAddressThatIsUnknownIsWaitedForAndToldB100(ControlPlane controlPlane) {
+  @Tag("B100")
+  void anAddressThatIsUnknownIsWaitedForAndTold(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(yaml(1, "aerospikeNetworkPolicy: {accessType: configuredIP}"));
       rig.awaitStatus(

@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane
 class PodSecurityOnTheApiServerTest {
 
-  // F086.
   @Test
+  @Tag("F086")
   void podsAreAdmittedAsTheyAreUnderBaselineAndUnderRestrictedOnceTheyHaveAUser(
       ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {

@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -25,8 +26,10 @@ class PrintedRoleTest {
           _ -> Optional.empty(),
           image -> !image.equals(NO_IMAGE));
 
-  // B172, B173: the API server enforces permission for owner references.
+  // The API server enforces permission for owner references.
   @Test
+  @Tag("B172")
+  @Tag("B173")
   void aClusterBecomesReadyAndIsDeletedAndNothingIsForbidden(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       List<AuditEntry> asked =
@@ -48,7 +51,9 @@ class PrintedRoleTest {
    * made here: to running servers, to pods that serve, to one that does not come up, and to racks.
    */
   @Test
-  void whateverIsDoneToARunningClusterIsGrantedToItsEndF015(ControlPlane controlPlane) {
+  @Tag("F015")
+  @Tag("F160")
+  void whateverIsDoneToARunningClusterIsGrantedToItsEnd(ControlPlane controlPlane) {
     try (Rig rig = Rig.measured(controlPlane, HOOKS)) {
       List<AuditEntry> asked =
           underThePrintedRole(

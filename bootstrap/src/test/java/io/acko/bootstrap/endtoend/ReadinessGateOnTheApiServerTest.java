@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -37,8 +38,8 @@ class ReadinessGateOnTheApiServerTest {
         .anyMatch("True"::equals);
   }
 
-  // F116.
   @Test
+  @Tag("F116")
   void podsBecomeReadyByTheOperatorsWordAndAnIdleClusterCostsNoWrite(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
@@ -56,8 +57,9 @@ class ReadinessGateOnTheApiServerTest {
     }
   }
 
-  /** F010: switching it on reaches every pod, one after the other, and none waits for ever. */
+  /** Switching it on reaches every pod, one after the other, and none waits for ever. */
   @Test
+  @Tag("F010")
   void aGateThatIsSwitchedOnRollsThroughTheClusterWhileClientsWrite(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane);
@@ -73,8 +75,9 @@ class ReadinessGateOnTheApiServerTest {
     }
   }
 
-  /** F117: whoever comes back is not to wait until somebody resumes. */
+  /** Whoever comes back is not to wait until somebody resumes. */
   @Test
+  @Tag("F117")
   void aPodThatComesBackIsReadyWhileTheClusterIsPausedAndWhileTheBreakerIsOpen(
       ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {

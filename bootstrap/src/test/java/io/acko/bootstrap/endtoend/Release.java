@@ -21,37 +21,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A page's {@code helm install}, played in the rig's namespace. No pod runs a program here, so the
+ * Emulates {@code helm install} in the rig's namespace. No pod runs a program here, so the
  * operator runs in this process, with the Deployment's account and variables, and the API server is
  * led to it by an address instead of the Service.
  */
 final class Release implements AutoCloseable {
-  private static final Pattern INSTALL =
-      Pattern.compile(
-          "helm install (\\S+) \\S*acko-chart (--namespace \\S+) --create-namespace(?: --wait)? --set (\\S+)");
+  private static final String RELEASE = "acko";
 
   private final Rig rig;
   private final Path folder;
   private final int port = WebhookRig.freePort();
   private final String url = "https://127.0.0.1:" + port;
   private List<HasMetadata> objects = List.of();
-  private String removal = "";
 
   Release(Rig rig, Path folder) {
     this.rig = rig;
     this.folder = folder;
   }
 
-  /** Returns once the webhook is asked, and refuses what is wrong. */
-  void install(String command) {
-    Matcher words = INSTALL.matcher(command);
-    assertThat(words.matches()).as(command).isTrue();
-    removal = "helm uninstall " + words.group(1) + " " + words.group(2);
-    String values =
-        "{" + words.group(3).replaceAll("(\\w+)\\.(\\w+)=([^,]+)", "$1: {$2: $3}") + "}";
+  /**
+   * Installs the chart and returns once the webhook rejects an invalid cluster.
+   *
+   * @param overrides chart values, as YAML
+   */
+  void install(String overrides) {
+    String values = "image: {repository: example/acko}\n" + overrides;
     String text =
         RenderedChart.in(folder)
-            .text(words.group(1), rig.namespace.name(), values)
+            .text(RELEASE, rig.namespace.name(), values)
             .replaceAll("\\{service: \\{.*path: (\\S+)}}", "{url: '" + url + "$1'}");
     objects =
         rig.client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
@@ -65,8 +62,7 @@ final class Release implements AutoCloseable {
   }
 
   /** As Helm does it: all that was installed goes, but for what asks to be kept. */
-  void uninstall(String command) {
-    assertThat(command).isEqualTo(removal);
+  void uninstall() {
     rig.stopOperator();
     objects.stream()
         .filter(

@@ -7,7 +7,6 @@ import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.bootstrap.Readme;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart with its webhook, installed and uninstalled as the README says. */
+/** The chart with its webhook, installed and uninstalled. */
 @WithControlPlane
 class ReleaseOnTheApiServerTest {
   private static final int FORBIDDEN = 403;
@@ -27,13 +26,13 @@ class ReleaseOnTheApiServerTest {
   @TempDir private Path folder;
 
   @Test
-  void theSampleBecomesReadyUnderTheReadmesReleaseAndOutlivesIt(ControlPlane controlPlane) {
+  void theSampleBecomesReadyUnderTheReleaseAndOutlivesIt(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Release release = new Release(rig, folder)) {
       rig.stopOperator();
       AuditLog.Mark begin = controlPlane.auditLog().mark();
 
-      release.install(Readme.helmInstall());
+      release.install("");
       rig.apply(Path.of("samples/memory-3.yaml"));
 
       rig.awaitStatus(
@@ -54,14 +53,14 @@ class ReleaseOnTheApiServerTest {
     try (Rig rig = new Rig(controlPlane);
         Release release = new Release(rig, folder)) {
       rig.stopOperator();
-      release.install(Readme.helmInstall());
-      release.uninstall(Readme.command("helm uninstall "));
+      release.install("");
+      release.uninstall();
       var secrets = rig.client.secrets().inNamespace(rig.namespace.name());
       var own = secrets.withName(release.name() + "-webhook-keys");
       Secret issued = secrets.resource(issued(own.require())).create();
       own.delete();
 
-      release.install(Readme.helmInstall() + ",webhook.existingSecret=issued");
+      release.install("webhook: {existingSecret: issued}");
 
       assertThat(trusted(rig, release)).containsOnly(issued.getData().get("ca.crt"));
       assertThat(secrets.list().getItems()).containsExactly(issued);
@@ -91,7 +90,7 @@ class ReleaseOnTheApiServerTest {
     Map<String, String> before = Identities.of(rig, rig.namespace.name());
     before.keySet().removeIf(object -> !object.contains("memory-3"));
 
-    release.uninstall(Readme.command("helm uninstall "));
+    release.uninstall();
 
     assertThat(CustomResourceDefinitions.all())
         .allMatch(one -> !rig.client.resource(one.parsed()).require().isMarkedForDeletion());

@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -22,8 +23,8 @@ class RollingRestartTest {
   private static final Duration OWN_DELAY = Duration.ofSeconds(2);
   private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
 
-  // B115.
   @Test
+  @Tag("B115")
   void takesOneAfterTheOtherAndNoAcknowledgedRecord(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());

@@ -50,14 +50,14 @@ final class Shell {
   }
 
   /** Every command of the block has to end well; gives what they printed. */
-  String paste(String page, String block) throws IOException, InterruptedException {
+  String paste(String block) throws IOException, InterruptedException {
     Path told = Files.createTempFile(bin, "told", ".txt");
     Process process = start(block, told);
     boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
     process.destroyForcibly();
     String text = Files.readString(told);
-    assertThat(ended).as("%s does not end: %s", page, text).isTrue();
-    assertThat(process.exitValue()).as("%s: %s", page, text).isZero();
+    assertThat(ended).as("%s does not end: %s", block, text).isTrue();
+    assertThat(process.exitValue()).as("%s: %s", block, text).isZero();
     return text;
   }
 

@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -26,7 +27,9 @@ class StorageOnTheApiServerTest {
   private static final int SIZE = 3;
 
   @Test
-  void newVolumesAreEmptiedOnceAndPodsThatAreMadeAnewKeepTheirRecordsF060F063(
+  @Tag("F060")
+  @Tag("F063")
+  void newVolumesAreEmptiedOnceAndPodsThatAreMadeAnewKeepTheirRecords(
       ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         ClaimStates states = new ClaimStates(rig)) {
@@ -60,7 +63,9 @@ class StorageOnTheApiServerTest {
   }
 
   @Test
-  void aClaimThatAnEarlierPodLeftIsEmptiedForTheOneThatAPersonNamesF062B026(
+  @Tag("B026")
+  @Tag("F062")
+  void aClaimThatAnEarlierPodLeftIsEmptiedForTheOneThatAPersonNames(
       ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         ClaimStates states = new ClaimStates(rig)) {

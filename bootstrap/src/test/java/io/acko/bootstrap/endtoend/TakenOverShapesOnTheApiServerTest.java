@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -34,8 +35,9 @@ class TakenOverShapesOnTheApiServerTest {
   private static final List<PeersCluster> ALL =
       List.of(RACKED, KEPT, TEMPLATED, SINGLE, PAUSED, MIDWAY);
 
-  // B117, F100.
   @Test
+  @Tag("B117")
+  @Tag("F100")
   void nothingIsRestartedOrDeletedButWhatThePeerHadBegunIsFinished(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {

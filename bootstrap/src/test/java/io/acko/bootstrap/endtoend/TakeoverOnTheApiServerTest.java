@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -33,9 +34,9 @@ class TakeoverOnTheApiServerTest {
         PeersCluster.of("claimed", 3, Trait.CLAIM));
   }
 
-  // B117.
   @ParameterizedTest
   @MethodSource("shapes")
+  @Tag("B117")
   void restartsAndDeletesNothingAndTheNextChangeTakesOnePodAfterTheOther(
       PeersCluster peers, ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none())) {

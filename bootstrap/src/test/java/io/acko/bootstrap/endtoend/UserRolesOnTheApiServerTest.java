@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.Wiring;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class UserRolesOnTheApiServerTest {
 
   @Test
-  void whoEditsANamespaceEditsItsClustersAndNobodysTemplatesF169(ControlPlane controlPlane) {
+  @Tag("F169")
+  void whoEditsANamespaceEditsItsClustersAndNobodysTemplates(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       String name = rig.namespace.name();
       String role = Wiring.run("role", "--lease-namespace", name, "--webhook-name", name);

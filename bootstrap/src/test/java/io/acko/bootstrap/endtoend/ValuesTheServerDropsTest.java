@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -34,8 +35,8 @@ class ValuesTheServerDropsTest {
                 {initialDelaySeconds: 0, timeoutSeconds: 0, tcpSocket: {port: 80}}
       """;
 
-  // B124.
   @Test
+  @Tag("B124")
   void completesAndWritesNothingMore(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {

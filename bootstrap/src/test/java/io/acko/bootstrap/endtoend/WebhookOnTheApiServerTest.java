@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static io.acko.bootstrap.endtoend.WebhookRig.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -170,8 +171,8 @@ class WebhookOnTheApiServerTest {
    * The operator lives in the past, so that what it issues is good in the API server's present
    * through the whole rotation.
    */
-  // B094.
   @Test
+  @Tag("B094")
   void aRotationDuringAThousandRequestsFailsNone(ControlPlane controlPlane) throws Exception {
     try (WebhookRig rig = new WebhookRig(controlPlane, Duration.ofDays(-250))) {
       rig.install();

@@ -2,6 +2,7 @@ package io.acko.bootstrap.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.ClusterWatch;
 import io.acko.adapters.kubernetes.DirtyListener;
 import io.acko.adapters.webhook.WebhookServer;
@@ -68,7 +69,9 @@ class ProcessHealthTest {
 
   /** Nobody leads here, nor ever did: what counts is that the caches are full. */
   @Test
-  void whoDoesNotLeadIsReadyAllTheSameB131() {
+  @Tag("B131")
+  @Tag("F167")
+  void whoDoesNotLeadIsReadyAllTheSame() {
     try (VirtualThreadExecution idle = idle()) {
       assertThat(health(new Watch(true, NOTHING), idle).unreadiness()).isEmpty();
       assertThat(health(new Watch(false, NOTHING), idle).unreadiness()).isPresent();

@@ -2,6 +2,7 @@ package io.acko.bootstrap.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.settings.OperatorSettings;
 import io.acko.bootstrap.settings.Setting;
@@ -116,6 +117,7 @@ class ChartTest {
   }
 
   @Test
+  @Tag("F160")
   void rightsWebhookAndDefinitionsAreThoseThatTheCommandsPrint() {
     assertThat(objects("{}"))
         .containsAll(parsed(Wiring.run("role", "--lease-namespace", "ops", "--webhook-name", NAME)))
@@ -125,7 +127,8 @@ class ChartTest {
   }
 
   @Test
-  void templatesAreReviewedAndCompletedLikeClustersF161() {
+  @Tag("F161")
+  void templatesAreReviewedAndCompletedLikeClusters() {
     for (String kind : List.of("Mutating", "Validating")) {
       assertThat(objects("{}"))
           .filteredOn(one -> one.getKind().equals(kind + "WebhookConfiguration"))
@@ -139,7 +142,8 @@ class ChartTest {
 
   /** A hook is no part of the release: it is written over at each upgrade and stays at the end. */
   @Test
-  void nothingIsMadeByAHookF164() {
+  @Tag("F164")
+  void nothingIsMadeByAHook() {
     assertThat(chart.text("acko", "ops", "cluster: {enabled: true, spec: {size: 1}}"))
         .doesNotContain("helm.sh/hook", "kind: AerospikeClusterTemplate");
   }
@@ -148,14 +152,16 @@ class ChartTest {
    * As distributions write theirs: v1.33.1-eks-abc. Without the last part such would be too old.
    */
   @Test
-  void aKubernetesWithAWordBehindItsVersionIsNotTurnedAwayB119() {
+  @Tag("B119")
+  void aKubernetesWithAWordBehindItsVersionIsNotTurnedAway() {
     assertThat(Chart.files().get("Chart.yaml"))
         .containsPattern("kubeVersion: \">=1\\.\\d+\\.0-0\"");
   }
 
   /** Alpha and beta versions go; only the project's own is one. */
   @Test
-  void nothingIsAskedForInAVersionThatMayGoB118() {
+  @Tag("B118")
+  void nothingIsAskedForInAVersionThatMayGo() {
     assertThat(
             Stream.concat(
                 objects("serviceMonitor: {enabled: true}").stream().map(HasMetadata::getApiVersion),
@@ -168,14 +174,15 @@ class ChartTest {
 
   /** The peer's limit was too small for its caches, and its warning began at the limit itself. */
   @Test
-  void memoryFollowsTheLimitAndTheWarningIsAShareOfItF165() throws IOException {
+  @Tag("F165")
+  void memoryFollowsTheLimitAndTheWarningIsAShareOfIt() throws IOException {
     assertThat(Files.readString(Path.of("bin/jvm.options"))).contains("-XX:MaxRAMPercentage");
     assertThat(Chart.files().get("manifest/alerts.yaml"))
         .containsPattern("used_bytes\\{[^/]+\\s+/ [^>]+max_bytes\\{[^>]+> 0\\.\\d");
   }
 
-  // F166.
   @Test
+  @Tag("F166")
   void whereOnlySomeNamespacesAreWatchedTheRoleIsBoundInThoseAlone() {
     List<HasMetadata> objects = objects("namespaces: [one, two]");
 
@@ -252,6 +259,7 @@ class ChartTest {
   }
 
   @Test
+  @Tag("F166")
   void whateverElseCanBeSetIsAValueTooAndIsReadByTheOperator() {
     Set<Setting> others =
         EnumSet.complementOf(
@@ -351,8 +359,9 @@ class ChartTest {
         .containsExactly("issued");
   }
 
-  // F162: the peer's binary needed a certificate whatever this said.
+  // The peer's binary needed a certificate whatever this said.
   @Test
+  @Tag("F162")
   void withoutAWebhookNothingOfItIsThereAndTheOperatorDoesNotListen() {
     List<HasMetadata> objects = objects("webhook: {enabled: false}");
 
@@ -383,8 +392,9 @@ class ChartTest {
     return Rights.of(objects(values));
   }
 
-  // F162: the peer's chart changed the Service alone.
+  // The peer's chart changed the Service alone.
   @Test
+  @Tag("F162")
   void thePortOfTheWebhookIsTheSameWhereverItStands() {
     List<HasMetadata> objects = objects("webhook: {port: 9555}");
 
@@ -397,8 +407,9 @@ class ChartTest {
         .hasSize(1);
   }
 
-  // F163: the peer's policies cut the operator off from the servers.
+  // The peer's policies cut the operator off from the servers.
   @Test
+  @Tag("F163")
   void aNetworkPolicyHoldsNothingBackOnTheWayOutAndLetsProbesScrapesAndReviewsIn() {
     assertThat(objects("networkPolicy: {enabled: true}"))
         .filteredOn(one -> one.getKind().equals("NetworkPolicy"))
@@ -411,8 +422,8 @@ class ChartTest {
   }
 
   /** The definitions are templates of the chart, so that an upgrade brings the newer ones. */
-  // B120.
   @Test
+  @Tag("B120")
   void whatHoldsRecordsStaysWhenTheReleaseIsTakenAway() {
     assertThat(objects("cluster: {enabled: true, spec: {size: 1}}"))
         .filteredOn(

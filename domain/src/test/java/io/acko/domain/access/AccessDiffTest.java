@@ -2,6 +2,7 @@ package io.acko.domain.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -64,8 +65,9 @@ class AccessDiffTest {
     }
   }
 
-  // B112, F083.
   @RepeatedTest(20)
+  @Tag("B112")
+  @Tag("F083")
   void theEndIsWhatIsWanted(RepetitionInfo repetition) {
     for (World world : worlds(repetition)) {
       ObservedAccess end = world.states().getLast();
@@ -149,8 +151,8 @@ class AccessDiffTest {
     assertThat(model.state().rolesOf("admin")).containsExactly("read");
   }
 
-  // B113.
   @Test
+  @Tag("B113")
   void aUserWithoutAPasswordIsLeftOutAndHoldsUpNobody() {
     WantedAccess wanted =
         WantedAccess.of(

@@ -2,6 +2,7 @@ package io.acko.domain.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -35,8 +36,9 @@ class AccessRulesTest {
     return one;
   }
 
-  // B114: the second namespace is one that only a rack has.
+  // The second namespace is one that only a rack has.
   @Test
+  @Tag("B114")
   void aGoodWishIsLetPass() {
     AccessRules rules =
         judge(

@@ -2,6 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class AnyDocumentTest {
   private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
 
-  // B052.
   @Test
+  @Tag("B052")
   void noDocumentIsTooBadToBeJudged() {
     Random random = new Random(SEED);
     RandomDocuments documents = new RandomDocuments(random);

@@ -2,6 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.cluster.ClusterKey;
@@ -58,12 +59,13 @@ class DefaultingTest {
         "TEMPLATE | {scheduling: {podAntiAffinityLevel: none}} | {scheduling: {podAntiAffinityLevel: none}}",
         "TEMPLATE | {monitoring: {enabled: true}} | {monitoring: {enabled: true}}",
       })
+  @Tag("F129")
   void fillsInWhatMustNotChangeByItself(ResourceKind kind, String given, String completed) {
     assertThat(Defaulting.complete(create(kind, given))).isEqualTo(object(completed));
   }
 
-  // B098.
   @Test
+  @Tag("B098")
   void thePatchSaysOnlyWhatIsMissing() {
     AdmissionRequest request =
         create(ResourceKind.CLUSTER, "{monitoring: {enabled: true, exporterImage: x}}");
@@ -139,8 +141,9 @@ class DefaultingTest {
                     : completed.get(one.getKey()).equals(Optional.of(one.getValue())));
   }
 
-  /** F092: the effective spec has the template's values before and after. */
+  /** The effective spec has the template's values before and after. */
   @Test
+  @Tag("F092")
   void noDefaultBeatsATemplate() {
     MapValue template =
         Doc.of(

@@ -2,6 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.admission.check.Rules;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.admission.rule.Rule;
@@ -33,9 +34,15 @@ class EveryRuleTest {
     return Rules.ALL.stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
   }
 
-  // B040, B056, B059, B060, B061, F066, F067.
   @ParameterizedTest
   @MethodSource("examples")
+  @Tag("B040")
+  @Tag("B056")
+  @Tag("B059")
+  @Tag("B060")
+  @Tag("B061")
+  @Tag("F066")
+  @Tag("F067")
   void itsExamplesShowWhatItFinds(Example example) {
     List<Finding> its =
         findings(example).stream().filter(one -> one.rule().equals(example.rule())).toList();

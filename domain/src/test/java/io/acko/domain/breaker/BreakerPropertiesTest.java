@@ -2,6 +2,7 @@ package io.acko.domain.breaker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
@@ -72,8 +73,10 @@ class BreakerPropertiesTest {
     breaker = after;
   }
 
-  // B082, B083, F001.
   @RepeatedTest(50)
+  @Tag("B082")
+  @Tag("B083")
+  @Tag("F001")
   void neverStaysOpenOnceTheCauseIsGone(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
     BreakerPolicy policy = policy();

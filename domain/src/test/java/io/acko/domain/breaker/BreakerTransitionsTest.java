@@ -3,6 +3,7 @@ package io.acko.domain.breaker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.breaker.BreakerEvent.ClosedAgain;
 import io.acko.domain.breaker.BreakerEvent.Failed;
 import io.acko.domain.breaker.BreakerEvent.Opened;
@@ -116,9 +117,9 @@ class BreakerTransitionsTest {
             List.of(ClosedAgain.class)));
   }
 
-  // F003.
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
+  @Tag("F003")
   void goesWhereTheTableSays(
       String name, Breaker from, Input input, String expected, List<Class<?>> events) {
     Transition transition = input.apply(from);

@@ -2,6 +2,7 @@ package io.acko.domain.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,9 +33,9 @@ class QuantityTest {
     assertThat(Quantity.same(one, other == null ? "" : other)).isFalse();
   }
 
-  // F008.
   @ParameterizedTest
   @ValueSource(strings = {"", "ten", "1 Gi", "Gi", "1GiB", "0x10", "1e", "--1", "1.2.3", "1i"})
+  @Tag("F008")
   void readsNoNonsense(String text) {
     assertThat(Quantity.parse(text)).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -34,7 +35,9 @@ class KnownFaultsOfNetworksTest {
 
   /** Not every Kubernetes calls its domain cluster.local. */
   @Test
-  void podsFindOneAnotherInEveryDomainB102() {
+  @Tag("B102")
+  @Tag("F126")
+  void podsFindOneAnotherInEveryDomain() {
     assertThat(bodies(Clusters.spec(3), ObjectKind.CONFIG_MAP))
         .extracting(map -> map.map("data").text("aerospike.conf").orElse(""))
         .hasSize(1)
@@ -46,7 +49,8 @@ class KnownFaultsOfNetworksTest {
   }
 
   @Test
-  void noPortIsNamedOnWhichNoServerListensF128() {
+  @Tag("F128")
+  void noPortIsNamedOnWhichNoServerListens() {
     List<MapValue> ports =
         pod(Clusters.spec(3)).list("containers").maps().getFirst().list("ports").maps();
     assertThat(ports)
@@ -59,7 +63,8 @@ class KnownFaultsOfNetworksTest {
 
   /** Two pods of one cluster want the same ports of their host. */
   @Test
-  void onTheNetworkOfItsHostAPodIsAloneOrItIsToldF129() {
+  @Tag("F129")
+  void onTheNetworkOfItsHostAPodIsAloneOrItIsTold() {
     assertThat(Json.print(pod(with("{podSpec: {hostNetwork: true, multiPodPerHost: false}}"))))
         .contains("podAntiAffinity", "ClusterFirstWithHostNet");
     ClusterSpec shared = with("{podSpec: {hostNetwork: true, multiPodPerHost: true}}");

@@ -3,6 +3,7 @@ package io.acko.domain.concern;
 import static io.acko.domain.concern.Shrinking.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -45,7 +46,8 @@ class KnownFaultsOfRacksTest {
 
   /** Clients leave during the sleep; what is left of the grace is for the server to write down. */
   @Test
-  void theGraceIsLongEnoughForTheSleepBeforeTheEndAndAShortOneIsToldF028() {
+  @Tag("F028")
+  void theGraceIsLongEnoughForTheSleepBeforeTheEndAndAShortOneIsTold() {
     MapValue pod = templates(Clusters.spec(3)).getFirst().map("spec");
     MapValue server = pod.list("containers").maps().getFirst();
     String sleep =
@@ -57,7 +59,8 @@ class KnownFaultsOfRacksTest {
   }
 
   @Test
-  void noRackIsWithoutPodsUnlessThereAreMoreRacksThanPodsWhichIsToldF049() {
+  @Tag("F049")
+  void noRackIsWithoutPodsUnlessThereAreMoreRacksThanPodsWhichIsTold() {
     String racks = "{rackConfig: {racks: [{id: 1}, {id: 2}, {id: 3}]}}";
     for (int size = 3; size <= 8; size++) {
       assertThat(spec(size, racks).rackSizes()).allMatch(pods -> pods > 0);
@@ -69,12 +72,14 @@ class KnownFaultsOfRacksTest {
   /** The peer takes the percentage of the pods that are being removed. */
   @ParameterizedTest
   @CsvSource({"50%, 4, 2", "50%, 5, 2", "100%, 3, 3", "34%, 3, 1", "2, 5, 2"})
-  void aPercentageIsOneOfTheRackF050(String share, int rack, int pods) {
+  @Tag("F050")
+  void aPercentageIsOneOfTheRack(String share, int rack, int pods) {
     assertThat(PodShare.read(Optional.of(Value.of(share))).orElseThrow().of(rack)).isEqualTo(pods);
   }
 
   @Test
-  void aPercentageOfTheRackIsRestartedAtOnceOnlyAsFarAsCopiesAllowF050() {
+  @Tag("F050")
+  void aPercentageOfTheRackIsRestartedAtOnceOnlyAsFarAsCopiesAllow() {
     ClusterSpec half =
         SmallWorld.withCopies(
             spec(6, "{rackConfig: {racks: [{id: 1}], rollingUpdateBatchSize: 50%}}"), 3);
@@ -105,7 +110,8 @@ class KnownFaultsOfRacksTest {
    * name it bears and not to whoever selects it.
    */
   @Test
-  void aPodIsOfTheSetWhoseNameItBearsThoughAllSelectItF051() {
+  @Tag("F051")
+  void aPodIsOfTheSetWhoseNameItBearsThoughAllSelectIt() {
     SmallWorld world = SmallWorld.calm(spec(4, "{rackConfig: {racks: [{id: 1}, {id: 11}]}}"));
     Formation formation = Formation.of(world.view());
     for (String pod : List.of("demo-1-0", "demo-1-1", "demo-11-0", "demo-11-1")) {
@@ -117,9 +123,10 @@ class KnownFaultsOfRacksTest {
         .containsExactlyInAnyOrder("1", "11");
   }
 
-  // B063.
   @Test
-  void thatRacksHoldNoReplicasIsToldAndNoServerIsGivenARackF052() {
+  @Tag("B063")
+  @Tag("F052")
+  void thatRacksHoldNoReplicasIsToldAndNoServerIsGivenARack() {
     ClusterSpec aware = spec(4, "{rackConfig: {namespaces: [test], racks: [{id: 1}, {id: 2}]}}");
     assertThat(told(aware)).contains("racks-hold-no-replicas");
     assertThat(SmallWorld.fresh(aware).view().objects().values())
@@ -130,7 +137,8 @@ class KnownFaultsOfRacksTest {
   }
 
   @Test
-  void aRacksPlacementAndTheUsersAffinityBothHoldAndSoDoesOnePodPerHostF053() {
+  @Tag("F053")
+  void aRacksPlacementAndTheUsersAffinityBothHoldAndSoDoesOnePodPerHost() {
     String wish =
         "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:"
             + " [{matchExpressions: [{key: disk, operator: Exists}]}]}}}";
@@ -153,7 +161,8 @@ class KnownFaultsOfRacksTest {
 
   /** What no webhook saw, as through the scale subresource. */
   @Test
-  void aSizeBelowTheCopiesTakesNoPodAndKeepsNoClusterFromGoingF054() {
+  @Tag("F054")
+  void aSizeBelowTheCopiesTakesNoPodAndKeepsNoClusterFromGoing() {
     ClusterSpec three = SmallWorld.withCopies(Clusters.spec(3), 3);
     ClusterSpec two = SmallWorld.withCopies(Clusters.spec(2), 3);
     SmallWorld world = threeCopies(SmallWorld.calm(three)).wantingOnly(two);

@@ -2,6 +2,7 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -71,7 +72,8 @@ class KnownFaultsOfViewsTest {
 
   /** Deleted in an old view, and made anew under its name since. */
   @Test
-  void aViewInWhichTheClusterGoesTakesNothingButItsOwnFinalizerB136() {
+  @Tag("B136")
+  void aViewInWhichTheClusterGoesTakesNothingButItsOwnFinalizer() {
     ObservedCluster view = SmallWorld.calm(3).view();
     assertThat(goingPlan(view).steps())
         .singleElement()
@@ -85,7 +87,9 @@ class KnownFaultsOfViewsTest {
   }
 
   @Test
-  void whatAnEarlierClusterOfTheNameHadIsNeitherTakenNorChangedB136B139() {
+  @Tag("B136")
+  @Tag("B139")
+  void whatAnEarlierClusterOfTheNameHadIsNeitherTakenNorChanged() {
     ObservedCluster view = ofAnother(SmallWorld.calm(3).view());
     assertThat(plan(view).steps())
         .isNotEmpty()
@@ -100,7 +104,8 @@ class KnownFaultsOfViewsTest {
 
   /** Kubernetes keeps claims unless a set says otherwise, which then holds for a shrink, too. */
   @Test
-  void noSetLeavesItsClaimsToBeDeletedB137() {
+  @Tag("B137")
+  void noSetLeavesItsClaimsToBeDeleted() {
     MapValue volume =
         Doc.of(
             "{storage: {volumes: [{name: d, cascadeDelete: true, source: {persistentVolume:"
@@ -120,7 +125,8 @@ class KnownFaultsOfViewsTest {
 
   /** One pass writes the whole status, so what an earlier one told is carried on and not wiped. */
   @Test
-  void whatWasToldOfAPodOutlivesTheStatusOfLaterPassesB145() {
+  @Tag("B145")
+  void whatWasToldOfAPodOutlivesTheStatusOfLaterPasses() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(SmallWorld.changed(world.spec()));
     world.pass();
@@ -140,7 +146,8 @@ class KnownFaultsOfViewsTest {
 
   /** The wish of a pass is what it saw at its beginning; a status that was written changes none. */
   @Test
-  void aStatusThatIsWrittenInBetweenChangesNothingThatIsWantedF031() {
+  @Tag("F031")
+  void aStatusThatIsWrittenInBetweenChangesNothingThatIsWanted() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(SmallWorld.changed(world.spec()));
     world.pass();

@@ -2,6 +2,7 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Notice;
@@ -28,7 +29,8 @@ class KnownFaultsOfWaitingTest {
 
   /** Records may move for a day. It is told, and counts against nobody. */
   @Test
-  void whatTakesLongIsNoFailureB086() {
+  @Tag("B086")
+  void whatTakesLongIsNoFailure() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(SmallWorld.changed(world.spec()));
     world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "4000");
@@ -42,7 +44,8 @@ class KnownFaultsOfWaitingTest {
   }
 
   @Test
-  void aMistakeThatIsCorrectedIsToldNoMoreF006() {
+  @Tag("F006")
+  void aMistakeThatIsCorrectedIsToldNoMore() {
     SmallWorld world = SmallWorld.calm(3);
     ClusterSpec good = world.spec();
     MapValue config = good.aerospikeConfig().orElseThrow().with("xdr", MapValue.EMPTY);
@@ -54,7 +57,8 @@ class KnownFaultsOfWaitingTest {
   }
 
   @Test
-  void aWarningIsAConditionAndNoEventOfEachPassF098() {
+  @Tag("F098")
+  void aWarningIsAConditionAndNoEventOfEachPass() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(
         ClusterSpec.read(

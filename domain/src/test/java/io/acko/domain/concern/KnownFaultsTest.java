@@ -5,6 +5,7 @@ import static io.acko.domain.concern.Shrinking.rescale;
 import static io.acko.domain.concern.Shrinking.shrinking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
@@ -51,7 +52,11 @@ class KnownFaultsTest {
 
   /** The server is the container's first process, and a signal to it is a crash. */
   @Test
-  void noServerIsStartedAgainInItsPodF014F016B005() {
+  @Tag("B005")
+  @Tag("B128")
+  @Tag("F014")
+  @Tag("F016")
+  void noServerIsStartedAgainInItsPod() {
     assertThat(Arrays.stream(Step.class.getPermittedSubclasses()).map(Class::getSimpleName))
         .noneMatch(name -> name.contains("Exec") || name.contains("Signal"));
     assertThat(disruptions(changed(3), LONG)).hasOnlyElementsOfType(Step.Disrupt.class);
@@ -59,7 +64,8 @@ class KnownFaultsTest {
 
   /** A namespace's file is the same whoever advertises it how: addresses are no difference. */
   @Test
-  void advertisedAddressesDoNotMakeALiveChangeARestartF023() {
+  @Tag("F023")
+  void advertisedAddressesDoNotMakeALiveChangeARestart() {
     MapValue access = MapValue.build().put("accessType", "hostInternal").build();
     ClusterSpec spec =
         ClusterSpec.read(SmallWorld.spec(3).document().with("aerospikeNetworkPolicy", access));
@@ -67,7 +73,9 @@ class KnownFaultsTest {
   }
 
   @Test
-  void keysOfTheNetworkKeepTheirSectionF019() {
+  @Tag("B167")
+  @Tag("F019")
+  void keysOfTheNetworkKeepTheirSection() {
     ClusterSpec spec = SmallWorld.spec(3);
     MapValue config = spec.aerospikeConfig().orElseThrow();
     MapValue network = config.map("network");
@@ -89,7 +97,8 @@ class KnownFaultsTest {
   }
 
   @Test
-  void noServerIsAskedForItsSettingsWhereNoneAreChangedWhileItRunsF024() {
+  @Tag("F024")
+  void noServerIsAskedForItsSettingsWhereNoneAreChangedWhileItRuns() {
     SmallWorld world = SmallWorld.calm(3);
     world.status(Statuses.applied(world.status(), world.spec().document()));
     world.wanting(SmallWorld.changed(world.spec()));
@@ -97,7 +106,8 @@ class KnownFaultsTest {
   }
 
   @Test
-  void aRestartIsToldOnceForEachPodThatIsTakenF025() {
+  @Tag("F025")
+  void aRestartIsToldOnceForEachPodThatIsTaken() {
     SmallWorld world = changed(3);
     List<Notice> told = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -116,7 +126,8 @@ class KnownFaultsTest {
   }
 
   @Test
-  void noBudgetIsPassedOverF026() {
+  @Tag("F026")
+  void noBudgetIsPassedOver() {
     assertThat(manner(changed(3))).as("the budget is its own").isEqualTo(Step.Manner.DELETED);
     ClusterSpec spec =
         ClusterSpec.read(SmallWorld.spec(3).document().with("disablePDB", Value.of(true)));
@@ -130,13 +141,16 @@ class KnownFaultsTest {
 
   /** The Community Edition refuses it, so nothing relies on it and no event claims it. */
   @Test
-  void noNodeIsEverToldToQuiesceF027B011() {
+  @Tag("B011")
+  @Tag("F027")
+  void noNodeIsEverToldToQuiesce() {
     assertThat(Arrays.stream(NodeOrder.class.getPermittedSubclasses()).map(Class::getSimpleName))
         .noneMatch(name -> name.contains("Quiesce"));
   }
 
   @Test
-  void addingARackGrowsItBeforeAnyOtherLosesAPodF042() {
+  @Tag("F042")
+  void addingARackGrowsItBeforeAnyOtherLosesAPod() {
     SmallWorld world = SmallWorld.calm(racks(4, 1)).wanting(racks(4, 1, 2));
     assertThat(world.replicasOf("demo-2")).isEqualTo(2);
     assertThat(world.replicasOf("demo-1")).isEqualTo(4);
@@ -157,7 +171,8 @@ class KnownFaultsTest {
 
   /** Servers are asked without a login, which they do not have. */
   @Test
-  void usersInTheSpecDoNotKeepAClusterFromShrinkingF045() {
+  @Tag("F045")
+  void usersInTheSpecDoNotKeepAClusterFromShrinking() {
     MapValue user =
         MapValue.build()
             .put("name", "admin")
@@ -175,7 +190,8 @@ class KnownFaultsTest {
 
   /** A correction reaches the pods that crash; no health is waited for that they keep away. */
   @Test
-  void aCorrectionReachesThePodThatTheMistakeBrokeB004() {
+  @Tag("B004")
+  void aCorrectionReachesThePodThatTheMistakeBroke() {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-2").down("CrashLoopBackOff: exit code 1");
     world.wanting(SmallWorld.changed(world.spec()));
@@ -186,7 +202,9 @@ class KnownFaultsTest {
 
   /** Loading an index may take half an hour, and is progress. */
   @Test
-  void aServerThatStartsForLongIsWaitedForB007() {
+  @Tag("B007")
+  @Tag("B086")
+  void aServerThatStartsForLongIsWaitedFor() {
     SmallWorld world = changed(3);
     assertThat(disruptions(world, LONG)).hasSize(1);
     world.born("demo-0-2", 0, "0").server(ServerContainer.RUNNING);
@@ -198,7 +216,8 @@ class KnownFaultsTest {
   }
 
   @Test
-  void theNextNodeWaitsUntilTheRecordsOfTheLastAreBackB009() {
+  @Tag("B009")
+  void theNextNodeWaitsUntilTheRecordsOfTheLastAreBack() {
     SmallWorld world = changed(3);
     world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "1");
     assertThat(disruptions(world, LONG)).isEmpty();
@@ -208,7 +227,8 @@ class KnownFaultsTest {
 
   /** Grown and changed in one edit: the new are born as wanted, and awaited before old ones go. */
   @Test
-  void newPodsAreAwaitedBeforeOldOnesAreRestartedB014() {
+  @Tag("B014")
+  void newPodsAreAwaitedBeforeOldOnesAreRestarted() {
     SmallWorld world = SmallWorld.calm(3).wanting(SmallWorld.changed(SmallWorld.spec(5)));
     assertThat(world.replicasOf("demo-0")).isEqualTo(5);
     assertThat(disruptions(world, LONG)).isEmpty();
@@ -219,14 +239,17 @@ class KnownFaultsTest {
   }
 
   @Test
-  void noNodeLeavesWhileRecordsMoveB021() {
+  @Tag("B021")
+  void noNodeLeavesWhileRecordsMove() {
     SmallWorld world = shrinking(4, 3);
     world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "7");
     assertThat(disruptions(world, LONG)).isEmpty();
   }
 
   @Test
-  void aFirstDeploymentWithABadImageIsNotCompletedB066F144() {
+  @Tag("B066")
+  @Tag("F144")
+  void aFirstDeploymentWithABadImageIsNotCompleted() {
     SmallWorld world = SmallWorld.fresh(SmallWorld.spec(3));
     world.podNames().forEach(pod -> world.pod(pod).down("ImagePullBackOff: no such image"));
     world.pass();
@@ -235,7 +258,8 @@ class KnownFaultsTest {
   }
 
   @Test
-  void theStatusNamesThePodAndWhatItWaitsForAndFollowsTheCauseB069() {
+  @Tag("B069")
+  void theStatusNamesThePodAndWhatItWaitsForAndFollowsTheCause() {
     SmallWorld world = SmallWorld.fresh(SmallWorld.spec(3));
     world.pod("demo-0-0").down("Unschedulable: no volume");
     world.pass();
@@ -251,7 +275,8 @@ class KnownFaultsTest {
 
   /** Every pod is ready for Kubernetes, and the database has split. */
   @Test
-  void aSplitClusterIsNotCompletedAndLosesNoPodB071() {
+  @Tag("B071")
+  void aSplitClusterIsNotCompletedAndLosesNoPod() {
     SmallWorld world = changed(3);
     world
         .pod("demo-0-2")
@@ -275,7 +300,9 @@ class KnownFaultsTest {
   }
 
   @Test
-  void anotherLookAtTheSameWritesNothingB072F146() {
+  @Tag("B072")
+  @Tag("F146")
+  void anotherLookAtTheSameWritesNothing() {
     SmallWorld world = SmallWorld.calm(3);
     world.pass();
     for (int minute = 0; minute < 10; minute++) {
@@ -289,7 +316,8 @@ class KnownFaultsTest {
 
   /** Each change of a size that two owners fight for would begin a shrink. */
   @Test
-  void aSizeThatGoesBackAndForthShrinksNothingB149() {
+  @Tag("B149")
+  void aSizeThatGoesBackAndForthShrinksNothing() {
     SmallWorld world = SmallWorld.calm(5);
     for (int i = 0; i < 20; i++) {
       world.wanting(SmallWorld.spec(i % 2 == 0 ? 3 : 5));

@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.ledger.RestartReason;
@@ -109,9 +110,9 @@ class GateWorldsTest {
     assertThat(one.examine(List.of())).isInstanceOf(GateState.Open.class);
   }
 
-  // B090.
   @ParameterizedTest
   @MethodSource("cases")
+  @Tag("B090")
   void isShutByEveryFactThatIsNegativeOrUnknown(Case one) {
     assertThat(one.worsenings()).hasSizeGreaterThan(30);
     for (Worsening change : relevant(one)) {

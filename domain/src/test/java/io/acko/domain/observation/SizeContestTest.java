@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ class SizeContestTest {
   }
 
   @Test
+  @Tag("B149")
   void bothAreNamedWithTheirSizesAndATurnChangesNoWord() {
     String text = SizeContest.of(writes("git=3 hpa=5 git=3"), NOON).orElseThrow().text();
     assertThat(text).contains("git writes spec.size 3", "hpa writes 5", "let one of them own it");

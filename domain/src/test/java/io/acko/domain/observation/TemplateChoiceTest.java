@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.template.TemplateSnapshot;
@@ -60,8 +61,9 @@ class TemplateChoiceTest {
         .isEqualTo(new TemplateUse.Applied(COPY.synced(false)));
   }
 
-  /** F095: every restart of the operator marked all clusters as drifted. */
+  /** Every restart of the operator marked all clusters as drifted. */
   @Test
+  @Tag("F095")
   void aTemplateThatWasOnlyWrittenAgainHasNotDrifted() {
     assertThat(use(Optional.of(COPY), false, live(OLD))).isEqualTo(new TemplateUse.Applied(COPY));
     assertThat(use(Optional.of(COPY), false, UNREAD)).isEqualTo(new TemplateUse.Applied(COPY));
@@ -87,8 +89,9 @@ class TemplateChoiceTest {
     assertThat(use(Optional.of(COPY), true, UNREAD)).isEqualTo(new TemplateUse.Applied(COPY));
   }
 
-  /** F096: the copy of another template went on in use until an annotation was set. */
+  /** The copy of another template went on in use until an annotation was set. */
   @Test
+  @Tag("F096")
   void anotherNameIsAnotherTemplateAtOnce() {
     TemplateSnapshot other = new TemplateSnapshot("large", "3", THEN, true, OLD);
 

@@ -2,6 +2,7 @@ package io.acko.domain.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -329,8 +330,8 @@ class ReconciliationTest {
         .isEqualTo(NoticePolicy.of(repair, new ResourceVersion("8"), there));
   }
 
-  // F114.
   @Test
+  @Tag("F114")
   void changesNothingWhilePausedAndSaysSo() {
     ClusterSpec paused = ClusterSpec.read(Clusters.specDocument(3).with("paused", Value.of(true)));
     ObservedCluster view = Clusters.bare(Clusters.resource(paused));

@@ -2,6 +2,7 @@ package io.acko.domain.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -247,7 +248,8 @@ class EveryConditionTest {
 
   /** Whoever reads a reason alone has to know whether the condition holds. */
   @Test
-  void noReasonStandsForYesAndForNoF145() {
+  @Tag("F145")
+  void noReasonStandsForYesAndForNo() {
     assertThat(reasons(Truth.TRUE)).isNotEmpty().doesNotContainAnyElementsOf(reasons(Truth.FALSE));
   }
 
@@ -343,8 +345,8 @@ class EveryConditionTest {
   }
 
   /** The time moves with the truth and not with what is said of it. */
-  // B074.
   @Test
+  @Tag("B074")
   void sinceWhenIsWhenItBegan() {
     SmallWorld world = migrating(changed(SmallWorld.calm(3)));
     world.pass();
@@ -440,8 +442,8 @@ class EveryConditionTest {
   }
 
   /** Each pod is held against the configuration of its own rack. */
-  // F100.
   @Test
+  @Tag("F100")
   void theConfigurationOfARackIsAppliedOnceItsPodsHaveIt() {
     MapValue racks =
         Doc.of("{racks: [{id: 1, aerospikeConfig: {service: {proto-fd-max: 20000}}}, {id: 2}]}");

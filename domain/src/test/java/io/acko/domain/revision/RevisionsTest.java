@@ -2,6 +2,7 @@ package io.acko.domain.revision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -50,8 +51,9 @@ class RevisionsTest {
     return SmallWorld.spec(1).document();
   }
 
-  // B046, B115.
   @Test
+  @Tag("B046")
+  @Tag("B115")
   void aPodIsSupersededByAnotherImageConfigurationOrPod() {
     assertThat(superseded(document())).isEmpty();
     assertThat(superseded(document().with("image", Value.of("aerospike:ce-8.1.2.0"))))

@@ -2,6 +2,7 @@ package io.acko.domain.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
@@ -119,8 +120,8 @@ class CompatibilityTest {
             """);
   }
 
-  // B105.
   @Test
+  @Tag("B105")
   void racksListEveryPodOfEveryRackAsSeed() {
     ClusterSpec spec =
         spec(

@@ -2,6 +2,7 @@ package io.acko.domain.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
@@ -47,8 +48,9 @@ class ConfigurationRulesTest {
         .containsExactly("spec.aerospikeConfig.service.proto-fd-max");
   }
 
-  // F017, G015: racks are judged, too.
+  // Racks are judged, too.
   @Test
+  @Tag("F017")
   void aFaultOfARackIsToldAtTheRack() {
     assertThat(
             paths(

@@ -2,6 +2,7 @@ package io.acko.domain.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
@@ -71,8 +72,9 @@ class TranslationTest {
     assertThat(findings(spec(text.formatted(true))).violations()).isEmpty();
   }
 
-  // B037: what has no plain translation is refused, with the replacement.
+  // What has no plain translation is refused, with the replacement.
   @Test
+  @Tag("B037")
   void memorySizeIsRefusedWithItsReplacement() {
     ClusterSpec spec =
         spec(
@@ -91,6 +93,7 @@ class TranslationTest {
 
   // B041 and the floor of proto-fd-max: both told before any pod exists, each with its fix.
   @Test
+  @Tag("B041")
   void theTwoMistakesThatPeopleMake() {
     ClusterSpec spec =
         spec(
@@ -107,8 +110,9 @@ class TranslationTest {
                 + " not 1000; write a whole number from 1024 to 2147483647 [config-value-refused]");
   }
 
-  // F126: the cluster's own pods are the seeds; the user is told that others are left out.
+  // The cluster's own pods are the seeds; the user is told that others are left out.
   @Test
+  @Tag("F126")
   void foreignSeedsAreLeftOutWithAWarning() {
     MapValue config =
         Placed.BASE.overlaidBy(
@@ -144,8 +148,11 @@ class TranslationTest {
     assertThat(conf(spec)).contains("demo-0-1.demo.data.svc " + port + "\n");
   }
 
-  // B043, B044, F023: completion, translation, addresses, seeds and ids leave no trace in the hash.
+  // Completion, translation, addresses, seeds and ids leave no trace in the hash.
   @Test
+  @Tag("B043")
+  @Tag("B044")
+  @Tag("F023")
   void theHashIsOverWhatTheUserWrote() {
     MapValue written = Doc.of("{namespaces: [{name: a, storage-engine: {type: memory}}]}");
     ServerConfig config = new ServerConfig(Optional.of(written));

@@ -2,6 +2,7 @@ package io.acko.domain.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectNames;
@@ -89,6 +90,7 @@ class EffectiveSpecTest {
         "{} | {aerospikeNetworkPolicy: {accessType: hostInternal}} |"
             + " aerospikeNetworkPolicy.accessType | hostInternal",
       })
+  @Tag("F094")
   void saysWhoseValueCounts(String spec, String template, String path, String value) {
     assertThat(DocumentPath.parse(path).in(effective(spec, template)).flatMap(Value::asText))
         .contains(value.strip());

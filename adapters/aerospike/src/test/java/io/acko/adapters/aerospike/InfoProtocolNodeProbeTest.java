@@ -2,6 +2,7 @@ package io.acko.adapters.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.wire.server.InfoAnswers;
 import io.acko.adapters.simulation.wire.server.ServerBehaviour;
 import io.acko.application.port.NodeProbe;
@@ -155,8 +156,8 @@ class InfoProtocolNodeProbeTest {
   }
 
   /** Measured against one server of the same kind in the same run, whatever the machine does. */
-  // F152.
   @Test
+  @Tag("F152")
   void eightServersAreAskedInTheTimeOfOneAndNotOfEight() throws IOException {
     for (String id : List.of("A4", "A5", "A6", "A7", "A8")) {
       servers.start(id);

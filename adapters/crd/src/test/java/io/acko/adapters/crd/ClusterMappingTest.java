@@ -2,6 +2,7 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -92,8 +93,8 @@ class ClusterMappingTest {
         .contains(Value.of(1_500_000_000L));
   }
 
-  // B078.
   @Test
+  @Tag("B078")
   void anEmptyResourceIsNoReasonToFail() {
     ClusterResource typed = ClusterMapping.read(new AerospikeCluster());
     ClusterResource generic = ClusterMapping.read(new GenericKubernetesResource());
@@ -102,8 +103,9 @@ class ClusterMappingTest {
     assertThat(typed.spec().size()).isZero();
   }
 
-  // B078, B122.
   @Test
+  @Tag("B078")
+  @Tag("B122")
   void readsAnythingThatCouldBeStored() {
     List<String> names =
         SchemaTable.load().fieldsOf("ClusterSpec").keySet().stream()

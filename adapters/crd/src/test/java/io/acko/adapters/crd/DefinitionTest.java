@@ -2,6 +2,7 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
@@ -111,7 +112,8 @@ class DefinitionTest {
 
   /** A field that a status has to have would make the first write of each cluster fail. */
   @Test
-  void noFieldOfAStatusIsRequiredB067() {
+  @Tag("B067")
+  void noFieldOfAStatusIsRequired() {
     for (CustomResourceDefinition definition : List.of(CLUSTERS, TEMPLATES)) {
       JSONSchemaProps status =
           version(definition).getSchema().getOpenAPIV3Schema().getProperties().get("status");

@@ -2,6 +2,7 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
@@ -80,8 +81,8 @@ class SamplesTest {
     return request.withAfter(Defaulting.complete(request));
   }
 
-  // B122.
   @Test
+  @Tag("B122")
   void applyUnchanged() throws IOException, UnreadableTextException {
     List<MapValue> samples = samples();
     Map<String, Reading<Optional<MapValue>>> templates = new TreeMap<>();

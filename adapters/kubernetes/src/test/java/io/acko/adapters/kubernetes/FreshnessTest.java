@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -22,6 +23,7 @@ class FreshnessTest {
   }
 
   @Test
+  @Tag("B140")
   void everyEventAndEveryBookmarkIsProof() {
     pods.at("7", now);
     later(Duration.ofMinutes(3));

@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterObserver;
@@ -145,8 +146,8 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     started.close();
   }
 
-  // F151.
   @Test
+  @Tag("F151")
   void everyChangeOfWhatBelongsToAClusterMarksIt() {
     ClusterResource cluster = world.createCluster();
     marks(cluster);
@@ -181,8 +182,9 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     assertThat(dirty).doesNotContain(cluster.key());
   }
 
-  /** B149: the API server keeps one owner of a field; who owned it before is what was seen. */
+  /** The API server keeps one owner of a field; who owned it before is what was seen. */
   @Test
+  @Tag("B149")
   void whoWritesOverWhoseSizeIsSeenAndNamed() {
     ClusterResource cluster = world.createCluster();
     marks(cluster);

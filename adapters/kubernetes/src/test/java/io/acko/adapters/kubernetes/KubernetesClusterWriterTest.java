@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterWriter;
@@ -105,8 +106,8 @@ class KubernetesClusterWriterTest extends ClusterWriterContract {
     assertThat(failure.message()).contains("AerospikeCluster/" + other.key().name());
   }
 
-  // B151.
   @Test
+  @Tag("B151")
   void whatIsBeingDeletedWithItsNamespaceIsNoFailure() {
     ClusterResource owner = world.createCluster(Map.of(), Set.of("example.com/hold"));
     world.client().namespaces().withName(world.namespace()).delete();

@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.KubernetesSettings.LeaseSettings;
 import io.acko.adapters.kubernetes.LeaseElector.Standing;
 import io.acko.domain.cluster.ResourceVersion;
@@ -126,8 +127,8 @@ class LeaseElectorTest {
     assertThat(a.attempt()).isEqualTo(new Standing.Leading());
   }
 
-  // B132.
   @Test
+  @Tag("B132")
   void aLeaseThatWasGivenUpIsTakenAtOnce() {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
@@ -205,9 +206,9 @@ class LeaseElectorTest {
     assertThat(b.attempt()).isEqualTo(new Standing.Leading());
   }
 
-  // B135.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
+  @Tag("B135")
   void neverTwoLeadWhateverIsSilentDeafOrSlow(long seed) {
     Random chance = new Random(seed);
     LeaseElector[] electors = {elector("a"), elector("b"), elector("c")};

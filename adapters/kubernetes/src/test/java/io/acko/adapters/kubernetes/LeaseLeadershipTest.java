@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.KubernetesSettings.LeaseSettings;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
@@ -46,8 +47,8 @@ class LeaseLeadershipTest {
     client.close();
   }
 
-  // B132.
   @Test
+  @Tag("B132")
   void oneLeadsAndTheOtherTakesOverAtOnceWhenItEnds() {
     try (Process a = new Process("a");
         Process b = new Process("b")) {

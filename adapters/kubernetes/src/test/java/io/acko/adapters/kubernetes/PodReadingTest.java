@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.observation.ObservedPod;
@@ -37,8 +38,8 @@ class PodReadingTest {
       """;
 
   /** Also beside a container that somebody put before the server's. */
-  // B127.
   @Test
+  @Tag("B127")
   void aRunningAndReadyPodIsReadWhole() {
     ObservedPod pod =
         read(

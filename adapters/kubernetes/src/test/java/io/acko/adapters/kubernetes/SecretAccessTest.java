@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.application.port.PasswordSource;
@@ -78,8 +79,10 @@ class SecretAccessTest {
         .create();
   }
 
-  // B172, F085.
   @Test
+  @Tag("B172")
+  @Tag("F085")
+  @Tag("F165")
   void theVerbGetOnTheNamedSecretIsTheWholePermission() {
     String named = world.createSecret(Map.of(PasswordSource.KEY, "s3cret"));
     String other = world.createSecret(Map.of(PasswordSource.KEY, "hidden"));

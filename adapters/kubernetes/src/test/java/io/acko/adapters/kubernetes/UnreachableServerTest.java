@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterObserver;
@@ -164,7 +165,8 @@ class UnreachableServerTest {
   }
 
   @Test
-  void whatChangedWhileNobodyWatchedIsSeenAfterwardsB140() {
+  @Tag("B140")
+  void whatChangedWhileNobodyWatchedIsSeenAfterwards() {
     ClusterResource kept = world.createCluster();
     ClusterResource removed = world.createCluster();
     watch.start(dirty::add);

@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +30,8 @@ class DashboardTest {
         .toList();
   }
 
-  // F150.
   @Test
+  @Tag("F150")
   void everyPanelShowsSomethingOfAHealthyCluster() throws IOException, InterruptedException {
     List<String> asked = expressions();
     assertThat(asked).hasSizeGreaterThan(20).anySatisfy(one -> assertThat(one).contains(WRONG));

@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.StepRun;
 import io.acko.domain.Clusters;
@@ -64,8 +65,8 @@ class DeedCountersTest {
         .contains("acko_dynamic_config_updates_total{name=\"demo\",namespace=\"data\"} 1.0");
   }
 
-  // F148.
   @Test
+  @Tag("F148")
   void aFailureIsCountedByWhatFailed() throws IOException {
     Failure refused = new Failure.Refused(FailureReason.FORBIDDEN, "no");
     ObjectRef service = new ObjectRef(ObjectKind.SERVICE, "demo");

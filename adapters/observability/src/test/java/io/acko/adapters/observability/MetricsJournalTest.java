@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.StepRun;
 import io.acko.domain.Clusters;
@@ -77,8 +78,10 @@ class MetricsJournalTest {
     endpoint.close();
   }
 
-  // F004, F005, F140.
   @Test
+  @Tag("F004")
+  @Tag("F005")
+  @Tag("F140")
   void aPermanentFailureIsCountedOnceAndShowsTheBreakerOpen() throws Exception {
     MapValue config = Clusters.config().with("xdr", MapValue.EMPTY);
     MapValue spec = Clusters.specDocument(3).with("aerospikeConfig", config);
@@ -115,8 +118,8 @@ class MetricsJournalTest {
     assertThat(get("/metrics")).contains("acko_cluster_paused_duration_seconds" + CLUSTER + " 0.0");
   }
 
-  // B160.
   @Test
+  @Tag("B160")
   void nothingOfAClusterThatIsGoneIsLeft() throws Exception {
     pass(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
     assertThat(get("/metrics")).contains("name=\"demo\"");

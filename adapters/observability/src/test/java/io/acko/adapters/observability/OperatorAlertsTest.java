@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.observability.RuleEngine.Told;
 import io.acko.domain.Clusters;
 import java.io.IOException;
@@ -201,9 +202,11 @@ class OperatorAlertsTest {
     }
   }
 
-  // B156, F142, F149.
   @ParameterizedTest
   @MethodSource("harmless")
+  @Tag("B156")
+  @Tag("F142")
+  @Tag("F149")
   void saysNothingOfWhatIsAsItShouldBe(String what) throws IOException, InterruptedException {
     assertThat(engine.play(RULES, HARMLESS.get(what).apply(new Recording()).lasting(LONG)))
         .as(what)

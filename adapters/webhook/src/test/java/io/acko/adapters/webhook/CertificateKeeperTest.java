@@ -2,6 +2,7 @@ package io.acko.adapters.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.port.CertificateJournal.Term;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,8 +41,9 @@ class CertificateKeeperTest {
     return identity;
   }
 
-  // B096, F167.
   @Test
+  @Tag("B096")
+  @Tag("F167")
   void aReplicaWithoutACertificateIsNotReadyAndSaysWhy() {
     keeper.look();
     assertThat(keeper.unreadiness().orElseThrow()).contains("no answer yet");

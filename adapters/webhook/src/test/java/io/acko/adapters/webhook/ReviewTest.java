@@ -2,6 +2,7 @@ package io.acko.adapters.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.application.admission.AdmitResource;
 import io.acko.application.port.ClusterObserver;
 import io.acko.domain.Clusters;
@@ -146,8 +147,8 @@ class ReviewTest {
     assertThat(allows(validated(Reviews.creationOfTemplate()))).isFalse();
   }
 
-  // B098.
   @Test
+  @Tag("B098")
   void defaultsAreAPatchThatTouchesNothingElse() {
     MapValue spec =
         Clusters.specDocument(3)

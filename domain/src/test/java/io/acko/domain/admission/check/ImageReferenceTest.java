@@ -2,6 +2,7 @@ package io.acko.domain.admission.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +18,8 @@ class ImageReferenceTest {
     "aerospike/aerospike-server-enterprise:8.1.1.1, true",
     "aerospike@sha256:0123456789abcdef, false"
   })
-  void theEditionIsThatOfTheLastPartB058(String image, boolean enterprise) {
+  @Tag("B058")
+  void theEditionIsThatOfTheLastPart(String image, boolean enterprise) {
     assertThat(ImageReference.of(image).isEnterprise()).isEqualTo(enterprise);
   }
 }

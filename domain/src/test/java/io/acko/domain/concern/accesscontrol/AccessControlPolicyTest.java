@@ -2,6 +2,7 @@ package io.acko.domain.concern.accesscontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.access.AccessOperation;
 import io.acko.domain.access.AccessView;
@@ -105,8 +106,8 @@ class AccessControlPolicyTest {
             });
   }
 
-  // F082.
   @Test
+  @Tag("F082")
   void aRememberedPasswordIsNotSetAgain() {
     ObservedCluster cluster =
         cluster(

@@ -2,6 +2,7 @@ package io.acko.domain.concern.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -66,6 +67,9 @@ class AddressPolicyTest {
   }
 
   @Test
+  @Tag("B099")
+  @Tag("B100")
+  @Tag("F121")
   void whoeverWritesAnAddressIntoTheConfigurationKeepsIt() {
     ClusterSpec spec =
         spec(
@@ -105,7 +109,8 @@ class AddressPolicyTest {
   }
 
   @Test
-  void aWaitingPodIsToldTheAddressOfItsHostForTheOutsideB100() {
+  @Tag("B100")
+  void aWaitingPodIsToldTheAddressOfItsHostForTheOutside() {
     SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
 
     assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
@@ -120,8 +125,9 @@ class AddressPolicyTest {
     assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
   }
 
-  /** B100: never silently the internal one. */
+  /** Never silently the internal one. */
   @Test
+  @Tag("B100")
   void aHostWithoutAnAddressForTheOutsideIsWaitedForAndNamed() {
     SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
@@ -179,7 +185,8 @@ class AddressPolicyTest {
   /** It goes into a file and through a shell. */
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "1.2.3.4\n}", "$(id)", "x;y", "*"})
-  void whatIsNoAddressIsUnknownB168(String address) {
+  @Tag("B168")
+  void whatIsNoAddressIsUnknown(String address) {
     SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.of(address), Map.of()));
 
     assertThat(told(world)).isEmpty();

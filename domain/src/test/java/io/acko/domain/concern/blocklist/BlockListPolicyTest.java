@@ -2,6 +2,7 @@ package io.acko.domain.concern.blocklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -98,8 +99,8 @@ class BlockListPolicyTest {
     assertThat(takenSoon(world)).containsExactly("demo-0-1");
   }
 
-  // F131.
   @Test
+  @Tag("F131")
   void podsLeaveOneAfterTheOther() {
     SmallWorld world = blocking("a", "b", "c");
     assertThat(takenSoon(world)).containsExactly("demo-0-2");
@@ -149,8 +150,9 @@ class BlockListPolicyTest {
     assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
   }
 
-  /** B033: a pod on a local volume would come back to nowhere, or be deleted for ever. */
+  /** A pod on a local volume would come back to nowhere, or be deleted for ever. */
   @Test
+  @Tag("B033")
   void aPodWhoseClaimIsReachedFromItsNodeAloneStaysThere() {
     SmallWorld world = withClaims("b");
     assertThat(SurroundingsInquiry.of(world.view()).volumes()).containsExactly("pv-data-demo-0-1");

@@ -5,6 +5,7 @@ import static io.acko.domain.concern.Shrinking.next;
 import static io.acko.domain.concern.Shrinking.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
@@ -52,7 +53,9 @@ class ClaimPolicyTest {
   }
 
   @Test
-  void aClaimOfAnotherClusterIsNeverTouchedThoughItsNameIsTheSameB137F048() {
+  @Tag("B137")
+  @Tag("F048")
+  void aClaimOfAnotherClusterIsNeverTouchedThoughItsNameIsTheSame() {
     SmallWorld world = world("1Gi", true);
     ObservedObject claim = claim(world, LAST);
     world.withObject(
@@ -86,7 +89,8 @@ class ClaimPolicyTest {
   }
 
   @Test
-  void aClaimWithoutAMarkIsNotTakenForOursBecauseOfHowItsNameEndsF048() {
+  @Tag("F048")
+  void aClaimWithoutAMarkIsNotTakenForOursBecauseOfHowItsNameEnds() {
     SmallWorld world = world("1Gi", true);
     ObservedObject claim = claim(world, LAST);
     ObjectRef other = new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, "data-x-demo-0-7");
@@ -103,7 +107,9 @@ class ClaimPolicyTest {
   }
 
   @Test
-  void aLargerVolumeIsAskedForAtEveryClaimAndNeverASmallerOneB031B036() {
+  @Tag("B031")
+  @Tag("B036")
+  void aLargerVolumeIsAskedForAtEveryClaimAndNeverASmallerOne() {
     SmallWorld world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
     assertThat(steps(world))
         .hasSize(3)
@@ -124,6 +130,7 @@ class ClaimPolicyTest {
    * The set cannot be changed, and is not made anew: its pods would have no controller meanwhile.
    */
   @Test
+  @Tag("B174")
   void theStatefulSetKeepsTheSizeThatItWasMadeWith() {
     SmallWorld world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
     assertThat(world.pass().plan().steps())
@@ -132,7 +139,9 @@ class ClaimPolicyTest {
   }
 
   @Test
-  void theClaimOfAPodThatLeftGoesOnceTheOthersAreAtRestWithoutItB025F046() {
+  @Tag("B025")
+  @Tag("F046")
+  void theClaimOfAPodThatLeftGoesOnceTheOthersAreAtRestWithoutIt() {
     SmallWorld world = world("1Gi", true).wanting(spec(2, "1Gi", true));
     Step.Rescale step = rescale(world);
     leaves(world, step, "A2");
@@ -167,7 +176,9 @@ class ClaimPolicyTest {
 
   /** Neither the rack nor its storage is in the spec any more: the claim itself knows (F047). */
   @Test
-  void theClaimsOfARackThatIsGoneGoByWhatTheyBearB034F047() {
+  @Tag("B034")
+  @Tag("F047")
+  void theClaimsOfARackThatIsGoneGoByWhatTheyBear() {
     for (boolean cascade : List.of(true, false)) {
       ObservedObject former = claim(world("1Gi", cascade), LAST);
       MapValue rack = MapValue.build().put("id", 7).build();
@@ -179,9 +190,12 @@ class ClaimPolicyTest {
     }
   }
 
-  // B154.
   @Test
-  void aDeletedClusterLosesItsSetsThenItsClaimsThenItsFinalizerF068F069() {
+  @Tag("B080")
+  @Tag("B154")
+  @Tag("F068")
+  @Tag("F069")
+  void aDeletedClusterLosesItsSetsThenItsClaimsThenItsFinalizer() {
     SmallWorld world = world("1Gi", true).deleting();
     Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
     world.withObject(StoredClaims.labelled(claim(world, LAST), peers));

@@ -2,6 +2,7 @@ package io.acko.domain.concern.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
 import io.acko.domain.claim.ClaimMark;
@@ -28,7 +29,9 @@ class HandedOverClaimsTest {
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
 
   @Test
-  void aClaimIsEmptiedOnceForThePodThatIsNamedAndThePodIsMadeOnlyThenF062B026() {
+  @Tag("B026")
+  @Tag("F062")
+  void aClaimIsEmptiedOnceForThePodThatIsNamedAndThePodIsMadeOnlyThen() {
     SmallWorld world = grown("deleteFiles").annotate(Reuse.ANNOTATION, "demo-0-2");
 
     assertThat(Growth.replicas(world.view())).containsExactly(2);

@@ -2,6 +2,7 @@ package io.acko.domain.concern.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
@@ -81,7 +82,8 @@ class ReleasedTest {
 
   /** A drain, a person, a crash: nobody proved that others have its records. */
   @Test
-  void theClaimOfAPodThatSomethingElseTakesStaysB020() {
+  @Tag("B020")
+  void theClaimOfAPodThatSomethingElseTakesStays() {
     SmallWorld drained = SmallWorld.calm(StoredClaims.local(3, "local", true)).claimed();
     drained.pod("demo-0-2").terminating();
     assertThat(steps(drained)).isEmpty();

@@ -2,6 +2,7 @@ package io.acko.domain.concern.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -171,8 +172,8 @@ class ConfigurationPolicyTest {
     assertThat(rejection(withConfig(config)).message()).contains("3 namespaces");
   }
 
-  // F008.
   @Test
+  @Tag("F008")
   void refusesASizeAnImageOrAVolumeThatNoStatefulSetCanBeMadeOf() {
     MapValue document =
         Clusters.specDocument(9)

@@ -3,6 +3,7 @@ package io.acko.domain.concern.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.server.NodeIdentity;
@@ -63,14 +64,16 @@ class InitScriptTest {
   }
 
   @Test
-  void anAddressWithColonsStaysOneB106() throws IOException, InterruptedException {
+  @Tag("B106")
+  void anAddressWithColonsStaysOne() throws IOException, InterruptedException {
     assertThat(filledIn("access-address MY_POD_IP\n", Map.of("POD_IP", "fd00::12")))
         .isEqualTo("access-address fd00::12\n");
   }
 
   /** The peer fills in whatever looks like it, in the middle of the user's own names too. */
   @Test
-  void aLongerNameThatHoldsOneOfTheseIsTheUsersOwnF127() throws IOException, InterruptedException {
+  @Tag("F127")
+  void aLongerNameThatHoldsOneOfTheseIsTheUsersOwn() throws IOException, InterruptedException {
     Map<String, String> pod = Map.of("POD_NAME", "demo-1-2", "POD_IP", "10.0.0.7");
     String own = "file /d/DUMMY_POD_NAME.dat\nname MY_POD_IPS MY_ACCESS_PORT_2\n";
     assertThat(filledIn(own, pod)).isEqualTo(own);

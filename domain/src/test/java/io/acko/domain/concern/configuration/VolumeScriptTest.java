@@ -3,6 +3,7 @@ package io.acko.domain.concern.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +36,8 @@ class VolumeScriptTest {
     Files.createDirectory(directory.resolve("volumes/data/lost+found"));
   }
 
-  // F064.
   @Test
+  @Tag("F064")
   void deletesEveryFileAndTheHiddenOnes() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
 
@@ -107,7 +108,8 @@ class VolumeScriptTest {
 
   /** Emptying a disk takes hours, and a newer operator may bring another script meanwhile. */
   @Test
-  void aScriptThatChangesWhileItRunsEndsAsItBeganB049() throws IOException, InterruptedException {
+  @Tag("B049")
+  void aScriptThatChangesWhileItRunsEndsAsItBegan() throws IOException, InterruptedException {
     Process process = start("prepare");
     assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
     write("volumes.sh", "exit 9\n".repeat(2_000));
@@ -119,8 +121,8 @@ class VolumeScriptTest {
     assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
   }
 
-  // F064.
   @Test
+  @Tag("F064")
   void zeroesAWholeDevice() throws IOException, InterruptedException {
     device("raw", 9 * MEBIBYTE + 17);
     order("prepare 1 raw=dd");
@@ -162,8 +164,8 @@ class VolumeScriptTest {
     assertThat(directory.resolve("etc/.volumes-prepared")).doesNotExist();
   }
 
-  // F064.
   @Test
+  @Tag("F064")
   void severalAreEmptiedAtATimeAndEachIs() throws IOException, InterruptedException {
     StringBuilder order = new StringBuilder("prepare 2");
     for (int i = 0; i < 5; i++) {

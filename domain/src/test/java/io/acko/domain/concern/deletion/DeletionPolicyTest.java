@@ -2,6 +2,7 @@ package io.acko.domain.concern.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -24,7 +25,8 @@ class DeletionPolicyTest {
 
   /** A namespace that is deleted with its operator would else hang for ever. */
   @Test
-  void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizerB150() {
+  @Tag("B150")
+  void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizer() {
     assertThat(amendment(Clusters.spec(3), false, List.of())).isEmpty();
     assertThat(amendment(onClaims("false"), false, List.of())).isEmpty();
     for (ClusterSpec spec : List.of(onClaims("true"), kept("true"))) {

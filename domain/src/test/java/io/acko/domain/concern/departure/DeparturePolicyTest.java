@@ -6,6 +6,7 @@ import static io.acko.domain.concern.Shrinking.rescale;
 import static io.acko.domain.concern.Shrinking.shrinking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Step;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class DeparturePolicyTest {
 
   @Test
+  @Tag("B102")
   void theOthersForgetWhereTheNodeWas() {
     SmallWorld world = shrinking(4, 3);
     leaves(world, rescale(world), "A1");

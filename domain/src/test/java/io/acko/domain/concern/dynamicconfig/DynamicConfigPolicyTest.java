@@ -2,6 +2,7 @@ package io.acko.domain.concern.dynamicconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
 import io.acko.domain.cluster.ClusterSpec;
@@ -147,8 +148,8 @@ class DynamicConfigPolicyTest {
     }
   }
 
-  // B047.
   @Test
+  @Tag("B047")
   void noPodIsRecordedBeforeItsServerWasReadToHaveIt() {
     SmallWorld world = wanting(world(true));
     refusing.add("demo-0-2");
@@ -164,10 +165,12 @@ class DynamicConfigPolicyTest {
     assertThat(ofKind(Step.Disrupt.class)).isNotEmpty();
   }
 
-  /** F021, F022: refused half-way, all get back what they had, and nothing is restarted for it. */
-  // B047.
+  /** Refused half-way, all get back what they had, and nothing is restarted for it. */
   @Test
-  void whatIsRefusedHalfWayIsTakenBackEverywhereF021() {
+  @Tag("B047")
+  @Tag("F021")
+  @Tag("F022")
+  void whatIsRefusedHalfWayIsTakenBackEverywhere() {
     SmallWorld world = wanting(world(true));
     refusing.add("demo-0-1");
     play(world, 14);
@@ -314,9 +317,10 @@ class DynamicConfigPolicyTest {
         .containsOnly("demo-0-1");
   }
 
-  /** F017: the difference is that of the rack and not of the cluster. */
+  /** The difference is that of the rack and not of the cluster. */
   @Test
-  void aChangeOfOneRackIsToldToThatRackF017() {
+  @Tag("F017")
+  void aChangeOfOneRackIsToldToThatRack() {
     ClusterSpec spec = live(racks(15_000));
     SmallWorld world = SmallWorld.calm(spec);
     world.status(Statuses.applied(world.status(), spec.document()));
@@ -340,9 +344,10 @@ class DynamicConfigPolicyTest {
     return ClusterSpec.read(SmallWorld.spec(4).document().with("rackConfig", racks));
   }
 
-  /** F018: whole numbers are written out. */
+  /** Whole numbers are written out. */
   @Test
-  void aLargeNumberIsWrittenOutF018() {
+  @Tag("F018")
+  void aLargeNumberIsWrittenOut() {
     SmallWorld world = world(true);
     MapValue config = world.spec().aerospikeConfig().orElseThrow();
     MapValue service = config.map("service").with("proto-fd-max", Value.of(2_000_000));

@@ -2,6 +2,7 @@ package io.acko.domain.concern.eviction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
@@ -27,6 +28,7 @@ class EvictionPolicyTest {
   private static final String NEW_KEY = "A1";
 
   @Test
+  @Tag("B001")
   void aClusterAtRestLetsAsManyBeEvictedAsItsSpecSaysAndThatCostsNoWrite() {
     assertThat(allowed(SmallWorld.calm(3))).contains("1");
     assertThat(allowed(SmallWorld.calm(SmallWorld.withCopies(wanting(3, 2), 3)))).contains("2");
@@ -81,7 +83,8 @@ class EvictionPolicyTest {
 
   /** The peer's budget counts ready pods, and the second drain takes the last copy. */
   @Test
-  void aSecondDrainWaitsUntilWhatTheFirstTookIsWholeAgainB001() {
+  @Tag("B001")
+  void aSecondDrainWaitsUntilWhatTheFirstTookIsWholeAgain() {
     SmallWorld world = SmallWorld.calm(5);
     world.pod("demo-0-4").terminating();
     world.pass();

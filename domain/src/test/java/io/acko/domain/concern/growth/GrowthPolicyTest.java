@@ -2,6 +2,7 @@ package io.acko.domain.concern.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
 import io.acko.domain.cluster.ClusterSpec;
@@ -19,7 +20,9 @@ class GrowthPolicyTest {
   private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
 
   @Test
-  void aPodDoesNotComeBackWithWhatItsPredecessorLeftUnlessAllowedB026B028() {
+  @Tag("B026")
+  @Tag("B028")
+  void aPodDoesNotComeBackWithWhatItsPredecessorLeftUnlessAllowed() {
     SmallWorld world = left(false).wantingOnly(spec(3, "1Gi", false));
     assertThat(Growth.replicas(world.view())).containsExactly(2);
     Verdict verdict = new GrowthPolicy().examine(world.situation());
@@ -33,7 +36,8 @@ class GrowthPolicyTest {
   }
 
   @Test
-  void growingWaitsForAClaimThatIsBeingDeletedB026() {
+  @Tag("B026")
+  void growingWaitsForAClaimThatIsBeingDeleted() {
     SmallWorld world = left(true);
     world.withObject(StoredClaims.terminating(claim(world, LAST)));
     world.wantingOnly(spec(4, "1Gi", true));

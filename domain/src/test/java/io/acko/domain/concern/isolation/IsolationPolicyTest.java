@@ -2,6 +2,7 @@ package io.acko.domain.concern.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -30,6 +31,8 @@ class IsolationPolicyTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"{}", "{networkPolicyConfig: {}}", "{networkPolicyConfig: {type: cilium}}"})
+  @Tag("B125")
+  @Tag("F124")
   void isNotThereUnlessAskedFor(String wish) {
     assertThat(steps(view(wish))).isEmpty();
   }
@@ -69,7 +72,9 @@ class IsolationPolicyTest {
   }
 
   @Test
-  void opensThePortsThatTheServersOfAllRacksHaveB103F120() {
+  @Tag("B103")
+  @Tag("F120")
+  void opensThePortsThatTheServersOfAllRacksHave() {
     MapValue spec =
         body(view(
                 "{networkPolicyConfig: {enabled: true}, monitoring: {enabled: true, port:"

@@ -2,6 +2,7 @@ package io.acko.domain.concern.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -196,8 +197,12 @@ class MonitoringPolicyTest {
     assertThat(body.map("spec").list("groups").maps()).containsExactly(Doc.of(own));
   }
 
-  /** F141, F142, F143: warnings that rest on statistics that are gone, or that always fire. */
+  /** Warnings that rest on statistics that are gone, or that always fire. */
   @Test
+  @Tag("F141")
+  @Tag("F142")
+  @Tag("F143")
+  @Tag("F149")
   void everyWarningRestsOnMetricsThatAreGiven() {
     List<MapValue> alerts =
         rules(ALL).map("spec").list("groups").maps().getFirst().list("rules").maps();

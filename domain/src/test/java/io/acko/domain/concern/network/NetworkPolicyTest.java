@@ -2,6 +2,7 @@ package io.acko.domain.concern.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -25,7 +26,8 @@ class NetworkPolicyTest {
   }
 
   @Test
-  void namesThePortsThatTheServersHaveF120() {
+  @Tag("F120")
+  void namesThePortsThatTheServersHave() {
     MapValue config =
         Doc.of(
             "{network: {service: {port: 4000}, fabric: {port: 4001}, heartbeat: {port: 4002}},"

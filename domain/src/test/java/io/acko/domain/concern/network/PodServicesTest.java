@@ -2,6 +2,7 @@ package io.acko.domain.concern.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -29,6 +30,9 @@ class PodServicesTest {
   private static final String ON = "{podService: {}}";
 
   @Test
+  @Tag("B099")
+  @Tag("F122")
+  @Tag("F123")
   void everyPodThatIsToBeHasOneBeforeItIsThere() {
     Situation nothingYet =
         new Situation(Clusters.bare(Clusters.resource(spec(3, ON))), Clusters.NOON);
@@ -67,7 +71,9 @@ class PodServicesTest {
   }
 
   @Test
-  void namesThePortThatTheServersHaveB103F120() {
+  @Tag("B103")
+  @Tag("F120")
+  void namesThePortThatTheServersHave() {
     SmallWorld world =
         SmallWorld.fresh(
             spec(1, "{podService: {}, aerospikeConfig: {network: {service: {port: 3010}}}}"));
@@ -125,7 +131,8 @@ class PodServicesTest {
   }
 
   @Test
-  void allGoWithTheWishForThemB125() {
+  @Tag("B125")
+  void allGoWithTheWishForThem() {
     SmallWorld world = SmallWorld.calm(spec(3, ON));
     world.pass();
     world.wanting(spec(3, "{}"));
@@ -155,8 +162,9 @@ class PodServicesTest {
     assertThat(steps(world)).isEmpty();
   }
 
-  /** F048: the mark and the owner tell, and no name does. */
+  /** The mark and the owner tell, and no name does. */
   @Test
+  @Tag("F048")
   void anothersServiceIsLeftAloneWhateverItsNameAndMark() {
     SmallWorld world = SmallWorld.calm(spec(1, ON));
     world.pass();

@@ -2,6 +2,7 @@ package io.acko.domain.concern.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class SeedServiceTest {
 
   @Test
+  @Tag("F122")
   void isNotThereUnlessAskedFor() {
     assertThat(names(view("{}"))).containsExactly("demo");
     assertThat(names(view("{seedsFinderServices: {}}"))).containsExactly("demo");
@@ -58,7 +60,8 @@ class SeedServiceTest {
   }
 
   @Test
-  void costsOneWriteAndGoesWithTheWishForItB125() {
+  @Tag("B125")
+  void costsOneWriteAndGoesWithTheWishForIt() {
     ObservedCluster view = view("{seedsFinderServices: {loadBalancer: {}}}");
     ObservedCluster made = Clusters.after(view, steps(view));
     assertThat(steps(made)).isEmpty();

@@ -13,6 +13,7 @@ import static io.acko.domain.concern.operation.Operations.takenWithin;
 import static io.acko.domain.concern.operation.Operations.withoutOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.concern.Verdict;
@@ -74,9 +75,10 @@ class OperationPolicyTest {
   }
 
   /** A signal to the server is a crash in the Community Edition. */
-  // B005.
   @Test
-  void aWarmRestartIsACleanOneAndSaysSoF016() {
+  @Tag("B005")
+  @Tag("F016")
+  void aWarmRestartIsACleanOneAndSaysSo() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(asking(world.spec(), OperationKind.WARM_RESTART, "one", "demo-0-1"));
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-1");
@@ -104,7 +106,9 @@ class OperationPolicyTest {
 
   /** What restarts wait for, these wait for: the gate is the same. */
   @Test
-  void theNextPodWaitsUntilTheOneBeforeServesAndNothingMigratesF111B012() {
+  @Tag("B012")
+  @Tag("F111")
+  void theNextPodWaitsUntilTheOneBeforeServesAndNothingMigrates() {
     SmallWorld world = asked(3);
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-2");
     world.pod("demo-0-2").terminating();
@@ -163,7 +167,8 @@ class OperationPolicyTest {
 
   /** The peer's holds up restarts, users and the status for ever, and may not be taken away. */
   @Test
-  void aPodThatDoesNotComeUpEndsTheOperationAndIsNamedF110() {
+  @Tag("F110")
+  void aPodThatDoesNotComeUpEndsTheOperationAndIsNamed() {
     SmallWorld world = asked(3);
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-2");
     world.born("demo-0-2", 0, "0").down("CrashLoopBackOff: exit code 1");
@@ -190,7 +195,8 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aPodThatComesUpLateIsDoneAndNotFailedF112() {
+  @Tag("F112")
+  void aPodThatComesUpLateIsDoneAndNotFailed() {
     SmallWorld world = asked(3, "demo-0-2");
     takenWithin(world, LONG);
     world.born("demo-0-2", 0, "0").down("ErrImagePull");
@@ -202,7 +208,8 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aPodThatIsUnknownIsToldAndTheOthersAreRestartedF112() {
+  @Tag("F112")
+  void aPodThatIsUnknownIsToldAndTheOthersAreRestarted() {
     SmallWorld world = asked(3, "demo-0-7", "demo-0-1", "other");
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-1");
     comesBack(world, "demo-0-1", "A1");
@@ -214,14 +221,16 @@ class OperationPolicyTest {
   }
 
   @Test
-  void anOperationOfUnknownPodsAloneIsNoSuccessF112() {
+  @Tag("F112")
+  void anOperationOfUnknownPodsAloneIsNoSuccess() {
     SmallWorld world = asked(3, "demo-0-7");
     assertThat(takenWithin(world, LONG)).isEmpty();
     assertThat(run(world).stage()).isEqualTo(Stage.ERROR);
   }
 
   @Test
-  void anOperationThatIsTakenOutOfTheSpecIsForgottenHoweverFarItCameF113G017() {
+  @Tag("F113")
+  void anOperationThatIsTakenOutOfTheSpecIsForgottenHoweverFarItCame() {
     SmallWorld world = asked(3);
     takenWithin(world, LONG);
     comesBack(world, "demo-0-2", "A1");

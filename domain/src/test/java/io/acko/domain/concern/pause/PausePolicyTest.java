@@ -2,6 +2,7 @@ package io.acko.domain.concern.pause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.concern.Situation;
@@ -12,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PausePolicyTest {
 
-  // F114.
   @ParameterizedTest(name = "spec.paused: {0}")
   @CsvSource({"true,true", "false,false", "absent,false"})
+  @Tag("F114")
   void holdsOnlyWhileTheUserAsksForIt(String paused, boolean held) {
     var document = Clusters.specDocument(3);
     var spec =

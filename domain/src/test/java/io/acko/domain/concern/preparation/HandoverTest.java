@@ -2,6 +2,7 @@ package io.acko.domain.concern.preparation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ClearingMethod;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,7 +21,9 @@ class HandoverTest {
 
   @ParameterizedTest
   @CsvSource({"false,DD,1", "false,DD,2", "true,DD,2", "false,NONE,2"})
-  void recordsAreNeverEmptiedAndEveryPodStartsF060B029(
+  @Tag("B029")
+  @Tag("F060")
+  void recordsAreNeverEmptiedAndEveryPodStarts(
       boolean takenOver, ClearingMethod method, int operators) {
     Set<HandoverWorld> known = new HashSet<>();
     Deque<HandoverWorld> open = new ArrayDeque<>();

@@ -2,6 +2,7 @@ package io.acko.domain.concern.preparation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
@@ -81,7 +82,9 @@ class PreparationPolicyTest {
 
   /** The peer does it at every start. */
   @Test
-  void aPodThatIsMadeAnewGetsItsVolumeAsItIsF060B029() {
+  @Tag("B029")
+  @Tag("F060")
+  void aPodThatIsMadeAnewGetsItsVolumeAsItIs() {
     SmallWorld world = world("deleteFiles", "deleteFiles");
     bearing(world, new VolumeState.Used(new Uid("an earlier one")));
     world.pod("demo-0-2").waiting(mark(world), "", false);
@@ -184,7 +187,8 @@ class PreparationPolicyTest {
   }
 
   @Test
-  void theContainersSeeTheMarkedVolumesAndMayDoWhatTheServerMayF061() {
+  @Tag("F061")
+  void theContainersSeeTheMarkedVolumesAndMayDoWhatTheServerMay() {
     MapValue secured =
         MapValue.EMPTY.with(
             "aerospikeContainer",

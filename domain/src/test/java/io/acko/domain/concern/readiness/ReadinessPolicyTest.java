@@ -2,6 +2,7 @@ package io.acko.domain.concern.readiness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -79,7 +80,6 @@ class ReadinessPolicyTest {
     assertThat(words(world.pass())).containsExactly("demo-0-1=true", "demo-0-2=true");
   }
 
-  // F115.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -89,6 +89,7 @@ class ReadinessPolicyTest {
         "statistics/migrate_partitions_remaining",
         "partition-generation"
       })
+  @Tag("F115")
   void whatAServerLeavesOpenChangesNothing(String fact) {
     for (boolean before : List.of(true, false)) {
       SmallWorld world = gated(3, before);
@@ -106,8 +107,9 @@ class ReadinessPolicyTest {
     }
   }
 
-  /** F118: a migration of the whole cluster would empty its Service. */
+  /** A migration of the whole cluster would empty its Service. */
   @Test
+  @Tag("F118")
   void noMigrationTakesTheWordBack() {
     SmallWorld world = gated(3, true);
     world

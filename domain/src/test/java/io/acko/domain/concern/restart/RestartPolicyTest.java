@@ -2,6 +2,7 @@ package io.acko.domain.concern.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -539,10 +540,12 @@ class RestartPolicyTest {
   }
 
   /**
-   * F010: an image, resources, or anything else in the pod reaches every pod, not only the conf.
+   * An image, resources, or anything else in the pod reaches every pod, not only the conf.
    */
   @Test
-  void whateverChangesThePodRestartsItF010F011() {
+  @Tag("F010")
+  @Tag("F011")
+  void whateverChangesThePodRestartsIt() {
     for (String field : List.of("image", "podSpec", "bandwidthConfig", "storage")) {
       SmallWorld world = SmallWorld.calm(3);
       world.wanting(ClusterSpec.read(other(field)));
@@ -571,10 +574,12 @@ class RestartPolicyTest {
     };
   }
 
-  /** F012, B002: the next pod waits until the one before it is ready and the cluster stable. */
+  /** The next pod waits until the one before it is ready and the cluster stable. */
   @ParameterizedTest
   @EnumSource(names = {"ABSENT", "ENDED", "RUNNING", "UNKNOWN"})
-  void theNextPodWaitsForTheOneBeforeF012(ServerContainer state) {
+  @Tag("B002")
+  @Tag("F012")
+  void theNextPodWaitsForTheOneBefore(ServerContainer state) {
     SmallWorld world = changed(3);
     assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     world.born("demo-0-2", 0, "0").server(state);
@@ -582,9 +587,11 @@ class RestartPolicyTest {
     assertThat(takenWithin(world, Duration.ofHours(2))).isEmpty();
   }
 
-  /** F013, B004: however long a pod has been broken, the correction reaches it. */
+  /** However long a pod has been broken, the correction reaches it. */
   @Test
-  void aPodBrokenForLongGetsTheCorrectionF013() {
+  @Tag("B004")
+  @Tag("F013")
+  void aPodBrokenForLongGetsTheCorrection() {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").down("CrashLoopBackOff");
     world.joined("5EEE").later(Duration.ofHours(30));
@@ -593,10 +600,12 @@ class RestartPolicyTest {
     assertThat(firstStep(world).target().name()).isEqualTo("demo-0-1");
   }
 
-  /** F029: none means none. */
+  /** None means none. */
   @ParameterizedTest
   @ValueSource(strings = {"0", "0%", "33%"})
-  void noIgnorablePodMeansNoneF029B064(String share) {
+  @Tag("B064")
+  @Tag("F029")
+  void noIgnorablePodMeansNone(String share) {
     Value told = share.endsWith("%") ? Value.of(share) : Value.of(Integer.parseInt(share));
     MapValue racks = SmallWorld.oneRack().with("maxIgnorablePods", told);
     SmallWorld world =
@@ -621,9 +630,10 @@ class RestartPolicyTest {
     assertThat(takenWithin(world, Duration.ofHours(1))).isEmpty();
   }
 
-  /** F030: what is awaited, and since when, is told on every pass. */
+  /** What is awaited, and since when, is told on every pass. */
   @Test
-  void theStatusIsTrueWhileARolloutWaitsF030() {
+  @Tag("F030")
+  void theStatusIsTrueWhileARolloutWaits() {
     SmallWorld world = changed(3);
     world.pod("demo-0-0").silent();
     world.pass();
@@ -636,18 +646,20 @@ class RestartPolicyTest {
     assertThat(world.status().condition(ConditionType.DISRUPTION_HELD)).contains(held);
   }
 
-  /** F032: a pod on its way out is not taken again. */
+  /** A pod on its way out is not taken again. */
   @Test
-  void aTerminatingPodIsNotTakenTwiceF032() {
+  @Tag("F032")
+  void aTerminatingPodIsNotTakenTwice() {
     SmallWorld world = changed(3);
     assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     world.pod("demo-0-2").terminating();
     assertThat(takenWithin(world, Duration.ofMinutes(5))).isEmpty();
   }
 
-  /** B001: somebody else took a pod; no other may go before it is whole again. */
+  /** Somebody else took a pod; no other may go before it is whole again. */
   @Test
-  void aPodThatSomebodyElseTookHoldsTheOthersB001() {
+  @Tag("B001")
+  void aPodThatSomebodyElseTookHoldsTheOthers() {
     SmallWorld world = changed(3);
     world.born("demo-0-0", 0, "0").server(ServerContainer.RUNNING);
     assertThat(takenWithin(world, Duration.ofMinutes(5))).isEmpty();
@@ -656,9 +668,10 @@ class RestartPolicyTest {
     assertThat(world.ledger().lost().get("demo-0-0").pod()).isEqualTo(new Uid("uid-demo-0-0"));
   }
 
-  /** B008: a fault of one pod never leads to another's restart. */
+  /** A fault of one pod never leads to another's restart. */
   @Test
-  void aBrokenPodAsWantedLeadsToNoRestartB008() {
+  @Tag("B008")
+  void aBrokenPodAsWantedLeadsToNoRestart() {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").down("Error");
     world.joined("5EEE");

@@ -6,6 +6,7 @@ import static io.acko.domain.concern.Shrinking.rescale;
 import static io.acko.domain.concern.Shrinking.shrinking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
@@ -115,10 +116,12 @@ class ScalingPolicyTest {
     assertThat(rescale(world).replicas()).isEqualTo(2);
   }
 
-  /** F040, B017: whatever batch is asked for, one pod of the whole cluster goes at a time. */
+  /** Whatever batch is asked for, one pod of the whole cluster goes at a time. */
   @ParameterizedTest
   @ValueSource(strings = {"34%", "67%", "100%"})
-  void aBatchIsAnUpperBoundThatSafetyNeverReachesF040(String batch) {
+  @Tag("B017")
+  @Tag("F040")
+  void aBatchIsAnUpperBoundThatSafetyNeverReaches(String batch) {
     MapValue racks = SmallWorld.oneRack().with("scaleDownBatchSize", Value.of(batch));
     SmallWorld world = SmallWorld.calm(inOneRack(6, racks)).wanting(inOneRack(3, racks));
     assertThat(rescale(world).replicas()).isEqualTo(5);
@@ -137,9 +140,11 @@ class ScalingPolicyTest {
     return ClusterSpec.read(Clusters.specDocument(size).with("rackConfig", config));
   }
 
-  /** F041, F042: a rack goes pod by pod, and its objects last. */
+  /** A rack goes pod by pod, and its objects last. */
   @Test
-  void aRackThatIsNoLongerListedGoesPodByPodAndItsObjectsLastF041() {
+  @Tag("F041")
+  @Tag("F042")
+  void aRackThatIsNoLongerListedGoesPodByPodAndItsObjectsLast() {
     SmallWorld world = SmallWorld.calm(racks(4, 1, 2)).wanting(racks(4, 1));
     // Growing first: rack 1 gets the two that rack 2 is to lose.
     assertThat(world.replicasOf("demo-1")).isEqualTo(4);
@@ -169,9 +174,11 @@ class ScalingPolicyTest {
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
   }
 
-  /** F043, B018: switching racks on keeps the old pods until the new ones hold the records. */
+  /** Switching racks on keeps the old pods until the new ones hold the records. */
   @Test
-  void switchingRacksOnGrowsTheNewBeforeItShrinksTheOldF043() {
+  @Tag("B018")
+  @Tag("F043")
+  void switchingRacksOnGrowsTheNewBeforeItShrinksTheOld() {
     SmallWorld world = SmallWorld.calm(3).wanting(racks(3, 1, 2, 3));
     assertThat(world.replicasOf("demo-0")).isEqualTo(3);
     assertThat(next(world, Duration.ofMinutes(2))).isEmpty();
@@ -198,18 +205,21 @@ class ScalingPolicyTest {
         .contains(4);
   }
 
-  /** F044, B021: the view after the shrink decides, not the one before it. */
+  /** The view after the shrink decides, not the one before it. */
   @Test
-  void nothingFollowsWhileTheClusterStillLooksAsBeforeF044() {
+  @Tag("B021")
+  @Tag("F044")
+  void nothingFollowsWhileTheClusterStillLooksAsBefore() {
     SmallWorld world = shrinking(5, 3);
     Step.Rescale step = rescale(world);
     world.replicas("demo-0", step.replicas());
     assertThat(next(world, Duration.ofMinutes(10))).isEmpty();
   }
 
-  /** B016: a size that is put back stops the plan. */
+  /** A size that is put back stops the plan. */
   @Test
-  void aSizeThatIsPutBackStopsThePlanB016() {
+  @Tag("B016")
+  void aSizeThatIsPutBackStopsThePlan() {
     SmallWorld world = shrinking(5, 3);
     world.pass();
     assertThat(world.ledger().undertaking().map(one -> one.purpose()))
@@ -219,9 +229,10 @@ class ScalingPolicyTest {
     assertThat(world.ledger().undertaking()).isEmpty();
   }
 
-  /** B020: a pod that broke may hold the last copy, so its leaving needs the user's word. */
+  /** A pod that broke may hold the last copy, so its leaving needs the user's word. */
   @Test
-  void aBrokenPodLeavesOnlyWithTheUsersWordB020() {
+  @Tag("B020")
+  void aBrokenPodLeavesOnlyWithTheUsersWord() {
     SmallWorld world = SmallWorld.calm(inOneRack(4, SmallWorld.oneRack()));
     world.pod("demo-1-3").down("CrashLoopBackOff");
     world.joined("5EEE").wanting(inOneRack(3, SmallWorld.oneRack()));
@@ -232,9 +243,10 @@ class ScalingPolicyTest {
     assertThat(rescale(world).replicas()).isEqualTo(3);
   }
 
-  /** B023: pods that never started are in nobody's way. */
+  /** Pods that never started are in nobody's way. */
   @Test
-  void podsThatNeverJoinedLeaveWithoutDataChecksB023() {
+  @Tag("B023")
+  void podsThatNeverJoinedLeaveWithoutDataChecks() {
     SmallWorld world = SmallWorld.calm(3).wanting(SmallWorld.spec(5));
     world.born("demo-0-3", 0, "0").server(ServerContainer.ABSENT);
     world.born("demo-0-4", 0, "0").server(ServerContainer.ABSENT);
@@ -243,9 +255,10 @@ class ScalingPolicyTest {
     assertThat(rescale(world).replicas()).isEqualTo(4);
   }
 
-  /** B142: what was missed meanwhile does not matter, only what is there and what is wanted. */
+  /** What was missed meanwhile does not matter, only what is there and what is wanted. */
   @Test
-  void aShrinkAndGrowthThatNobodySawLeavesNothingToDoB142() {
+  @Tag("B142")
+  void aShrinkAndGrowthThatNobodySawLeavesNothingToDo() {
     SmallWorld world = SmallWorld.calm(3).wanting(SmallWorld.spec(2)).wanting(SmallWorld.spec(3));
     assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
     assertThat(world.status().phase()).isEqualTo(Optional.of(Phase.COMPLETED));

@@ -3,6 +3,7 @@ package io.acko.domain.concern.template;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
@@ -71,8 +72,10 @@ class TemplatePolicyTest {
     return RECONCILIATION.settle(decision, done, NOON);
   }
 
-  /** F090, F091: the first pass forgot what came from the template. */
+  /** The first pass forgot what came from the template. */
   @Test
+  @Tag("F090")
+  @Tag("F091")
   void theFirstPassWorksWithTheValuesOfTheTemplateAndKeepsTheCopy() {
     Decision decision = decided(resource(ClusterStatus.NONE, false, live(SMALL)));
 

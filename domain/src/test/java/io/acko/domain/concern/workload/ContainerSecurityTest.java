@@ -2,6 +2,7 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
@@ -80,13 +81,13 @@ class ContainerSecurityTest {
     assertThat(context("{}", own)).isEqualTo(Doc.of(own));
   }
 
-  // F086.
   @ParameterizedTest
   @CsvSource({
     "aerospike-init, initContainers",
     "aerospike-server, containers",
     "aerospike-prometheus-exporter, containers"
   })
+  @Tag("F086")
   void everyContainerOfTheOperatorsHasOne(String name, String list) {
     MapValue wish =
         SmallWorld.spec(1)

@@ -2,6 +2,7 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.Monitoring;
 import io.acko.domain.cluster.PodSettings;
@@ -29,8 +30,10 @@ class ExporterTest {
     return values.getFirst();
   }
 
-  /** B103, B158: it asks the port that the server has, and listens on the one that is scraped. */
+  /** It asks the port that the server has, and listens on the one that is scraped. */
   @Test
+  @Tag("B103")
+  @Tag("B158")
   void itIsToldWhomToAskAndWhereToListen() {
     MapValue exporter = container("{enabled: true, port: 9200}");
     assertThat(variable(exporter, "AS_PORT")).isEqualTo("3010");
@@ -46,8 +49,9 @@ class ExporterTest {
     assertThat(container("{enabled: true}").get("readinessProbe")).isEmpty();
   }
 
-  /** F147: values without quotes crash it; and none may break out of its quotes. */
+  /** Values without quotes crash it; and none may break out of its quotes. */
   @Test
+  @Tag("F147")
   void noLabelBreaksOutOfItsLine() {
     MapValue labels =
         MapValue.ofTexts(Map.of("env", "prod", "odd", "a\"b\\c$(AS_PORT)", "zone", "eu 1"));

@@ -2,6 +2,7 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -55,7 +56,8 @@ class VolumeLayoutTest {
   }
 
   @Test
-  void aRawDeviceIsADeviceInEveryContainerF063() {
+  @Tag("F063")
+  void aRawDeviceIsADeviceInEveryContainer() {
     MapValue pod = pod("{persistentVolume: {size: 1Gi, volumeMode: Block}}");
 
     for (String path : List.of("aerospike-server=/a", "side=/b", "first=/c", "aerospike-init=/d")) {

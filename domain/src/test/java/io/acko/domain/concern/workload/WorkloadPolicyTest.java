@@ -2,6 +2,7 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -77,8 +78,9 @@ class WorkloadPolicyTest {
     assertThat(set.map("spec").list("volumeClaimTemplates").maps()).hasSize(1);
   }
 
-  // B059, F132.
   @Test
+  @Tag("B059")
+  @Tag("F132")
   void letsNoUsersLabelOrAnnotationReplaceWhatTheOperatorReliesOn() {
     MapValue metadata =
         MapValue.build()

@@ -7,6 +7,7 @@ import static io.acko.domain.server.change.Changes.file;
 import static io.acko.domain.server.change.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -30,17 +31,19 @@ class ConfigurationDiffTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        // F018: no exponent, and units as plain numbers.
+        // No exponent, and units as plain numbers.
         "{nsup-period: 1e6} | set-config:context=namespace;namespace=test;nsup-period=1000000",
         "{nsup-period: 30d} | set-config:context=namespace;namespace=test;nsup-period=2592000",
         "{migrate-order: 2} | set-config:context=namespace;namespace=test;migrate-order=2",
         "{inline-short-queries: True} | set-config:context=namespace;namespace=test;inline-short-queries=true",
-        // F020: storage-engine parameters go by their bare name.
+        // Storage-engine parameters go by their bare name.
         "{storage-engine: {stop-writes-used-pct: 80}} | set-config:context=namespace;namespace=test;stop-writes-used-pct=80",
         "{storage-engine: {max-write-cache: 128M}} | set-config:context=namespace;namespace=test;max-write-cache=134217728",
         "{sets: [{name: demo, disable-eviction: true}]} | set-config:context=namespace;namespace=test;set=demo;disable-eviction=true",
         "{geo2dsphere-within: {max-cells: 20}} | set-config:context=namespace;namespace=test;geo2dsphere-within-max-cells=20",
       })
+  @Tag("F018")
+  @Tag("F020")
   void commandsOfANamespace(String change, String command) {
     ConfigurationChange found = between(Placed.BASE, namespace(change));
     assertThat(found.kind()).isEqualTo(ChangeClass.LIVE);
@@ -54,10 +57,11 @@ class ConfigurationDiffTest {
       value = {
         "{service: {proto-fd-max: 2e6}} | set-config:context=service;proto-fd-max=2000000",
         "{service: {transaction-max-ms: 5K}} | set-config:context=service;transaction-max-ms=5120",
-        // F019: network parameters keep their section.
+        // Network parameters keep their section.
         "{network: {heartbeat: {interval: 200}}} | set-config:context=network;heartbeat.interval=200",
         "{network: {fabric: {recv-rearm-threshold: 2K}}} | set-config:context=network;fabric.recv-rearm-threshold=2048",
       })
+  @Tag("F019")
   void commandsOfServiceAndNetwork(String change, String command) {
     ConfigurationChange found = between(Placed.BASE, file(change));
     assertThat(found.kind()).isEqualTo(ChangeClass.LIVE);
@@ -65,6 +69,9 @@ class ConfigurationDiffTest {
   }
 
   @Test
+  @Tag("F018")
+  @Tag("F019")
+  @Tag("F020")
   void eachParameterHasACommandOfItsOwn() {
     MapValue two =
         namespace("{migrate-order: 2, migrate-sleep: 3}")
@@ -149,8 +156,9 @@ class ConfigurationDiffTest {
     assertThat(found.commands()).isEmpty();
   }
 
-  // F017: racks are compared by what they really have.
+  // Racks are compared by what they really have.
   @Test
+  @Tag("F017")
   void aChangeOfARackIsAChange() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     ClusterSpec spec = Clusters.spec(3);
@@ -160,8 +168,9 @@ class ConfigurationDiffTest {
     assertThat(before.changeTo(before, names, spec).kind()).isEqualTo(ChangeClass.NONE);
   }
 
-  // F023: seeds and ids that the operator adds are no difference; a file can be read back.
+  // Seeds and ids that the operator adds are no difference; a file can be read back.
   @Test
+  @Tag("F023")
   void theFileOfARunningPodComparesWithTheOneOfALargerCluster() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     assertThat(

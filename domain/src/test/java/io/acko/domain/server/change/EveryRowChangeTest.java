@@ -2,6 +2,7 @@ package io.acko.domain.server.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.Value;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.conf.Conf;
@@ -47,9 +48,10 @@ class EveryRowChangeTest {
         .isEqualTo(new ConfigurationChange(List.of(), List.of()));
   }
 
-  // F022: a removed key goes back to the default of the table, and needs no old value for it.
+  // A removed key goes back to the default of the table, and needs no old value for it.
   @ParameterizedTest
   @MethodSource("community")
+  @Tag("F022")
   void aRemovedValueIsTheDefaultOfTheTable(RawRow row) {
     if (row.fallback().equals("-") || row.fallback().startsWith("~") || !row.fallbackFits()) {
       return;

@@ -3,6 +3,7 @@ package io.acko.domain.server.conf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -67,7 +68,7 @@ class ConfRoundTripTest {
     return word.toString();
   }
 
-  // B168: no tree can hold a value that would become a second line, a block or a comment.
+  // No tree can hold a value that would become a second line, a block or a comment.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -86,6 +87,7 @@ class ConfRoundTripTest {
         "a\u00a0b",
         "a\ud800"
       })
+  @Tag("B168")
   void noTreeHoldsAWordThatWouldLeaveItsLine(String word) {
     assertThatThrownBy(() -> new Setting("name", word))
         .isInstanceOf(IllegalArgumentException.class);
@@ -96,6 +98,7 @@ class ConfRoundTripTest {
   }
 
   @Test
+  @Tag("B168")
   void aLineHasAtMostThreeValues() {
     assertThatThrownBy(() -> new Setting("name", List.of("a", "b", "c", "d")))
         .isInstanceOf(IllegalArgumentException.class);

@@ -2,6 +2,7 @@ package io.acko.domain.server.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.server.change.LiveCommand;
 import io.acko.domain.server.info.ConfigContext.Namespace;
 import io.acko.domain.server.info.ConfigContext.Network;
@@ -49,6 +50,7 @@ class CommandTextTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Tag("B106")
   void isWrittenAsServersTakeIt(Command<?> command, String text) {
     assertThat(command.text()).isEqualTo(text);
   }

@@ -3,6 +3,7 @@ package io.acko.domain.server.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,7 +141,8 @@ class ParameterTableTest {
     "aerospike:8.1,8.1",
     "aerospike,newest",
   })
-  // B058: a registry's port is no tag, a digest is none either.
+  // A registry's port is no tag, a digest is none either.
+  @Tag("B058")
   void theVersionIsThatOfTheTag(String image, String version) {
     assertThat(ServerVersion.ofImage(image).text()).isEqualTo(version);
   }

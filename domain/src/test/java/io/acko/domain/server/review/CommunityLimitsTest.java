@@ -2,6 +2,7 @@ package io.acko.domain.server.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Violation;
@@ -34,8 +35,8 @@ class CommunityLimitsTest {
     return Placed.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}"));
   }
 
-  // B055
   @Test
+  @Tag("B055")
   void twoNamespacesShareNoFile() {
     String engine = "storage-engine: {type: device, file: /d/a, filesize: 1G}";
     MapValue config =
@@ -110,9 +111,9 @@ class CommunityLimitsTest {
         .anyMatch(found -> found.message().contains("a server reads 1023"));
   }
 
-  // B168
   @ParameterizedTest
   @CsvSource({"'x\\n}\\nnetwork {'", "'x # y'", "'x {'", "'}'", "'a\\tb'"})
+  @Tag("B168")
   void aValueOrNameThatWouldLeaveItsLineIsRefusedAndNotWritten(String hostile) {
     MapValue value = Doc.of("{service: {cluster-name: \"" + hostile + "\"}}");
     Review review = Reviews.of(Placed.BASE.overlaidBy(value));

@@ -2,6 +2,7 @@ package io.acko.domain.server.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -47,7 +48,6 @@ class ContradictionsTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        // B040
         "{default-ttl: 30d} | default-ttl | nsup-period",
         "{default-ttl: 30d, nsup-period: 0} | default-ttl | nsup-period",
         "{sets: [{name: a, default-ttl: 5}]} | sets[0].default-ttl | nsup-period",
@@ -65,6 +65,7 @@ class ContradictionsTest {
         "{storage-engine: null} | storage-engine | must configure 'storage-engine'",
         "{read-consistency-level-override: false} | read-consistency-level-override | has unknown value 'false'",
       })
+  @Tag("B040")
   void ofANamespace(String change, String path, String message) {
     MapValue namespace = Placed.BASE.list("namespaces").maps().getFirst();
     told(
@@ -101,19 +102,22 @@ class ContradictionsTest {
         "{xdr: {}} | xdr | Enterprise-only",
         "{tls: {}} | tls | unknown config parameter name 'tls'",
         "{mod-lua: {cache-enabled: maybe}} | mod-lua.cache-enabled | must be true or false",
-        // B041: the form of another operator, which renders to a word that no server knows.
+        // The form of another operator, which renders to a word that no server knows.
         "{logging: [{name: console, any: info}]} | logging[0].any | unknown config parameter name 'any'",
         "{logging: [{name: console, context: loud info}]} | logging[0].context | can't add logging context loud info",
         "{logging: [{context: any info}]} | logging[0].name | has no name",
         "{logging: [{name: a b}]} | logging[0].name | is no name of a sink",
         "{logging: {console: {}}} | logging | must be a list of sinks",
-        // B052, B053, F125
         "{namespaces: test} | namespaces | must be a list of namespaces",
         "{namespaces: {test: {}}} | namespaces | must be a list of namespaces",
         "{namespaces: []} | namespaces | must configure at least one namespace",
         "{namespaces: [test]} | namespaces[0] | must be a map",
         "{namespaces: [{replication-factor: 2, storage-engine: {type: memory}}]} | namespaces[0].name | has no name",
       })
+  @Tag("B041")
+  @Tag("B052")
+  @Tag("B053")
+  @Tag("F125")
   void ofTheWholeFile(String change, String path, String message) {
     told(Placed.BASE.overlaidBy(Doc.of(change)), path, message);
   }

@@ -2,6 +2,7 @@ package io.acko.domain.server.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
@@ -75,9 +76,12 @@ class EveryRowReviewTest {
     }
   }
 
-  // B037, B038, F020: names that servers had once, with the replacement the server itself gives.
+  // Names that servers had once, with the replacement the server itself gives.
   @ParameterizedTest
   @MethodSource("obsolete")
+  @Tag("B037")
+  @Tag("B038")
+  @Tag("F020")
   void obsoleteNamesAreRefusedWithTheirReplacement(RawRow row) {
     Placed placed = Placed.of(row.context(), row.name(), Value.of("1"));
     assertThat(Reviews.violations(placed.config()))

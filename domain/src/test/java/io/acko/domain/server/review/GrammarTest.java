@@ -2,6 +2,7 @@ package io.acko.domain.server.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GrammarTest {
   private static final long SEED = Long.getLong("config.seed", System.nanoTime());
 
-  // F125: everything the peer's renderer cannot express, and what it can.
+  // Everything the peer's renderer cannot express, and what it can.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -42,6 +43,7 @@ class GrammarTest {
         "{nsup-period: 30d, default-ttl: 2592000} | \\tdefault-ttl 2592000\\n\\tnsup-period 30d\\n",
         "{indexes-memory-budget: 1e15} | \\tindexes-memory-budget 1000000000000000\\n",
       })
+  @Tag("F125")
   void ofANamespace(String change, String lines) {
     MapValue namespace = Doc.of("{name: test, storage-engine: {type: memory, data-size: 1G}}");
     MapValue changed = namespace;
@@ -77,8 +79,9 @@ class GrammarTest {
     assertThat(review.conf().text()).contains(lines.replace("\\n", "\n").replace("\\t", "\t"));
   }
 
-  // F125: only the table says that a Community server has none of these.
+  // Only the table says that a Community server has none of these.
   @Test
+  @Tag("F125")
   void anIndexTypeHasItsWordBehindTheName() {
     ParameterTable table =
         Tables.newestWith(

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.CrashPlan;
@@ -110,8 +111,9 @@ class AccessControlTest {
     return book.login(user, password, "10.1.2.3").number() == 0;
   }
 
-  // B108, F080.
   @Test
+  @Tag("B108")
+  @Tag("F080")
   void onCommunityEditionItIsSaidOnceAndNothingIsTried() {
     create(false);
     awaitCompleted();
@@ -145,8 +147,9 @@ class AccessControlTest {
     assertThat(events("EditionUnsupported")).hasSize(1);
   }
 
-  // B112, F084.
   @Test
+  @Tag("B112")
+  @Tag("F084")
   void whereThereAreUsersTheyBecomeWhatTheSpecSaysAndThenItIsQuiet() {
     createWithSecrets();
     awaitCompleted();
@@ -180,8 +183,10 @@ class AccessControlTest {
     assertThat(book.changes()).isEqualTo(changes);
   }
 
-  // B092, B113, F085.
   @Test
+  @Tag("B092")
+  @Tag("B113")
+  @Tag("F085")
   void aUserWithoutASecretWaitsAndHoldsUpNobody() {
     stage.user().password("boss-secret", "adm-pw");
     stage.user().password("reporter-secret", "rep-pw");
@@ -200,8 +205,9 @@ class AccessControlTest {
     assertThat(letsIn("app", "app-pw")).isTrue();
   }
 
-  // B109, F082.
   @Test
+  @Tag("B109")
+  @Tag("F082")
   void everyPasswordFollowsItsSecretTheOperatorsOwnToo() {
     createWithSecrets();
     awaitCompleted();
@@ -214,8 +220,8 @@ class AccessControlTest {
     assertThat(letsIn("boss", "adm-pw")).isFalse();
   }
 
-  // B109.
   @Test
+  @Tag("B109")
   void anOperatorThatWasAwayWhenTheOwnPasswordChangedSaysThatItIsShutOut() {
     createWithSecrets();
     awaitCompleted();
@@ -327,8 +333,8 @@ class AccessControlTest {
   }
 
   /** Passwords of a whole life are in Secrets, in the book, and nowhere else. */
-  // B169.
   @Test
+  @Tag("B169")
   void noPasswordIsWrittenAnywhere() {
     createWithSecrets();
     awaitCompleted();

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.driver.Blunder;
 import io.acko.adapters.simulation.driver.Repertoire;
 import io.acko.adapters.simulation.driver.Scene;
@@ -71,7 +72,6 @@ class BlunderTest {
     assertThat(Likeness.of(stage)).isEqualTo(before);
   }
 
-  // B088, F003.
   @ParameterizedTest
   @EnumSource(
       names = {
@@ -83,6 +83,8 @@ class BlunderTest {
         "RACK_TWICE",
         "CONFIG_THAT_IS_A_TEXT"
       })
+  @Tag("B088")
+  @Tag("F003")
   void whatCanNeverWorkOpensTheBreakerAtOnceAndTakesNoPod(Blunder blunder) {
     begin();
     Footprint since = new Footprint(stage);

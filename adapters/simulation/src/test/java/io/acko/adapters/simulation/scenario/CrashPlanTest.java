@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class CrashPlanTest {
 
   @Test
+  @Tag("B080")
   void everyWriteMayBeItsLastOrGoUnheard() {
     long began = System.nanoTime();
     Account undisturbed = Account.of(Scenario.basic());

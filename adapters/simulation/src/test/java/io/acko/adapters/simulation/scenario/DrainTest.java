@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.decision.Decisions;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
@@ -45,6 +46,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("B001")
   void aSecondPodIsNotEvictedBeforeTheFirstHasItsRecordsBack() {
     assertThat(evicted("demo-0-4")).as("a cluster at rest can be drained").isTrue();
     await("ready again", () -> stage.user().pods().stream().filter(DrainTest::ready).count() == 5);

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -21,9 +22,9 @@ class MeddlingTest {
   private static final int FIRST = Integer.getInteger("meddlings.from", 1);
   private static final int WHOLE_TRACE = 1_000_000;
 
-  // B123.
   @Test
   @DisabledIfSystemProperty(named = "meddling", matches = ".+")
+  @Tag("B123")
   void nothingIsLostAndAllComesToRestWhateverAPersonDoesByHand() {
     List<String> broken =
         LongStream.range(FIRST, FIRST + SEEDS)

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -59,8 +60,8 @@ class OracleSensitivityTest {
     assertThat(found(Sabotage.NONE, failing(Fault.conflict()))).isEmpty();
   }
 
-  // B083.
   @Test
+  @Tag("B083")
   void exitSeesAChangeOfTheInputIgnored() {
     assertThat(found(Planted.blindToChanges())).contains("BreakerExit");
   }

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.driver.Leaf;
 import io.acko.adapters.simulation.driver.Repertoire;
@@ -67,8 +68,10 @@ class SpecWalkTest {
         .isEmpty();
   }
 
-  // B051, F011, F130.
   @Test
+  @Tag("B051")
+  @Tag("F011")
+  @Tag("F130")
   void everyChangeDoesWhatThePagesSayOrIsAKnownGap() {
     assertThat(
             strays()
@@ -88,8 +91,8 @@ class SpecWalkTest {
   }
 
   /** What is read at admission only is told otherwise there, and what does nothing is told of. */
-  // B051.
   @Test
+  @Tag("B051")
   void nothingIsLeftWithoutAWord() {
     Set<String> silent =
         walks.stream()

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.fabric.Fabric;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
@@ -85,6 +86,7 @@ class TemplateTest {
   }
 
   @Test
+  @Tag("F091")
   void aClusterWaitsForItsTemplateAndGoesOnByItselfOnceThatIsThere() {
     createCluster();
     await("the wait", status -> status.phaseReason().contains("small"));
@@ -136,8 +138,8 @@ class TemplateTest {
         .isEmpty();
   }
 
-  // F097.
   @Test
+  @Tag("F097")
   void aTemplateThatIsDeletedTakesNothingFromItsClusters() {
     create(SMALL, VALUES);
     createCluster();

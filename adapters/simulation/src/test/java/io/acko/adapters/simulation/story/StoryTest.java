@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,9 @@ class StoryTest {
     assertThat(new Story(7).run()).isEqualTo(new Story(7).run());
   }
 
-  // B088, F004.
   @Test
+  @Tag("B088")
+  @Tag("F004")
   void tellsThePermanentErrorOnceWithTheWayToForceATrial() {
     List<String> told =
         new Story(7)

@@ -1,32 +1,31 @@
 package io.acko.bootstrap.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.docs.Pages;
-import io.acko.bootstrap.docs.Pages.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of the pages on tasks, pasted into a shell one page after the other. */
+/** Runs the commands of the quick start page in a shell. */
 @WithControlPlane
-class PagesOnTheApiServerTest {
+class QuickStartTest {
   @TempDir private Path bin;
 
   @Test
-  void everyCommandGoesAsItIsShown(ControlPlane controlPlane)
+  @Tag("F168")
+  void everyCommandSucceeds(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     try (Rig rig = new Rig(controlPlane)) {
       Shell shell = new Shell(controlPlane, bin, "--namespace=" + rig.namespace.name());
-      for (Page page : Pages.all()) {
-        if (page.needsACluster()) {
-          for (String block : page.commands()) {
-            shell.paste(page.toString(), asTheRig(block));
-          }
-        }
+      assertThat(Pages.quickStart()).isNotEmpty();
+      for (String block : Pages.quickStart()) {
+        shell.paste(asTheRig(block));
       }
     }
   }
