@@ -13,8 +13,6 @@
   <properties>
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
     <image.base>eclipse-temurin:25-jre</image.base>
-    <image.built>acko-sbom.json</image.built>
-    <image.sharing>-Xshare:auto</image.sharing>
     <skipTests>false</skipTests>
   </properties>
 
@@ -296,10 +294,7 @@
             <mainClass>io.acko.bootstrap.Main</mainClass>
             <jvmFlags>
               <jvmFlag>@/opt/acko/jvm.options</jvmFlag>
-              <jvmFlag>${image.sharing}</jvmFlag>
             </jvmFlags>
-            <!-- A star in a class path is whatever order a file system has; a trained cache wants one order. -->
-            <expandClasspathDependencies>true</expandClasspathDependencies>
             <user>65532:65532</user>
             <!-- The only folder that can be written to. -->
             <workingDirectory>/tmp</workingDirectory>
@@ -322,7 +317,7 @@
               <path>
                 <from>${project.build.directory}</from>
                 <into>/opt/acko</into>
-                <includes>${image.built}</includes>
+                <includes>acko-sbom.json</includes>
               </path>
               <path>
                 <from>${project.basedir}/..</from>
@@ -385,41 +380,5 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The image with the cache that image/train has made for it. -->
-      <id>trained</id>
-      <properties>
-        <image.built>acko-sbom.json,acko.aot</image.built>
-        <image.sharing>-XX:AOTCache=/opt/acko/acko.aot</image.sharing>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>trained-before</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireFilesExist>
-                      <files>
-                        <file>${project.build.directory}/acko.aot</file>
-                      </files>
-                      <message>There is no cache yet: build the image without -Ptrained, then run bootstrap/image/train.</message>
-                    </requireFilesExist>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 
 </project>

@@ -53,8 +53,8 @@ class AdaptersTest {
           if (!layout.isIn(target, layout.application()) || layout.isIn(target, layout.ports())) {
             return true;
           }
-return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
-                  .anyMatch(use -> layout.isIn(target, layout.root() + ".application." + use));
+          return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
+              .anyMatch(use -> layout.isIn(target, layout.root() + ".application." + use));
         });
   }
 
@@ -65,23 +65,22 @@ return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
 
   static ArchRule onlyModulesArePublic(Layout layout) {
     return classes()
-            .that()
-            .resideInAPackage(layout.adapters())
-            .and()
-            .resideOutsideOfPackage(layout.adapter(SHARED))
-            .and()
-            .doNotHaveSimpleName("package-info")
-            .should(
-                new ArchCondition<JavaClass>("be package-private unless a *Module") {
-                  @Override
-                  public void check(JavaClass type, ConditionEvents events) {
-                    if (isPublicBesideAModule(type, layout)
-                        && !NotYet.PUBLIC_BESIDE_A_MODULE.contains(type.getName())) {
-                      events.add(
-                          SimpleConditionEvent.violated(type, type.getName() + " is public"));
-                    }
-                  }
-                });
+        .that()
+        .resideInAPackage(layout.adapters())
+        .and()
+        .resideOutsideOfPackage(layout.adapter(SHARED))
+        .and()
+        .doNotHaveSimpleName("package-info")
+        .should(
+            new ArchCondition<JavaClass>("be package-private unless a *Module") {
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                if (isPublicBesideAModule(type, layout)
+                    && !NotYet.PUBLIC_BESIDE_A_MODULE.contains(type.getName())) {
+                  events.add(SimpleConditionEvent.violated(type, type.getName() + " is public"));
+                }
+              }
+            });
   }
 
   static ArchRule onlyBootstrapSeesSeveralAdapters(Layout layout) {
@@ -112,24 +111,23 @@ return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
 
   private static ArchRule adapterRule(Layout layout, String text, Permission permission) {
     return classes()
-            .that()
-            .resideInAPackage(layout.adapters())
-            .should(
-                new ArchCondition<JavaClass>(text) {
-                  @Override
-                  public void check(JavaClass type, ConditionEvents events) {
-                    type.getDirectDependenciesFromSelf().stream()
-                        .filter(
-                            dependency ->
-                                !permission.permits(
-                                    type, dependency.getTargetClass().getBaseComponentType()))
-                        .forEach(
-                            dependency ->
-                                events.add(
-                                    SimpleConditionEvent.violated(
-                                        type, dependency.getDescription())));
-                  }
-                });
+        .that()
+        .resideInAPackage(layout.adapters())
+        .should(
+            new ArchCondition<JavaClass>(text) {
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                type.getDirectDependenciesFromSelf().stream()
+                    .filter(
+                        dependency ->
+                            !permission.permits(
+                                type, dependency.getTargetClass().getBaseComponentType()))
+                    .forEach(
+                        dependency ->
+                            events.add(
+                                SimpleConditionEvent.violated(type, dependency.getDescription())));
+              }
+            });
   }
 
   private static boolean isPublicBesideAModule(JavaClass type, Layout layout) {

@@ -1,6 +1,5 @@
 package io.acko.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.lang.ArchRule;
@@ -16,7 +15,6 @@ class CyclesTest {
         .beFreeOfCycles()
         .as("packages are free of cycles");
   }
-
 
   @Test
   void packagesHaveNoCycles() {

@@ -32,7 +32,7 @@ class LibrariesTest {
             "io.helidon",
             "io.vertx",
             "io.netty"),
-        List.of("adapters.webhook", "adapters.observability", "adapters.simulation.wire.door"));
+        List.of("adapters.webhook", "adapters.observability"));
 
     private final String text;
     private final List<String> packages;

@@ -1,7 +1,5 @@
 package io.acko.architecture;
 
-import com.tngtech.archunit.lang.ArchRule;
-import java.util.Collection;
 import java.util.Set;
 
 /**
@@ -46,5 +44,4 @@ final class NotYet {
           "Timekeeper");
 
   private NotYet() {}
-
 }

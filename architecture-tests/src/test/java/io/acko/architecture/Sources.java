@@ -26,7 +26,6 @@ record Sources(List<Source> all) {
   /** One file with what is needed to ask about it. */
   record Source(String name, CompilationUnitTree unit, DocTrees trees, Types types) {
 
-
     String text() {
       try {
         return unit.getSourceFile().getCharContent(true).toString();
@@ -39,7 +38,6 @@ record Sources(List<Source> all) {
       return unit.getLineMap()
           .getLineNumber(trees.getSourcePositions().getStartPosition(unit, tree));
     }
-
 
     String at(Tree tree) {
       return name + ":" + line(tree);

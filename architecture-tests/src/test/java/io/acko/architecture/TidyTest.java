@@ -2,27 +2,19 @@ package io.acko.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.Tree;
-import com.sun.source.util.TreePath;
 import io.acko.architecture.Sources.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.lang.model.element.Modifier;
 import org.junit.jupiter.api.Test;
 
 /** What no reader should find in a repository, and what every reader may expect. */
@@ -55,7 +47,6 @@ class TidyTest {
     return found;
   }
 
-
   /** The text of a file; empty for what is no text. */
   private static String text(Path file) {
     try {
@@ -69,7 +60,6 @@ class TidyTest {
       throw new UncheckedIOException(unreadable);
     }
   }
-
 
   /** Directories with sources whose package-info is missing or not marked. */
   private static List<String> unmarked(Sources sources) {
@@ -134,7 +124,6 @@ class TidyTest {
       assertThat(untidiness("planted", fine)).as(fine).isEmpty();
     }
   }
-
 
   @Test
   void everyPackageOfTheCoreIsNullMarked() {

@@ -10,7 +10,6 @@ import io.acko.bootstrap.command.Commands;
 import io.acko.bootstrap.command.Surroundings;
 import io.acko.bootstrap.command.WrongInput;
 import io.acko.bootstrap.life.SystemTimekeeper;
-import io.acko.bootstrap.life.TlsWarmUp;
 import io.acko.bootstrap.settings.Setting;
 import io.acko.bootstrap.settings.WrongSetting;
 import java.io.UncheckedIOException;
@@ -55,7 +54,6 @@ public final class Main {
 
   /** To read the options of all other commands would only hold its start up. */
   private static CommandLine ofTheOperator() {
-    TlsWarmUp.begin();
     return withCommands(List.of(new RunCommand()));
   }
 
@@ -83,7 +81,6 @@ public final class Main {
                 new AlertsCommand(),
                 new DashboardCommand(),
                 new ChartCommand(),
-                new TrainCommand(),
                 new WebhookCommand(around.time())));
     commands.addAll(Commands.all(around));
     return withCommands(commands);

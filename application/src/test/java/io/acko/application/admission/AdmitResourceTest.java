@@ -2,7 +2,6 @@ package io.acko.application.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterObserver.Gone;
 import io.acko.application.port.ClusterObserver.Seen;
@@ -21,6 +20,7 @@ import io.acko.domain.observation.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdmitResourceTest {

@@ -2,7 +2,6 @@ package io.acko.application.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.ClusterResource;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link StatusWriter} does alike. */

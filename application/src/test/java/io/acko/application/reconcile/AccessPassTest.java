@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.application.access.Inspection;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a pass looks at users and roles, and what it leaves to the next. */

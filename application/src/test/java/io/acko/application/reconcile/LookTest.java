@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.application.port.LatestVersions.Stored;
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two looks are as far apart as the servers' answers, however slow all the rest was. */

@@ -55,9 +55,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--jvm",
       paramLabel = "OPTION",
-      description =
-          "An option for the operator's virtual machine, beside those of this command: the"
-              + " launcher's, and the cache of acko train if there is one.")
+      description = "An option for the operator's virtual machine, in addition to the launcher's.")
   private List<String> options = List.of();
 
   @Override

@@ -12,9 +12,6 @@ public final class EnvironmentSettings {
   /** The variables of the test's control plane, which may be set where an operator starts too. */
   private static final String CONTROL_PLANE = Setting.PREFIX + "CONTROL_PLANE_";
 
-  /** Read by the launcher, which cannot take it away from who it starts. */
-  private static final String LAUNCHERS = Setting.PREFIX + "AOT_CACHE";
-
   /**
    * Kubernetes itself puts such variables into a pod for every service of its namespace, and a
    * service may well be named {@code acko-webhook}.
@@ -42,8 +39,7 @@ public final class EnvironmentSettings {
   private static boolean isOthers(String name, String value) {
     boolean ours =
         Arrays.stream(Setting.values()).anyMatch(setting -> setting.variable().equals(name));
-    return name.equals(LAUNCHERS)
-        || name.startsWith(CONTROL_PLANE)
+    return name.startsWith(CONTROL_PLANE)
         || (ours ? LINK_VALUE.matcher(value).matches() : SERVICE_LINK.matcher(name).matches());
   }
 

@@ -5,32 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Makes the tables of {@code docs/figures.md}, by the launcher that users have. */
 @WithControlPlane
 @EnabledIfSystemProperty(named = "benchmark", matches = "true")
 class FiguresIT {
-  @TempDir Path folder;
 
   @Test
-  void theOperatorIsMeasuredWithoutTheCacheAndWithIt(ControlPlane controlPlane)
-      throws IOException, InterruptedException {
+  void printsTheFigures(ControlPlane controlPlane) throws IOException, InterruptedException {
     String credentials = "--kubeconfig=" + controlPlane.kubeconfig();
 
     acko("bench", credentials, "--clusters=50");
-    acko("train");
     acko("bench", credentials);
   }
 
   private void acko(String... words) throws IOException, InterruptedException {
     ProcessBuilder command = new ProcessBuilder("bin/acko").redirectErrorStream(true);
     command.command().addAll(List.of(words));
-    command.environment().put("ACKO_AOT_CACHE", folder.resolve("acko.aot").toString());
     Process process = command.start();
     process.inputReader().lines().forEach(System.out::println);
     assertThat(process.waitFor()).isZero();

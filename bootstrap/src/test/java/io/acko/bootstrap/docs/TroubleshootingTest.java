@@ -3,7 +3,6 @@ package io.acko.bootstrap.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.access.AccessReason;
-import io.acko.domain.admission.check.Rules;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.disruption.GateRule;
 import io.acko.domain.failure.FailureReason;
@@ -62,7 +61,6 @@ class TroubleshootingTest {
     assertThat(Pages.wordsOfTrouble()).containsAll(told());
     assertThat(told()).hasSizeGreaterThan(90);
   }
-
 
   @Test
   void nothingIsExplainedThatIsNeverSaid() throws IOException {

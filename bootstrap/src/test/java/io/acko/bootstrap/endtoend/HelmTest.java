@@ -30,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @WithControlPlane
 class HelmTest {
-  private static final String INSTALL = "helm install acko acko-chart -n acko-system --create-namespace" + " --set image.repository=example/acko";
+  private static final String INSTALL =
+      "helm install acko acko-chart -n acko-system --create-namespace"
+          + " --set image.repository=example/acko";
   private static final String SPACE = "acko-system";
   private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
 
@@ -61,7 +63,8 @@ class HelmTest {
       paste(shell, INSTALL);
       assertThat(trustedOnceTheOperatorRan(own, client)).as("the keys stay").isEqualTo(trusted);
 
-      assertThat(paste(shell, "helm get manifest acko -n acko-system")).contains("helm.sh/resource-policy");
+      assertThat(paste(shell, "helm get manifest acko -n acko-system"))
+          .contains("helm.sh/resource-policy");
       paste(shell, "helm uninstall acko -n acko-system --cascade foreground --wait");
       assertThat(trusted(client)).isEmpty();
       assertThat(paste(shell, "kubectl get asc,aerospikeclustertemplates -o yaml"))

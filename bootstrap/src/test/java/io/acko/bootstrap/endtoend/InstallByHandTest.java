@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs and uninstalls the operator without Helm. It uses its own control plane because it deletes the CRDs. No pod runs here, so webhook calls fail.
+ * Installs and uninstalls the operator without Helm. It uses its own control plane because it
+ * deletes the CRDs. No pod runs here, so webhook calls fail.
  */
 @WithControlPlane
 class InstallByHandTest {
@@ -43,7 +44,7 @@ class InstallByHandTest {
       shell.paste("kubectl apply -f samples/memory-3.yaml");
       lookAfterTheSample(shell, client);
       shell.paste("kubectl apply -k deploy");
-shell.paste("acko alerts --lease-namespace acko-system | kubectl apply -f -");
+      shell.paste("acko alerts --lease-namespace acko-system | kubectl apply -f -");
       awaitEdit(shell, "failed calling webhook");
 
       shell.paste("kubectl delete -k deploy");
@@ -51,11 +52,14 @@ shell.paste("acko alerts --lease-namespace acko-system | kubectl apply -f -");
       assertThat(client.namespaces().withName("acko-system").get()).isNull();
 
       shell.paste("kubectl create namespace acko-system");
-shell.paste("acko role | kubectl apply -f -");
-shell.paste("acko webhook --install");
+      shell.paste("acko role | kubectl apply -f -");
+      shell.paste("acko webhook --install");
       runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");
-      shell.paste("kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations" + " -l app.kubernetes.io/name=" + NAME);
+      shell.paste(
+          "kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations"
+              + " -l app.kubernetes.io/name="
+              + NAME);
       awaitEdit(shell, "memory-3 patched");
 
       shell.paste("acko crds | kubectl delete -f -");
@@ -89,9 +93,6 @@ shell.paste("acko webhook --install");
               .isThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
         });
   }
-
-
-
 
   /** Until kubectl says this of a change of the sample. */
   private static void awaitEdit(Shell shell, String answer) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,8 +53,7 @@ class MigrationTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void migrationRestartsNoPod(ControlPlane controlPlane)
-      throws IOException, InterruptedException {
+  void migrationRestartsNoPod(ControlPlane controlPlane) throws IOException, InterruptedException {
     Optional<Path> kubectl = controlPlane.kubectl();
     assumeThat(kubectl).as("kubectl").isPresent();
     try (Rig rig = new Rig(controlPlane);
@@ -123,7 +121,6 @@ class MigrationTest {
         .ignoreExceptions()
         .until(() -> demo.patch(PatchContext.of(PatchType.JSON_MERGE), lifted) != null);
   }
-
 
   private static void deploy(Rig rig, String space) {
     rig.client

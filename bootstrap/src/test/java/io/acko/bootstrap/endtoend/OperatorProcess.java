@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -17,10 +18,11 @@ final class OperatorProcess implements AutoCloseable {
   }
 
   /** Starts one that takes over quickly from another that is silent. */
-  static OperatorProcess start(Rig rig) {
-    List<String> command =
+  static OperatorProcess start(Rig rig, String... jvmOptions) {
+    List<String> command = new ArrayList<>(List.of(jvmOptions));
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(
         List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx256m",
             "-XX:TieredStopAtLevel=1",
             "-cp",
@@ -34,7 +36,7 @@ final class OperatorProcess implements AutoCloseable {
             "--lease-renew-deadline=2s",
             "--lease-retry-period=500ms",
             "--telemetry-port=0",
-            "--log-level=warn");
+            "--log-level=warn"));
     try {
       return new OperatorProcess(new ProcessBuilder(command).inheritIO().start());
     } catch (IOException unstartable) {

@@ -2,7 +2,6 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -11,6 +10,7 @@ import io.acko.adapters.simulation.wire.kubelet.PodHooks;
 import io.acko.adapters.simulation.wire.server.ServerBehaviour;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The role that {@code acko role} prints is enough; every {@link Rig} runs under it. */

@@ -1,13 +1,14 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Tag;
+
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.bootstrap.docs.Pages;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,8 +19,7 @@ class QuickStartTest {
 
   @Test
   @Tag("F168")
-  void everyCommandSucceeds(ControlPlane controlPlane)
-      throws IOException, InterruptedException {
+  void everyCommandSucceeds(ControlPlane controlPlane) throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     try (Rig rig = new Rig(controlPlane)) {
       Shell shell = new Shell(controlPlane, bin, "--namespace=" + rig.namespace.name());

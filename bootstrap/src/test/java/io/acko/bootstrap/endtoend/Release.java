@@ -17,13 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Emulates {@code helm install} in the rig's namespace. No pod runs a program here, so the
- * operator runs in this process, with the Deployment's account and variables, and the API server is
- * led to it by an address instead of the Service.
+ * Emulates {@code helm install} in the rig's namespace. No pod runs a program here, so the operator
+ * runs in this process, with the Deployment's account and variables, and the API server is led to
+ * it by an address instead of the Service.
  */
 final class Release implements AutoCloseable {
   private static final String RELEASE = "acko";

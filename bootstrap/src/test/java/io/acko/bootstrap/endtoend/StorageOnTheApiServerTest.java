@@ -3,7 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Volumes that are emptied once, on raw devices and in directories, and local ones that go. */
@@ -29,8 +29,8 @@ class StorageOnTheApiServerTest {
   @Test
   @Tag("F060")
   @Tag("F063")
-  void newVolumesAreEmptiedOnceAndPodsThatAreMadeAnewKeepTheirRecords(
-      ControlPlane controlPlane) throws InterruptedException {
+  void newVolumesAreEmptiedOnceAndPodsThatAreMadeAnewKeepTheirRecords(ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         ClaimStates states = new ClaimStates(rig)) {
       rig.applyText(yaml(SIZE, "first", ""));
@@ -65,8 +65,7 @@ class StorageOnTheApiServerTest {
   @Test
   @Tag("B026")
   @Tag("F062")
-  void aClaimThatAnEarlierPodLeftIsEmptiedForTheOneThatAPersonNames(
-      ControlPlane controlPlane) {
+  void aClaimThatAnEarlierPodLeftIsEmptiedForTheOneThatAPersonNames(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         ClaimStates states = new ClaimStates(rig)) {
       rig.applyText(yaml(SIZE, "first", ""));

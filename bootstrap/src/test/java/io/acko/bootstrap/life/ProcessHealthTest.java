@@ -2,7 +2,6 @@ package io.acko.bootstrap.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.ClusterWatch;
 import io.acko.adapters.kubernetes.DirtyListener;
 import io.acko.adapters.webhook.WebhookServer;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProcessHealthTest {

@@ -2,7 +2,6 @@ package io.acko.bootstrap.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.settings.OperatorSettings;
 import io.acko.bootstrap.settings.Setting;
@@ -23,6 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -68,21 +68,7 @@ final class Container {
         new ArrayList<>(
             config.at("/config/Entrypoint").valueStream().map(JsonNode::asString).toList());
     command.addAll(Arrays.asList(arguments));
-    return asItsUser(command);
-  }
-
-  /** Runs another command as the image's user. */
-  Shell.Result asItsUser(List<String> command) throws IOException, InterruptedException {
-    return enter(READ_ONLY, config.at("/config/User").asString().split(":")[0], command);
-  }
-
-  /** Runs a command as root that may change the files, as a line of a Dockerfile does. */
-  Shell.Result change(List<String> command) throws IOException, InterruptedException {
-    return enter("", "0", command);
-  }
-
-  private Shell.Result enter(String mounts, String user, List<String> command)
-      throws IOException, InterruptedException {
+    String user = config.at("/config/User").asString().split(":")[0];
     String path = config.at("/config/Env/0").asString();
     return shell.run(
         Stream.concat(
@@ -91,7 +77,7 @@ final class Container {
                     "--mount",
                     "bash",
                     "-c",
-                    MOUNTS + mounts + ENTER,
+                    MOUNTS + READ_ONLY + ENTER,
                     root.toString(),
                     path,
                     user),

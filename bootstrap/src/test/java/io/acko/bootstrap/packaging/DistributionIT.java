@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -24,7 +22,6 @@ class DistributionIT {
   /** What the build's properties fix for every file that it writes. */
   private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
 
-  private static final Predicate<String> A_FLOOD = line -> line.length() > 1000;
   private static final int EXECUTABLE = 0755;
   private static final int PLAIN = 0644;
 
@@ -85,43 +82,6 @@ class DistributionIT {
     Shell.Result helped = shell.run(link.toString(), "--help");
     assertThat(helped.code()).as(helped.out()).isZero();
     assertThat(helped.out()).contains("kubectl acko");
-  }
-
-  @Test
-  void itLearnsToStartFasterAndStillDoesTheSame() throws IOException, InterruptedException {
-    Path cache = folder.resolve("learnt.aot");
-    Map<String, String> where = Map.of("ACKO_AOT_CACHE", cache.toString());
-    String launcher = home.resolve("bin/acko").toString();
-    Shell.Result trained = shell.run(where, launcher, "train");
-    assertThat(trained.code()).as(trained.out()).isZero();
-    assertThat(cache).isNotEmptyFile();
-    assertThat(trained.out().lines()).as("a class path is nothing to read").noneMatch(A_FLOOD);
-    Map<String, String> onlyWithIt =
-        Map.of("ACKO_AOT_CACHE", cache.toString(), "JAVA_TOOL_OPTIONS", "-XX:AOTMode=on");
-    Shell.Result told = shell.run(onlyWithIt, launcher, "--version");
-    assertThat(told.code()).as(told.out()).isZero();
-    assertThat(told.out()).contains("acko 0.");
-    Files.writeString(cache, "something else");
-    Shell.Result without = shell.run(where, launcher, "--version");
-    assertThat(without.code()).as(without.out()).isZero();
-    assertThat(without.out()).contains("acko 0.");
-  }
-
-  @Test
-  void nothingOfOpenTelemetryIsLoadedWhereNoCollectorIsNamed()
-      throws IOException, InterruptedException {
-    Path log = folder.resolve("classes.txt");
-    String main = "io.acko.bootstrap.Main";
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-
-    Shell.Result ran =
-        shell.run(
-            java.toString(), "-Xlog:class+load:file=" + log, "-cp", home + "/lib/*", main, "train");
-
-    assertThat(ran.code()).as(ran.out()).isZero();
-    assertThat(Files.readAllLines(log))
-        .anyMatch(line -> line.contains("] io.acko.application.reconcile.ReconcilePass "))
-        .noneMatch(line -> line.contains("] io.opentelemetry."));
   }
 
   @Test

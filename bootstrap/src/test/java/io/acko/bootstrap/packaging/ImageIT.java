@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The image that the build makes without an engine, on the Java of this machine. */
 class ImageIT {
@@ -87,8 +85,7 @@ class ImageIT {
   }
 
   @Test
-  void itRunsOnFilesThatCannotBeWrittenAndStartsFasterOnceItWasTrained()
-      throws IOException, InterruptedException {
+  void itRunsOnFilesThatCannotBeWritten() throws IOException, InterruptedException {
     Container.assumeAvailable();
     Container container = Container.of(image, Files.createDirectory(folder.resolve("root")));
 
@@ -97,48 +94,5 @@ class ImageIT {
     assertThat(told.out()).startsWith("acko 0.");
     Shell.Result played = container.run("simulate");
     assertThat(played.code()).as(played.out()).isZero();
-
-    Shell.Result trained = container.change(line("RUN "));
-    assertThat(trained.code()).as(trained.out()).isZero();
-    assertThat(versionByItsCache(container)).isEqualTo(told);
-  }
-
-  @Test
-  void aCacheThatWasMadeWithoutAnEngineFitsIt() throws IOException, InterruptedException {
-    Container.assumeAvailable();
-    Path root = Files.createDirectory(folder.resolve("trained"));
-    Container container = Container.of(image, root);
-
-    Shell.Result trained =
-        new Shell(folder)
-            .run(
-                Path.of("image", "train").toAbsolutePath().toString(),
-                BUILT.resolve("first.tar").toString(),
-                root.resolve("opt/acko/acko.aot").toString());
-
-    assertThat(trained.code()).as(trained.out()).isZero();
-    assertThat(versionByItsCache(container)).isEqualTo(container.run("--version"));
-  }
-
-  private static Shell.Result versionByItsCache(Container container)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(line("ENTRYPOINT "));
-    command.add(1, "-XX:AOTMode=on"); // else what does not fit is passed over
-    command.add("--version");
-    return container.asItsUser(command);
-  }
-
-  /** The words of a line in the file that makes another image of this one. */
-  private static List<String> line(String instruction) throws IOException {
-    String line =
-        Files.readAllLines(Path.of("image", "trained.Dockerfile")).stream()
-            .filter(one -> one.startsWith(instruction))
-            .findFirst()
-            .orElseThrow();
-    return new JsonMapper()
-        .readTree(line.substring(instruction.length()))
-        .valueStream()
-        .map(JsonNode::asString)
-        .toList();
   }
 }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs programs as a person would who has nothing but what was handed out. */
@@ -25,11 +24,6 @@ final class Shell {
   record Result(int code, String out) {}
 
   Result run(String... words) throws IOException, InterruptedException {
-    return run(Map.of(), words);
-  }
-
-  Result run(Map<String, String> environment, String... words)
-      throws IOException, InterruptedException {
     Path out = Files.createTempFile("acko-packaging", ".txt");
     try {
       ProcessBuilder builder =
@@ -38,7 +32,6 @@ final class Shell {
               .redirectErrorStream(true)
               .redirectOutput(out.toFile());
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-      builder.environment().putAll(environment);
       Process process = builder.start();
       process.getOutputStream().close();
       if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {

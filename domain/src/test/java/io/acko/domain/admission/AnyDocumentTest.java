@@ -2,7 +2,6 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules answer for every document, however it is malformed, and always the same. */

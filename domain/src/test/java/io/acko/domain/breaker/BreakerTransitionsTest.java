@@ -3,7 +3,6 @@ package io.acko.domain.breaker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.breaker.BreakerEvent.ClosedAgain;
 import io.acko.domain.breaker.BreakerEvent.Failed;
 import io.acko.domain.breaker.BreakerEvent.Opened;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;

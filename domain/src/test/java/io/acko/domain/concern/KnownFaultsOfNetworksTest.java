@@ -2,7 +2,6 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -13,6 +12,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.document.Json;
 import io.acko.domain.document.MapValue;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults in how pods are reached and reach one another, each by its number. */

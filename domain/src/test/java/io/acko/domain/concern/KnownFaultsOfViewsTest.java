@@ -2,7 +2,6 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults in the field that come of old views, each by its number. */

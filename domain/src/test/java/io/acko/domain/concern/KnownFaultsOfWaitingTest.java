@@ -2,7 +2,6 @@ package io.acko.domain.concern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Notice;
@@ -16,6 +15,7 @@ import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults in what is told and counted while a cluster is not as wanted, each by its number. */

@@ -5,7 +5,6 @@ import static io.acko.domain.concern.Shrinking.rescale;
 import static io.acko.domain.concern.Shrinking.shrinking;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -2,13 +2,13 @@ package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TemplateChoiceTest {

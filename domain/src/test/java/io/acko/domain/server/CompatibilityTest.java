@@ -2,7 +2,6 @@ package io.acko.domain.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
@@ -12,6 +11,7 @@ import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
 import io.acko.domain.server.review.Findings;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,7 +2,6 @@ package io.acko.domain.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectNames;
@@ -11,6 +10,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;
 import io.acko.domain.document.Value;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

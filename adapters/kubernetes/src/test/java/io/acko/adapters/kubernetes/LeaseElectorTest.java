@@ -3,7 +3,6 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.adapters.kubernetes.KubernetesSettings.LeaseSettings;
 import io.acko.adapters.kubernetes.LeaseElector.Standing;
 import io.acko.domain.cluster.ResourceVersion;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

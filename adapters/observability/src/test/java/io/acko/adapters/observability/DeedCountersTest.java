@@ -2,7 +2,6 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.StepRun;
 import io.acko.domain.Clusters;
@@ -27,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What passes did, under the peer's names. */

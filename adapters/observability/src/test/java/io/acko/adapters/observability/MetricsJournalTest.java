@@ -2,7 +2,6 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.StepRun;
 import io.acko.domain.Clusters;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What passes leave on the page that is scraped. */

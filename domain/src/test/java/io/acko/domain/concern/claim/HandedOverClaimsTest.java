@@ -2,7 +2,6 @@ package io.acko.domain.concern.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
 import io.acko.domain.claim.ClaimMark;
@@ -21,6 +20,7 @@ import io.acko.domain.growth.Growth;
 import io.acko.domain.growth.Reuse;
 import io.acko.domain.observation.ObservedObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Claims that an earlier pod left, which a person lets a new one have. */

@@ -2,7 +2,6 @@ package io.acko.domain.concern.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -19,6 +18,7 @@ import io.acko.domain.reconciliation.Reconciliation;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeletionPolicyTest {

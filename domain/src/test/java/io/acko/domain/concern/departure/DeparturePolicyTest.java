@@ -6,7 +6,6 @@ import static io.acko.domain.concern.Shrinking.rescale;
 import static io.acko.domain.concern.Shrinking.shrinking;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Step;
@@ -18,6 +17,7 @@ import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What follows when a pod has been removed. */

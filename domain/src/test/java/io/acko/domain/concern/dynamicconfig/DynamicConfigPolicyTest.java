@@ -2,7 +2,6 @@ package io.acko.domain.concern.dynamicconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
 import io.acko.domain.cluster.ClusterSpec;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DynamicConfigPolicyTest {

@@ -2,7 +2,6 @@ package io.acko.domain.concern.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
 import io.acko.domain.cluster.ClusterSpec;
@@ -13,6 +12,7 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.growth.Growth;
 import io.acko.domain.growth.Reuse;
 import io.acko.domain.observation.ObservedObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pod waits for what an earlier one of its name left. */

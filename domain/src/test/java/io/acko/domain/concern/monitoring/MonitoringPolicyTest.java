@@ -2,7 +2,6 @@ package io.acko.domain.concern.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -32,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Prometheus is told of a cluster. */

@@ -2,7 +2,6 @@ package io.acko.domain.concern.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -12,6 +11,7 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** F122: a balancer in front of all pods, where the spec asks for one. */

@@ -2,7 +2,6 @@ package io.acko.domain.concern.preparation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
@@ -23,6 +22,7 @@ import io.acko.domain.document.Value;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

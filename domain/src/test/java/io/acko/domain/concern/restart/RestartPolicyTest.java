@@ -2,7 +2,6 @@ package io.acko.domain.concern.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -539,9 +539,7 @@ class RestartPolicyTest {
     assertThat(world.settled().requeue().at()).contains(world.now().plus(Duration.ofMinutes(30)));
   }
 
-  /**
-   * An image, resources, or anything else in the pod reaches every pod, not only the conf.
-   */
+  /** An image, resources, or anything else in the pod reaches every pod, not only the conf. */
   @Test
   @Tag("F010")
   @Tag("F011")

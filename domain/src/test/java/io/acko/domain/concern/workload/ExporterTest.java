@@ -2,7 +2,6 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.Monitoring;
 import io.acko.domain.cluster.PodSettings;
@@ -10,6 +9,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The exporter beside a server. */

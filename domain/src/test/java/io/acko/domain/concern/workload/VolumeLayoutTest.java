@@ -2,7 +2,6 @@ package io.acko.domain.concern.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -13,6 +12,7 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

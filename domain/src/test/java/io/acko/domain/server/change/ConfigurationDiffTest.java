@@ -7,7 +7,6 @@ import static io.acko.domain.server.change.Changes.file;
 import static io.acko.domain.server.change.Changes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
@@ -20,6 +19,7 @@ import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

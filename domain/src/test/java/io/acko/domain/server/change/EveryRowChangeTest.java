@@ -2,7 +2,6 @@ package io.acko.domain.server.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.Value;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.conf.Conf;
@@ -12,6 +11,7 @@ import io.acko.domain.server.parameter.RawRow;
 import io.acko.domain.server.parameter.ServerVersion;
 import io.acko.domain.server.review.Reviews;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -2,7 +2,6 @@ package io.acko.domain.server.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.server.change.LiveCommand;
 import io.acko.domain.server.info.ConfigContext.Namespace;
 import io.acko.domain.server.info.ConfigContext.Network;
@@ -10,6 +9,7 @@ import io.acko.domain.server.info.ConfigContext.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -2,7 +2,6 @@ package io.acko.domain.server.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
@@ -10,6 +9,7 @@ import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
 import io.acko.domain.server.parameter.RawRow;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
