@@ -58,10 +58,6 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
-  # Passwords, from the Secrets that specs name; nothing is listed and nothing watched.
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [get]
   - apiGroups: [""]
     resources: [events]
     verbs: [create]

@@ -58,8 +58,7 @@ class PassOrderTest {
             case Call.Recheck _ -> new Answer.Rechecked(new Stored(Versions.of(view)));
             case Call.Publish _ -> new Answer.Ran(published);
             case Call.Write _, Call.Instruct _ -> new Answer.Ran(DONE);
-            case Call.Finish _, Call.Consult _, Call.Inspect _, Call.Synchronise _ ->
-                throw new IllegalStateException();
+            case Call.Finish _, Call.Consult _ -> throw new IllegalStateException();
           },
           NOON);
     }

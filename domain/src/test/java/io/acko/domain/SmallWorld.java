@@ -30,7 +30,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedSettings;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.ServerContainer;
-import io.acko.domain.observation.SizeWrite;
 import io.acko.domain.observation.Surroundings;
 import io.acko.domain.observation.VolumePreparation;
 import io.acko.domain.reconciliation.Reconciliation;
@@ -40,7 +39,6 @@ import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -234,7 +232,6 @@ public final class SmallWorld {
   private ClusterSpec spec;
   private ClusterStatus status = ClusterStatus.NONE;
   private Map<ObjectRef, ObservedObject> objects = Map.of();
-  private List<SizeWrite> sizeWrites = List.of();
   private long generation = 1;
   private boolean setsSettled = true;
   private boolean deleting;
@@ -410,7 +407,6 @@ public final class SmallWorld {
     copy.replicas.putAll(replicas);
     copy.status = status;
     copy.objects = objects;
-    copy.sizeWrites = sizeWrites;
     copy.generation = generation;
     copy.setsSettled = setsSettled;
     copy.deleting = deleting;
@@ -443,16 +439,6 @@ public final class SmallWorld {
 
   public SmallWorld replicas(String set, int count) {
     replicas.put(set, count);
-    return this;
-  }
-
-  /** Who gave it which size, one after the other, as {@code manager=size}. */
-  public SmallWorld sizes(String... written) {
-    sizeWrites =
-        Arrays.stream(written)
-            .map(one -> one.split("="))
-            .map(one -> new SizeWrite(one[0], Integer.parseInt(one[1]), now))
-            .toList();
     return this;
   }
 
@@ -525,16 +511,15 @@ public final class SmallWorld {
   private ClusterResource resource() {
     ClusterResource alive = Clusters.resource(spec, generation, status, annotations);
     return new ClusterResource(
-            alive.key(),
-            alive.uid(),
-            alive.version(),
-            generation,
-            deleting,
-            alive.finalizers(),
-            alive.annotations(),
-            spec,
-            status)
-        .withSizeWrites(sizeWrites);
+        alive.key(),
+        alive.uid(),
+        alive.version(),
+        generation,
+        deleting,
+        alive.finalizers(),
+        alive.annotations(),
+        spec,
+        status);
   }
 
   /**

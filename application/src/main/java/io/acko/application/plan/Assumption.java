@@ -41,8 +41,7 @@ final class Assumption {
             Step.Mark _,
             Step.Annotate _,
             Step.Vouch _,
-            Step.Instruct _,
-            Step.SyncAccess _ -> {
+            Step.Instruct _ -> {
           return Optional.empty();
         }
       }

@@ -55,8 +55,7 @@ public interface PassJournal {
       PROBE,
       /** Which settings the servers have. */
       CONSULT,
-      /** Which users and roles there are. */
-      INSPECT,
+
       /** Whether the API server would take the objects. */
       REHEARSE,
       /** Whether the view is the latest. */

@@ -1,6 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.access.Inspection;
 import io.acko.application.port.ClusterObserver.Sighting;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.domain.cluster.ObjectRef;
@@ -19,8 +18,6 @@ public sealed interface Answer {
   record Probed(SortedMap<String, Reading<ObservedNode>> nodes) implements Answer {}
 
   record Consulted(ObservedSettings settings) implements Answer {}
-
-  record Inspected(Inspection inspection) implements Answer {}
 
   /** What of the plan would be refused, in its order. */
   record Rehearsed(List<Refusal> refusals) implements Answer {}

@@ -2,8 +2,6 @@ package io.acko.application.reconcile;
 
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.Question;
-import io.acko.domain.access.AccessInquiry;
-import io.acko.domain.access.Login;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Requeue;
@@ -16,7 +14,6 @@ import io.acko.domain.observation.Versions;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What a pass asks of the world next.
@@ -27,11 +24,10 @@ import java.util.Optional;
 public sealed interface Call {
 
   /** The call that runs a step. */
-  static Call of(ClusterResource owner, Step step, Optional<Login> login) {
+  static Call of(ClusterResource owner, Step step) {
     return switch (step) {
       case Step.OnObject write -> new Write(owner, write);
       case Step.Instruct instruct -> new Instruct(instruct, PassTimes.INSTRUCTION_TIME);
-      case Step.SyncAccess change -> new Synchronise(owner, change, login);
     };
   }
 
@@ -41,10 +37,9 @@ public sealed interface Call {
       case Observe _ -> Question.OBSERVE;
       case Probe _ -> Question.PROBE;
       case Consult _ -> Question.CONSULT;
-      case Inspect _ -> Question.INSPECT;
       case Rehearse _ -> Question.REHEARSE;
       case Recheck _ -> Question.RECHECK;
-      case Write _, Instruct _, Synchronise _ -> Question.STEP;
+      case Write _, Instruct _ -> Question.STEP;
       case Tell _ -> Question.TELL;
       case Publish _ -> Question.PUBLISH;
       case Finish _ -> throw new IllegalStateException("a finished pass asks nothing");
@@ -75,13 +70,6 @@ public sealed interface Call {
 
   /** Give orders to servers; answered by {@link Answer.Ran}. */
   record Instruct(Step.Instruct step, Duration within) implements Call {}
-
-  /** Look at users and roles; answered by {@link Answer.Inspected}. */
-  record Inspect(AccessInquiry inquiry, Optional<Login> known) implements Call {}
-
-  /** Change users and roles; answered by {@link Answer.Ran}. */
-  record Synchronise(ClusterResource owner, Step.SyncAccess step, Optional<Login> known)
-      implements Call {}
 
   /** Tell a notice; answered by {@link Answer.Told}. */
   record Tell(ClusterResource about, Notice notice) implements Call {}

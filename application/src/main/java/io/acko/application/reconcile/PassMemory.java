@@ -1,7 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.access.AccessMemory;
-import io.acko.domain.access.Login;
 import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.concern.Groundwork;
@@ -25,8 +23,6 @@ import java.util.Set;
  * @param watermark what was written and may not be seen yet
  * @param unpublished passes in a row whose status could not be written
  * @param handled forces that had their trial but could not be taken away from the resource
- * @param access what was learnt of users and roles
- * @param login who was let in by the servers last
  * @param groundwork what the last pass worked out and this one may build on
  * @param patience how long to leave the API server alone, where no status tells
  */
@@ -34,30 +30,21 @@ public record PassMemory(
     Watermark watermark,
     int unpublished,
     Set<RetryToken> handled,
-    AccessMemory access,
-    Optional<Login> login,
     Optional<Groundwork> groundwork,
     Optional<Patience> patience) {
   public static final PassMemory EMPTY =
-      new PassMemory(
-          Watermark.NONE,
-          0,
-          Set.of(),
-          AccessMemory.EMPTY,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      new PassMemory(Watermark.NONE, 0, Set.of(), Optional.empty(), Optional.empty());
 
   public PassMemory {
     handled = Set.copyOf(handled);
   }
 
   PassMemory with(Watermark newer) {
-    return new PassMemory(newer, unpublished, handled, access, login, groundwork, patience);
+    return new PassMemory(newer, unpublished, handled, groundwork, patience);
   }
 
   PassMemory with(Optional<Groundwork> laid) {
-    return new PassMemory(watermark, unpublished, handled, access, login, laid, patience);
+    return new PassMemory(watermark, unpublished, handled, laid, patience);
   }
 
   /** What a step wrote is to be seen before the next decision. */
@@ -73,7 +60,7 @@ public record PassMemory(
   }
 
   PassMemory unpublished(int count) {
-    return new PassMemory(watermark, count, handled, access, login, groundwork, patience);
+    return new PassMemory(watermark, count, handled, groundwork, patience);
   }
 
   /** After a try to take a handled force away: it stays on the resource, or it is gone. */
@@ -100,7 +87,7 @@ public record PassMemory(
   }
 
   private PassMemory handled(Set<RetryToken> tokens) {
-    return new PassMemory(watermark, unpublished, tokens, access, login, groundwork, patience);
+    return new PassMemory(watermark, unpublished, tokens, groundwork, patience);
   }
 
   /** Without the forces that the resource does not bear any more, and a wait that is over. */
@@ -125,12 +112,7 @@ public record PassMemory(
     return resource;
   }
 
-  PassMemory learnt(AccessMemory newer, Optional<Login> letIn) {
-    return new PassMemory(
-        watermark, unpublished, handled, newer, letIn.or(() -> login), groundwork, patience);
-  }
-
   PassMemory waiting(Optional<Patience> asked) {
-    return new PassMemory(watermark, unpublished, handled, access, login, groundwork, asked);
+    return new PassMemory(watermark, unpublished, handled, groundwork, asked);
   }
 }

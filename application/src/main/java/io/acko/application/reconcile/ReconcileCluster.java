@@ -1,7 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.access.AccessDesk;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
@@ -9,7 +7,6 @@ import io.acko.application.port.Leadership;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Timekeeper;
 import io.acko.domain.cluster.ClusterKey;
@@ -34,7 +31,6 @@ public final class ReconcileCluster {
   private final LatestVersions latest;
   private final NodeProbe probe;
   private final NodeControl control;
-  private final AccessDesk access;
   private final ClusterWriter writer;
   private final StatusWriter statusWriter;
   private final NoticeBoard notices;
@@ -47,8 +43,6 @@ public final class ReconcileCluster {
       LatestVersions latest,
       NodeProbe probe,
       NodeControl control,
-      AccessControl access,
-      PasswordSource passwords,
       ClusterWriter writer,
       StatusWriter statusWriter,
       NoticeBoard notices,
@@ -59,7 +53,6 @@ public final class ReconcileCluster {
     this.latest = latest;
     this.probe = probe;
     this.control = control;
-    this.access = new AccessDesk(access, passwords);
     this.writer = writer;
     this.statusWriter = statusWriter;
     this.notices = notices;
@@ -104,10 +97,7 @@ public final class ReconcileCluster {
       case Call.Probe(var nodes, var within) -> new Answer.Probed(probe.ask(nodes, within));
       case Call.Consult(var inquiry, var within) ->
           new Answer.Consulted(Settings.read(control, inquiry, within));
-      case Call.Inspect(var inquiry, var known) ->
-          new Answer.Inspected(access.inspect(inquiry, known));
-      case Call.Synchronise(var owner, var step, var known) ->
-          fenced(() -> access.change(owner, step.change(), known));
+
       case Call.Rehearse(var owner, var steps) -> new Answer.Rehearsed(refusals(owner, steps));
       case Call.Recheck(var seen) -> new Answer.Rechecked(latest.of(key, seen));
       case Call.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));

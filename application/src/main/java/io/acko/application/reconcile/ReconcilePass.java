@@ -1,12 +1,10 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.access.Inspection;
 import io.acko.application.port.ClusterObserver.Gone;
 import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.port.ClusterObserver.Sighting;
 import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.PassJournal.PassReport;
-import io.acko.domain.access.AccessMemory;
 import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectRef;
@@ -78,8 +76,7 @@ public final class ReconcilePass {
     switch (answer) {
       case Answer.Sighted(Sighting sighting) -> sighted(sighting);
       case Answer.Probed(var nodes) -> consult(seen().withNodes(nodes));
-      case Answer.Consulted(var settings) -> inspect(seen().withSettings(settings));
-      case Answer.Inspected(Inspection inspection) -> inspected(inspection);
+      case Answer.Consulted(var settings) -> decide(seen().withSettings(settings));
       case Answer.Rehearsed(var refusals) -> after(Preliminary.rehearsed(refusals));
       case Answer.Rechecked(var latest) -> after(Preliminary.rechecked(seen(), latest));
       case Answer.Told _ -> {}
@@ -128,7 +125,7 @@ public final class ReconcilePass {
     } else if (nodes.isEmpty()) {
       // What was seen may be as old as the pass, or as new as now.
       look = look.answeredAt(now);
-      decide(withMemory(cluster));
+      decide(cluster);
     } else {
       look = Look.at(now);
       ahead.add(new Call.Probe(nodes, PassTimes.PROBE_TIME));
@@ -142,26 +139,7 @@ public final class ReconcilePass {
         .settingsInquiry(cluster)
         .ifPresentOrElse(
             inquiry -> ahead.add(new Call.Consult(inquiry, PassTimes.PROBE_TIME)),
-            () -> inspect(cluster));
-  }
-
-  private void inspect(ObservedCluster cluster) {
-    observed = Optional.of(cluster);
-    reconciliation
-        .accessInquiry(cluster, memory.access(), now)
-        .ifPresentOrElse(
-            inquiry -> ahead.add(new Call.Inspect(inquiry, memory.login())),
-            () -> decide(withMemory(cluster)));
-  }
-
-  private void inspected(Inspection inspection) {
-    AccessMemory learnt = new AccessMemory(seen().accessSubject(), now, inspection.view());
-    memory = memory.learnt(learnt, inspection.login());
-    decide(withMemory(seen()));
-  }
-
-  private ObservedCluster withMemory(ObservedCluster cluster) {
-    return cluster.withAccess(memory.access().viewOf(cluster.accessSubject()));
+            () -> decide(cluster));
   }
 
   private void decide(ObservedCluster cluster) {
@@ -187,7 +165,7 @@ public final class ReconcilePass {
       ahead.add(Call.Recheck.of(cluster));
       reassure(owner);
     }
-    steps.forEach(step -> ahead.add(Call.of(owner, step, memory.login())));
+    steps.forEach(step -> ahead.add(Call.of(owner, step)));
     if (ahead.isEmpty()) {
       settle(runs.outcomes());
     }
@@ -212,16 +190,11 @@ public final class ReconcilePass {
     switch (asked) {
       case Call.Write(var _, Step.OnObject step) -> ran(step, outcome);
       case Call.Instruct(Step.Instruct step, var _) -> ran(step, outcome);
-      case Call.Synchronise(var _, Step.SyncAccess step, var _) -> {
-        // Whatever came of it, what was seen before is no longer what is there.
-        memory = memory.learnt(memory.access().changed(), memory.login());
-        ran(step, outcome);
-      }
+
       case Call.Publish publish -> afterPublish(publish, outcome);
       case Call.Observe _,
           Call.Probe _,
           Call.Consult _,
-          Call.Inspect _,
           Call.Rehearse _,
           Call.Recheck _,
           Call.Tell _,
@@ -306,7 +279,7 @@ public final class ReconcilePass {
     ClusterResource owner = seen().resource();
     memory = memory.heeding(runs.outcomes(), now, owner);
     Stream.concat(settled.epilogue().stream(), memory.takeAway(owner).stream())
-        .forEach(step -> ahead.add(Call.of(owner, step, memory.login())));
+        .forEach(step -> ahead.add(Call.of(owner, step)));
     finish(settled.requeue(), "");
   }
 

@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.access.NoAccess;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.domain.Clusters;
@@ -57,8 +56,6 @@ class DeposedLeaderTest {
         },
         (_, _) -> new TreeMap<>(),
         servers,
-        new NoAccess(),
-        new NoAccess(),
         new Idle(),
         (_, _, _) -> new StepOutcome.Unchanged(),
         (_, _) -> {},

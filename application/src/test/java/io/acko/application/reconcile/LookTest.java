@@ -210,8 +210,7 @@ class LookTest {
       case Call.Write _, Call.Instruct _, Call.Publish _ ->
           new Answer.Ran(new StepOutcome.Done(new ResourceVersion("200")));
       case Call.Tell _ -> new Answer.Told();
-      case Call.Consult _, Call.Inspect _, Call.Synchronise _, Call.Finish _ ->
-          throw new IllegalStateException(call.toString());
+      case Call.Consult _, Call.Finish _ -> throw new IllegalStateException(call.toString());
     };
   }
 }

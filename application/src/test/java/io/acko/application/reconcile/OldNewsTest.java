@@ -94,7 +94,7 @@ class OldNewsTest {
                   : new Unread(new Failure.NoAnswer(FailureReason.TIMEOUT, "slow")));
       case Call.Write _, Call.Publish _ -> new Answer.Ran(new StepOutcome.Superseded("409"));
       case Call.Tell _ -> new Answer.Told();
-      case Call.Consult _, Call.Inspect _, Call.Instruct _, Call.Synchronise _, Call.Finish _ ->
+      case Call.Consult _, Call.Instruct _, Call.Finish _ ->
           throw new IllegalStateException(call.toString());
     };
   }

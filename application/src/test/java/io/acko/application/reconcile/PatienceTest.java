@@ -179,7 +179,7 @@ class PatienceTest {
         case Call.Write _ -> pass.feed(new Answer.Ran(written), at);
         case Call.Tell _ -> pass.feed(new Answer.Told(), at);
         case Call.Publish _ -> pass.feed(new Answer.Ran(published), at);
-        case Call.Probe _, Call.Consult _, Call.Inspect _, Call.Synchronise _, Call.Instruct _ ->
+        case Call.Probe _, Call.Consult _, Call.Instruct _ ->
             throw new IllegalStateException(call.toString());
         case Call.Finish end -> {
           memory = pass.memory();

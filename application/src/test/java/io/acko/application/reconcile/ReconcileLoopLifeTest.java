@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.access.NoAccess;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.Execution;
@@ -124,8 +123,6 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
             (_, _) -> new LatestVersions.Stored(Versions.NONE),
             (_, _) -> new TreeMap<>(),
             new ObedientServers(),
-            new NoAccess(),
-            new NoAccess(),
             writer,
             statusWriter,
             (_, _) -> writes++,

@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.access.NoAccess;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.Execution;
 import io.acko.application.port.LatestVersions;
@@ -144,8 +143,6 @@ class ReconcileLoopTest {
         (_, _) -> new LatestVersions.Stored(Versions.NONE),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),
-        new NoAccess(),
-        new NoAccess(),
         new WillingWriter(
             () -> {
               calls.add("write");

@@ -341,8 +341,7 @@ class ReconcilePassTest {
       switch (call) {
         case Call.Observe _ -> pass.feed(new Answer.Sighted(new ClusterObserver.Seen(view)), at);
         case Call.Probe _ -> pass.feed(new Answer.Probed(nodes), at);
-        case Call.Consult _, Call.Inspect _, Call.Synchronise _ ->
-            throw new IllegalStateException();
+        case Call.Consult _ -> throw new IllegalStateException();
         case Call.Recheck _ -> pass.feed(new Answer.Rechecked(new Stored(Versions.of(view))), at);
         case Call.Rehearse(var _, var steps) ->
             pass.feed(new Answer.Rehearsed(steps.stream().flatMap(this::refusal).toList()), at);

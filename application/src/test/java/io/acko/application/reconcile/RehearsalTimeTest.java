@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.access.NoAccess;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
@@ -56,8 +55,6 @@ class RehearsalTimeTest {
         (_, _) -> new LatestVersions.Stored(Versions.of(cluster)),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),
-        new NoAccess(),
-        new NoAccess(),
         slowly(),
         (_, _, _) -> new StepOutcome.Unchanged(),
         (_, _) -> {},

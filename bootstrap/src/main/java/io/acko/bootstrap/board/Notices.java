@@ -7,7 +7,6 @@ import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
 import static io.acko.domain.status.ConditionType.PAUSED;
 import static io.acko.domain.status.ConditionType.RECONCILING;
 import static io.acko.domain.status.ConditionType.REVISION_PENDING;
-import static io.acko.domain.status.ConditionType.SIZE_CONTESTED;
 import static io.acko.domain.status.ConditionType.SPEC_WARNINGS;
 import static io.acko.domain.status.ConditionType.STALLED;
 
@@ -34,7 +33,6 @@ final class Notices {
     TOLD.put(STALLED, "stopped");
     TOLD.put(DISRUPTION_OVERDUE, "takes too long");
     TOLD.put(CONFIG_DEGRADED, "settings differ");
-    TOLD.put(SIZE_CONTESTED, "size contested");
     TOLD.put(DISRUPTION_HELD, "waits");
     TOLD.put(RECONCILING, "at work");
     TOLD.put(PAUSED, "paused");

@@ -4,7 +4,6 @@ import static io.acko.domain.status.ConditionType.CONFIG_DEGRADED;
 import static io.acko.domain.status.ConditionType.DATA_AT_RISK;
 import static io.acko.domain.status.ConditionType.DISRUPTION_HELD;
 import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
-import static io.acko.domain.status.ConditionType.SIZE_CONTESTED;
 import static io.acko.domain.status.ConditionType.STALLED;
 
 import io.acko.domain.breaker.Closed;
@@ -29,7 +28,7 @@ enum Standing {
 
   /** True when somebody has to do something, however long one waits. */
   private static final Set<ConditionType> CALLS =
-      Set.of(STALLED, DISRUPTION_OVERDUE, CONFIG_DEGRADED, SIZE_CONTESTED);
+      Set.of(STALLED, DISRUPTION_OVERDUE, CONFIG_DEGRADED);
 
   /** Reasons to wait that only a person's word or deed ends. */
   private static final Set<String> ANSWERED_BY_PEOPLE =

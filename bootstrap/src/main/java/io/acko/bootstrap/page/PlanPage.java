@@ -5,7 +5,6 @@ import io.acko.adapters.crd.schema.Field;
 import io.acko.adapters.crd.schema.Fields;
 import io.acko.application.plan.Danger;
 import io.acko.application.plan.Preview;
-import io.acko.domain.access.AccessChange;
 import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Course;
@@ -183,9 +182,6 @@ public final class PlanPage {
                   .map(order -> order.command().text())
                   .collect(Collectors.joining(", "));
       case Step.Disrupt(String pod, _, String why, _) -> "restart pod " + pod + ": " + why;
-      case Step.SyncAccess(_, AccessChange change, _) ->
-          "change users and roles on the servers: "
-              + JudgedPage.counted(change.operations().size(), "operation");
     };
   }
 

@@ -21,7 +21,6 @@ import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookServer;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
@@ -30,7 +29,6 @@ import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.port.NoticeBoard;
 import io.acko.application.port.PassJournal;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
@@ -143,8 +141,6 @@ public final class OperatorModule extends AbstractModule {
       TemplateCatalog templates,
       NodeProbe probe,
       NodeControl control,
-      AccessControl access,
-      PasswordSource passwords,
       ClusterWriter writer,
       StatusWriter statusWriter,
       NoticeBoard notices,
@@ -159,8 +155,6 @@ public final class OperatorModule extends AbstractModule {
         latest,
         probe,
         control,
-        access,
-        passwords,
         writer,
         statusWriter,
         notices,

@@ -85,8 +85,7 @@ final class PlayedClusters {
 
   /** The board of a leader whose caches have followed. */
   Board board() {
-    OperatorProcess process =
-        new OperatorProcess(world, kubernetes, fabric, operator.access(), () -> true, _ -> {});
+    OperatorProcess process = new OperatorProcess(world, kubernetes, fabric, () -> true, _ -> {});
     process.seeAtOnce();
     List<ObservedCluster> seen = new ArrayList<>();
     for (ClusterKey key : keys) {

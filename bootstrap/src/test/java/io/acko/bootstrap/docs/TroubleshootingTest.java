@@ -2,7 +2,6 @@ package io.acko.bootstrap.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.access.AccessReason;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.disruption.GateRule;
 import io.acko.domain.failure.FailureReason;
@@ -42,7 +41,7 @@ class TroubleshootingTest {
     Stream.of(ConditionType.values()).map(ConditionType::text).forEach(told::add);
     Stream.of(FailureReason.values()).map(FailureReason::text).forEach(told::add);
     Stream.of(GateRule.values()).map(GateRule::reason).forEach(told::add);
-    Stream.of(AccessReason.values()).map(AccessReason::text).forEach(told::add);
+    told.add("EditionUnsupported");
     Stream.of(OpenCause.values()).map(OpenCause::text).forEach(told::add);
     Stream.of(Phase.values()).map(Phase::text).forEach(told::add);
     for (String file : List.of("ConditionPolicy", "NetworkReport", "Scraping", "Waiting")) {

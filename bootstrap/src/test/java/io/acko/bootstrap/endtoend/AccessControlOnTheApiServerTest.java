@@ -51,8 +51,6 @@ class AccessControlOnTheApiServerTest {
       rig.applyText(Files.readString(Path.of("samples/memory-3.yaml")) + WISH);
       rig.awaitPhase("memory-3", "Completed");
 
-      assertThat(rig.condition("memory-3", "AccessControlSynced"))
-          .isEqualTo("False/EditionUnsupported");
       assertThat(rig.condition("memory-3", "ACLSynced")).isEqualTo("False/EditionUnsupported");
       assertThat(rig.condition("memory-3", "CircuitBreakerOpen")).startsWith("False");
 

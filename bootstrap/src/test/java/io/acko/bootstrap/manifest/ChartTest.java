@@ -381,10 +381,10 @@ class ChartTest {
         .contains(
             "patch admissionregistration.k8s.io/validatingwebhookconfigurations",
             "update coordination.k8s.io/leases")
-        .doesNotContain("create /secrets", "patch /secrets");
+        .doesNotContain("get /secrets", "create /secrets", "patch /secrets");
     assertThat(rights("webhook: {enabled: false}"))
         .contains("get /persistentvolumes", "update coordination.k8s.io/leases")
-        .doesNotContain("create /secrets", "patch /secrets")
+        .doesNotContain("get /secrets", "create /secrets", "patch /secrets")
         .noneMatch(right -> right.contains("webhook"));
   }
 

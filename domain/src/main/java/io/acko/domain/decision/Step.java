@@ -1,6 +1,5 @@
 package io.acko.domain.decision;
 
-import io.acko.domain.access.AccessChange;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
@@ -198,13 +197,4 @@ public sealed interface Step {
       return true;
     }
   }
-
-  /**
-   * A change of users and roles on the servers; nobody loses what the spec leaves.
-   *
-   * @param target the cluster resource
-   * @param precondition the resource whose spec asks for it
-   */
-  record SyncAccess(ObjectRef target, AccessChange change, Precondition precondition)
-      implements Step {}
 }

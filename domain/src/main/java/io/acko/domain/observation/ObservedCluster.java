@@ -1,13 +1,8 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.access.AccessInquiry;
-import io.acko.domain.access.AccessServer;
-import io.acko.domain.access.AccessView;
-import io.acko.domain.access.WantedAccess;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.document.Digest;
 import io.acko.domain.document.Memo;
 import io.acko.domain.document.Table;
 import java.util.Collections;
@@ -26,7 +21,6 @@ import java.util.function.Function;
  * @param pods sorted by name
  * @param nodes the servers' answers by pod name; a pod that was not asked is missing
  * @param seenUpTo for each kind, the version up to which its cache has followed the API server
- * @param access what the servers said of users and roles
  * @param settings what the servers said of those settings that are being changed
  * @param unserved kinds that the API server does not know, so that no object of them can be made
  * @param hosts of the pods that wait for an address of theirs, by the pod's name
@@ -39,15 +33,12 @@ public record ObservedCluster(
     List<ObservedPod> pods,
     SortedMap<String, Reading<ObservedNode>> nodes,
     Map<ObjectKind, ResourceVersion> seenUpTo,
-    AccessView access,
     ObservedSettings settings,
     Set<ObjectKind> unserved,
     SortedMap<String, Reading<HostAddresses>> hosts,
     Surroundings surroundings,
     Memo parts) {
 
-  private static final Function<ObservedCluster, String> ACCESS_SUBJECT =
-      ObservedCluster::subjectOfAccess;
   private static final Function<ObservedCluster, List<NodeAddress>> SERVERS =
       ObservedCluster::serving;
 
@@ -64,7 +55,6 @@ public record ObservedCluster(
         pods,
         nodes,
         seenUpTo,
-        AccessView.unasked(),
         ObservedSettings.UNASKED,
         Set.of(),
         Collections.emptySortedMap(),
@@ -119,29 +109,24 @@ public record ObservedCluster(
   }
 
   public ObservedCluster withNodes(SortedMap<String, Reading<ObservedNode>> answers) {
-    return copy(resource, answers, access, settings, unserved);
+    return copy(resource, answers, settings, unserved);
   }
 
   public ObservedCluster withResource(ClusterResource other) {
-    return copy(other, nodes, access, settings, unserved);
-  }
-
-  public ObservedCluster withAccess(AccessView answer) {
-    return copy(resource, nodes, answer, settings, unserved);
+    return copy(other, nodes, settings, unserved);
   }
 
   public ObservedCluster withSettings(ObservedSettings answer) {
-    return copy(resource, nodes, access, answer, unserved);
+    return copy(resource, nodes, answer, unserved);
   }
 
   public ObservedCluster withUnserved(Set<ObjectKind> kinds) {
-    return copy(resource, nodes, access, settings, kinds);
+    return copy(resource, nodes, settings, kinds);
   }
 
   private ObservedCluster copy(
       ClusterResource other,
       SortedMap<String, Reading<ObservedNode>> answers,
-      AccessView told,
       ObservedSettings read,
       Set<ObjectKind> kinds) {
     boolean sameWish =
@@ -156,7 +141,6 @@ public record ObservedCluster(
         pods,
         answers,
         seenUpTo,
-        told,
         read,
         kinds,
         hosts,
@@ -166,17 +150,7 @@ public record ObservedCluster(
 
   public ObservedCluster withHosts(SortedMap<String, Reading<HostAddresses>> asked) {
     return new ObservedCluster(
-        resource,
-        objects,
-        pods,
-        nodes,
-        seenUpTo,
-        access,
-        settings,
-        unserved,
-        asked,
-        surroundings,
-        parts);
+        resource, objects, pods, nodes, seenUpTo, settings, unserved, asked, surroundings, parts);
   }
 
   /** The same with what was looked up; objects that were found are among its objects. */
@@ -191,72 +165,17 @@ public record ObservedCluster(
               }
             });
     return new ObservedCluster(
-        resource, all, pods, nodes, seenUpTo, access, settings, unserved, hosts, found, new Memo());
+        resource, all, pods, nodes, seenUpTo, settings, unserved, hosts, found, new Memo());
   }
 
   /** The same with what was worked out of a view that differs in no part that counts for it. */
   public ObservedCluster withParts(Memo known) {
     return new ObservedCluster(
-        resource,
-        objects,
-        pods,
-        nodes,
-        seenUpTo,
-        access,
-        settings,
-        unserved,
-        hosts,
-        surroundings,
-        known);
+        resource, objects, pods, nodes, seenUpTo, settings, unserved, hosts, surroundings, known);
   }
 
   /** What the host of a pod says; unknown if it was not asked. */
   public Reading<HostAddresses> host(String pod) {
     return hosts.getOrDefault(pod, new Reading.Unknown<>("its host was not asked"));
-  }
-
-  /** What there is to ask of users and roles, and where: nothing if no server answers. */
-  public Optional<AccessInquiry> accessInquiry() {
-    Optional<ObservedPod> server =
-        pods.stream().filter(pod -> node(pod.name()).known().isPresent()).findFirst();
-    return WantedAccess.of(resource.spec())
-        .flatMap(
-            wanted ->
-                server.map(
-                    pod ->
-                        new AccessInquiry(
-                            resource.key(),
-                            new AccessServer(pod.address(), pod.servicePort()),
-                            wanted,
-                            accessSubject())));
-  }
-
-  /** Another for each spec and each set of server processes. */
-  public String accessSubject() {
-    return recall(ACCESS_SUBJECT);
-  }
-
-  private String subjectOfAccess() {
-    StringBuilder subject = new StringBuilder(resource.uid().text()).append(resource.generation());
-    pods.forEach(pod -> subject.append(' ').append(pod.uid().text()).append(pod.image()));
-    return Digest.of(subject.toString());
-  }
-
-  /** Whether every wanted pod is ready and its server says that it is with all the others. */
-  public boolean isOneCluster() {
-    int size = resource.spec().size();
-    List<ObservedMembership> members =
-        pods.stream()
-            .filter(pod -> pod.ready() && !pod.terminating())
-            .flatMap(pod -> node(pod.name()).known().stream())
-            .map(ObservedNode::membership)
-            .filter(member -> member.integrity().is(true))
-            .filter(member -> member.member().is(true))
-            .filter(member -> member.size().is(size))
-            .filter(member -> member.key().known().isPresent())
-            .toList();
-    return size > 0
-        && members.size() == size
-        && members.stream().map(ObservedMembership::key).distinct().count() == 1;
   }
 }

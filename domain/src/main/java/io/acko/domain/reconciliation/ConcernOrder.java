@@ -1,7 +1,6 @@
 package io.acko.domain.reconciliation;
 
 import io.acko.domain.concern.Concern;
-import io.acko.domain.concern.accesscontrol.AccessControlPolicy;
 import io.acko.domain.concern.address.AddressPolicy;
 import io.acko.domain.concern.blocklist.BlockListPolicy;
 import io.acko.domain.concern.claim.ClaimPolicy;
@@ -96,8 +95,6 @@ public final class ConcernOrder {
           new AddressPolicy(),
           // Before all that may hold: what only watches is not to wait either.
           MONITORING,
-          // Before all that may hold: users are not to wait for a shrink that is held for days.
-          new AccessControlPolicy(),
           new DeparturePolicy(),
           // Before restarts: what servers take without one, and what they must have before one.
           new DynamicConfigPolicy(),

@@ -1,8 +1,5 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.access.AccessInquiry;
-import io.acko.domain.access.AccessMemory;
-import io.acko.domain.access.AccessRules;
 import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.breaker.Breaker;
@@ -70,17 +67,6 @@ public final class Reconciliation {
     boolean unasked =
         openAndRefused && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
     return resource.deleting() || unasked ? List.of() : observed.servers();
-  }
-
-  /**
-   * What to ask of users and roles before deciding: nothing unless the spec has any, a server
-   * answers and it is time.
-   */
-  public Optional<AccessInquiry> accessInquiry(
-      ObservedCluster observed, AccessMemory memory, Instant now) {
-    return AccessRules.of(observed.resource().spec()).refused().isEmpty()
-        ? observed.accessInquiry().filter(inquiry -> memory.isDue(inquiry.subject(), now))
-        : Optional.empty();
   }
 
   /** What to read of running servers' settings before deciding: nothing unless some change. */

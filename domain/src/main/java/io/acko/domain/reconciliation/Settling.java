@@ -1,6 +1,5 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.access.AccessView;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -66,7 +65,6 @@ final class Settling {
     PassResult result = result(decision, outcomes, transition, now);
     ClusterStatus status = statusPolicy.compose(result);
     news.addAll(NoticePolicy.of(resource, status));
-    NoticePolicy.ofAccess(result).ifPresent(news::add);
     Requeue requeue =
         NextPass.of(decision, outcomes, transition.next(), status, now)
             .or(new Requeue(StatusPolicy.overdueAt(status).filter(now::isBefore)));
@@ -108,10 +106,7 @@ final class Settling {
    */
   private static ObservedCluster told(Decision decision, Transition transition) {
     return transition.next().state() instanceof Open
-        ? decision
-            .observed()
-            .withNodes(Collections.emptySortedMap())
-            .withAccess(AccessView.unasked())
+        ? decision.observed().withNodes(Collections.emptySortedMap())
         : decision.observed();
   }
 

@@ -11,7 +11,6 @@ import io.acko.domain.ledger.LiveTrial;
 import io.acko.domain.live.Drift;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.SizeContest;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Truth;
 import io.acko.domain.status.ConditionType;
@@ -33,6 +32,9 @@ import java.util.stream.Stream;
 final class ConditionPolicy {
   private static final int MESSAGE_BYTES = 8192;
   private static final String HIBERNATED = "Hibernated";
+  private static final String ACL_UNSUPPORTED =
+      "spec.aerospikeAccessControl has no effect, because Community Edition has no users or roles."
+          + " Remove it, and restrict access with spec.networkPolicyConfig.";
 
   /** How many warnings are told; all of them would fill a status. */
   private static final int TOLD = 10;
@@ -59,7 +61,7 @@ final class ConditionPolicy {
     policy.pods();
     policy.records();
     policy.disruptions();
-    policy.access();
+    policy.accessControl();
     policy.network();
     policy.monitoring();
     policy.pause();
@@ -94,7 +96,6 @@ final class ConditionPolicy {
               SCALING_DOWN,
               WAITING_FOR_MIGRATION,
               ROLLING_RESTART,
-              ACL_SYNC,
               DELETING ->
               true;
         };
@@ -124,13 +125,6 @@ final class ConditionPolicy {
         all.isEmpty()
             ? "no rule has anything to say of the spec"
             : more > 0 ? told + "; and " + more + " more" : told);
-    Optional<SizeContest> contest =
-        SizeContest.of(result.observed().resource().sizeWrites(), result.now());
-    put(
-        ConditionType.SIZE_CONTESTED,
-        Truth.of(contest.isPresent()),
-        contest.isPresent() ? "ManagersDisagree" : "NoContest",
-        contest.map(SizeContest::text).orElse("nobody was seen to write over another's size"));
   }
 
   /** Whether running servers have what is recorded; exact for each server that does not. */
@@ -245,17 +239,11 @@ final class ConditionPolicy {
         .min(Instant::compareTo);
   }
 
-  /** Under the name of this operator and under the peer's; gone with the wish for it. */
-  private void access() {
-    result
-        .access()
-        .ifPresent(
-            access -> {
-              for (ConditionType type :
-                  List.of(ConditionType.ACCESS_CONTROL_SYNCED, ConditionType.ACL_SYNCED)) {
-                put(type, access.truth(), access.reason().text(), access.message());
-              }
-            });
+  /** Present only while the spec has {@code aerospikeAccessControl}. */
+  private void accessControl() {
+    if (result.observed().resource().spec().document().get("aerospikeAccessControl").isPresent()) {
+      put(ConditionType.ACL_SYNCED, Truth.FALSE, "EditionUnsupported", ACL_UNSUPPORTED);
+    }
   }
 
   /** Each gone with the wish for it. */

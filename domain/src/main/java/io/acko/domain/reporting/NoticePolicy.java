@@ -1,6 +1,5 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.access.AccessStanding;
 import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.CloseCause;
 import io.acko.domain.breaker.OpenCause;
@@ -136,7 +135,7 @@ public final class NoticePolicy {
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
       case Step.Vouch vouch -> Optional.of(told(vouch));
       case Step.Annotate annotate -> woken(annotate);
-      case Step.Amend _, Step.Instruct _, Step.SyncAccess _ -> Optional.empty();
+      case Step.Amend _, Step.Instruct _ -> Optional.empty();
     };
   }
 
@@ -167,34 +166,6 @@ public final class NoticePolicy {
             once);
   }
 
-  /** The notice of users and roles that stand otherwise than the last status said. */
-  public static Optional<Notice> ofAccess(PassResult result) {
-    ClusterResource resource = result.observed().resource();
-    Optional<Condition> before = resource.status().condition(ConditionType.ACCESS_CONTROL_SYNCED);
-    return result
-        .access()
-        .filter(now -> !before.map(Condition::reason).equals(Optional.of(now.reason().text())))
-        .flatMap(
-            now ->
-                told(
-                    now,
-                    "access/"
-                        + resource.generation()
-                        + "/"
-                        + now.reason()
-                        + before.map(condition -> "/" + condition.since()).orElse("")));
-  }
-
-  private static Optional<Notice> told(AccessStanding access, String once) {
-    return switch (access.reason()) {
-      case SYNCED ->
-          Optional.of(new Notice(Severity.NORMAL, "ACLSyncCompleted", access.message(), once));
-      case EDITION_UNSUPPORTED, NOT_ENABLED, SHUT_OUT, SECRET_MISSING ->
-          Optional.of(new Notice(Severity.WARNING, access.reason().text(), access.message(), once));
-      case PENDING, SILENT -> Optional.empty();
-    };
-  }
-
   /** What a new status tells that the one before did not, and somebody should hear of. */
   public static List<Notice> of(ClusterResource resource, ClusterStatus after) {
     List<Notice> notices = new ArrayList<>(OperationNotices.of(resource, after));
@@ -208,6 +179,17 @@ public final class NoticePolicy {
     begun(resource.status(), after, ConditionType.CONFIG_DEGRADED)
         .ifPresent(
             condition -> notices.add(warning("ConfigDegraded", condition, resource.status())));
+    after
+        .condition(ConditionType.ACL_SYNCED)
+        .filter(
+            condition ->
+                !resource
+                    .status()
+                    .condition(condition.type())
+                    .map(Condition::reason)
+                    .equals(Optional.of(condition.reason())))
+        .ifPresent(
+            condition -> notices.add(warning(condition.reason(), condition, resource.status())));
     after
         .ledger()
         .putBack()

@@ -1,8 +1,5 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.access.AccessStanding;
-import io.acko.domain.access.AppliedPasswords;
-import io.acko.domain.access.WantedAccess;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.decision.Course;
@@ -10,7 +7,6 @@ import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What a status is made from.
@@ -31,16 +27,5 @@ public record PassResult(
     Instant now) {
   public PassResult {
     warnings = List.copyOf(warnings);
-  }
-
-  /** How users and roles stand, if the spec has any. */
-  Optional<AccessStanding> access() {
-    return WantedAccess.of(observed.resource().spec())
-        .map(
-            wanted ->
-                AccessStanding.of(
-                    wanted,
-                    observed.access(),
-                    AppliedPasswords.of(observed.resource().annotations())));
   }
 }

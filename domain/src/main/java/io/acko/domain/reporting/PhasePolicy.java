@@ -1,6 +1,5 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.access.AccessStanding;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.Open;
@@ -101,10 +100,7 @@ record PhasePolicy(Phase phase, String reason) {
           "waiting for what is left of a removed rack to go: "
               + String.join(", ", health.remains()));
     }
-    Optional<AccessStanding> pending = result.access().filter(access -> !access.reached());
-    if (pending.isPresent()) {
-      return new PhasePolicy(Phase.ACL_SYNC, pending.get().message());
-    }
+
     return new PhasePolicy(Phase.COMPLETED, "healthy and stable");
   }
 

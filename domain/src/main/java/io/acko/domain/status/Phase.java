@@ -11,7 +11,6 @@ public enum Phase {
   SCALING_DOWN("ScalingDown"),
   WAITING_FOR_MIGRATION("WaitingForMigration"),
   ROLLING_RESTART("RollingRestart"),
-  ACL_SYNC("ACLSync"),
   PAUSED("Paused"),
   DELETING("Deleting"),
   HIBERNATED("Hibernated");

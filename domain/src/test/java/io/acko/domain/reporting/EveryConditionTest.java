@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
-import io.acko.domain.access.AccessView;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
@@ -99,12 +98,11 @@ class EveryConditionTest {
             "RulesWarn",
             "spec.maxUnavailable: is 2 and has no effect, because disablePDB is true",
             EveryConditionTest::warned),
-        fails(ConditionType.SIZE_CONTESTED, "NoContest", "nobody", calm),
-        holds(
-            ConditionType.SIZE_CONTESTED,
-            "ManagersDisagree",
-            "argocd writes spec.size 3 and hpa writes 5",
-            world -> world.sizes("argocd=3", "hpa=5", "argocd=3")),
+        fails(
+            ConditionType.ACL_SYNCED,
+            "EditionUnsupported",
+            "spec.aerospikeAccessControl",
+            EveryConditionTest::withAccessControl),
         fails(ConditionType.CONFIG_DEGRADED, "AsRecorded", "no server", calm),
         holds(
             ConditionType.CONFIG_DEGRADED,
@@ -233,15 +231,13 @@ class EveryConditionTest {
         List.of(
             ConditionType.DISRUPTION_OVERDUE,
             ConditionType.REVISION_PENDING,
-            ConditionType.ACL_SYNCED,
-            ConditionType.ADDRESSES_KNOWN,
-            ConditionType.ACCESS_CONTROL_SYNCED));
+            ConditionType.ACL_SYNCED, // Never true.
+            ConditionType.ADDRESSES_KNOWN));
     assertThat(held).containsExactlyInAnyOrder(ConditionType.values());
     assertThat(of(Truth.FALSE))
         .containsAll(
             Arrays.stream(ConditionType.values())
                 .filter(type -> type != ConditionType.REVISION_PENDING)
-                .filter(type -> !type.name().startsWith("AC"))
                 .filter(type -> type != ConditionType.ADDRESSES_KNOWN)
                 .toList());
   }
@@ -299,35 +295,21 @@ class EveryConditionTest {
   }
 
   @Test
-  void usersAreSyncedOrItIsSaidWhyNotUnderBothNames() {
-    for (ConditionType type :
-        List.of(ConditionType.ACL_SYNCED, ConditionType.ACCESS_CONTROL_SYNCED)) {
-      assertThat(access(new AccessView.EditionUnsupported(), type))
-          .satisfies(
-              condition -> {
-                assertThat(condition.truth()).isEqualTo(Truth.FALSE);
-                assertThat(condition.reason()).isEqualTo("EditionUnsupported");
-              });
-      assertThat(access(new AccessView.Unknown("no answer"), type).truth())
-          .isNotEqualTo(Truth.TRUE);
-      assertThat(compose(SmallWorld.calm(3).view(), SmallWorld.calm(3)).condition(type))
-          .as("without a wish")
-          .isEmpty();
-    }
+  void aclConditionIsAbsentWithoutAccessControl() {
+    SmallWorld world = SmallWorld.calm(3);
+    assertThat(compose(world.view(), world).condition(ConditionType.ACL_SYNCED)).isEmpty();
   }
 
-  private static Condition access(AccessView view, ConditionType type) {
+  private static SmallWorld withAccessControl(SmallWorld world) {
     MapValue user =
         MapValue.build()
             .put("name", "admin")
             .put("secretName", "admin-secret")
             .put("roles", ListValue.ofTexts(List.of("sys-admin", "user-admin")))
             .build();
-    MapValue wish = MapValue.EMPTY.with("users", ListValue.of(user));
-    SmallWorld world =
-        SmallWorld.calm(
-            ClusterSpec.read(SmallWorld.spec(3).document().with("aerospikeAccessControl", wish)));
-    return condition(compose(world.view().withAccess(view), world), type);
+    MapValue acl = MapValue.EMPTY.with("users", ListValue.of(user));
+    return world.wanting(
+        ClusterSpec.read(SmallWorld.spec(3).document().with("aerospikeAccessControl", acl)));
   }
 
   @Test

@@ -3,11 +3,10 @@ package io.acko.adapters.aerospike;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 
-/** Lets the application ask and command database servers, and manage who may use them. */
+/** Lets the application ask and command database servers. */
 public final class AerospikeModule extends AbstractModule {
 
   @Provides
@@ -20,11 +19,5 @@ public final class AerospikeModule extends AbstractModule {
   @Singleton
   static NodeControl nodeControl() {
     return new InfoProtocolNodeControl();
-  }
-
-  @Provides
-  @Singleton
-  static AccessControl accessControl() {
-    return new ClientAccessControl();
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import org.junit.jupiter.api.Test;
@@ -20,10 +19,5 @@ class AerospikeModuleTest {
   void bindsTheProbeAndTheControl() {
     assertThat(injector.getInstance(NodeProbe.class)).isInstanceOf(InfoProtocolNodeProbe.class);
     assertThat(injector.getInstance(NodeControl.class)).isInstanceOf(InfoProtocolNodeControl.class);
-  }
-
-  @Test
-  void bindsAccessControl() {
-    assertThat(injector.getInstance(AccessControl.class)).isInstanceOf(ClientAccessControl.class);
   }
 }

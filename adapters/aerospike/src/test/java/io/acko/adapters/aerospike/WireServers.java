@@ -1,7 +1,6 @@
 package io.acko.adapters.aerospike;
 
 import io.acko.adapters.simulation.server.conf.ServerConf;
-import io.acko.adapters.simulation.wire.security.SecurityService;
 import io.acko.adapters.simulation.wire.server.FabricTiming;
 import io.acko.adapters.simulation.wire.server.InfoAnswers;
 import io.acko.adapters.simulation.wire.server.ServerAnswers;
@@ -64,10 +63,6 @@ final class WireServers implements ServerTrio {
     InetSocketAddress address = Loopback.next();
     servers.put(name, SimulatedServer.start(address, given));
     return new NodeAddress(name, address.getAddress().getHostAddress(), address.getPort());
-  }
-
-  void secure(String nodeId, SecurityService security) {
-    servers.get(nodeId).secureBy(security);
   }
 
   InfoAnswers answers(String nodeId) {

@@ -5,13 +5,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Users and roles to keep on the servers. Applied live. */
+/** Users and roles. Validated, but not applied: Community Edition has none. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record AccessControlSpec(
     @JsonPropertyDescription("Roles beside the built-in ones.") @Nullable List<RoleSpec> roles,
-    @JsonPropertyDescription(
-            "Users. The first with sys-admin and user-admin is the one the operator logs in"
-                + " as.")
+    @JsonPropertyDescription("Users. At least one must have both sys-admin and user-admin.")
         @Nullable List<UserSpec> users,
-    @JsonPropertyDescription("How the operator talks to the servers about users and roles.")
+    @JsonPropertyDescription("Client policy for user and role commands.")
         @Nullable AdminPolicySpec adminPolicy) {}

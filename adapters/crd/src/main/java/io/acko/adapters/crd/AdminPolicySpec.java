@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** How the operator talks to the servers about users and roles. */
+/** Client policy for user and role commands. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record AdminPolicySpec(
     @JsonPropertyDescription("Time limit of one request in milliseconds.")

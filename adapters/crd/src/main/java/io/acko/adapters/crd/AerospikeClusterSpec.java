@@ -76,8 +76,7 @@ public record AerospikeClusterSpec(
     @JsonPropertyDescription("Changes to the pods beyond the server's own container settings.")
         @Nullable PodCustomSpec podSpec,
     @JsonPropertyDescription(
-            "Users and roles to keep on the servers. Applied live; needs a server with "
-                + "security, which the Community Edition lacks.")
+            "Accepted for compatibility with ACKO. Has no effect, because Community Edition has no users or roles.")
         @Nullable AccessControlSpec aerospikeAccessControl,
     @JsonPropertyDescription("Exporter sidecar and the Prometheus objects that go with it.")
         @Nullable MonitoringSpec monitoring,

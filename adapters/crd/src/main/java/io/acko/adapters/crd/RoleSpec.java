@@ -18,17 +18,9 @@ record RoleSpec(
         @Required
         @Size(min = 1)
         @Nullable List<String> privileges,
-    @JsonPropertyDescription(
-            "Addresses and networks its users may come from. Without this field the servers' "
-                + "whitelist is left as it is; an empty list takes it away.")
+    @JsonPropertyDescription("Addresses and networks its users may come from.")
         @Nullable List<String> whitelist,
-    @JsonPropertyDescription(
-            "Records a second its users may read, 0 for no limit. Without this field the "
-                + "servers' quota is left as it is.")
-        @Min(0)
+    @JsonPropertyDescription("Records a second its users may read, 0 for no limit.") @Min(0)
         @Nullable Integer readQuota,
-    @JsonPropertyDescription(
-            "Records a second its users may write, 0 for no limit. Without this field the "
-                + "servers' quota is left as it is.")
-        @Min(0)
+    @JsonPropertyDescription("Records a second its users may write, 0 for no limit.") @Min(0)
         @Nullable Integer writeQuota) {}

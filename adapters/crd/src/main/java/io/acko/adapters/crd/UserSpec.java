@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 record UserSpec(
     @JsonPropertyDescription("Name of the user.") @Required @Size(min = 1) @Nullable String name,
     @JsonPropertyDescription(
-            "Secret in the cluster's namespace with the password under the key password. A "
-                + "new password is set live.")
+            "Secret in the cluster's namespace with the password under the key password. The "
+                + "operator does not read it.")
         @Required
         @Size(min = 1)
         @Nullable String secretName,

@@ -6,7 +6,6 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
-import io.acko.domain.observation.SizeWrite;
 import io.acko.domain.observation.TemplateChoice;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -50,7 +49,6 @@ final class Caches {
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<PersistentVolumeClaim> claims;
 
-  private final SizeHistory sizes = new SizeHistory();
   private final InformerSource source;
   private final ServedKinds served;
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
@@ -93,7 +91,7 @@ final class Caches {
             prepare(informer, new StrippingStore<>(), handler);
           }
         });
-    prepare(clusters, new StrippingStore<>(sizes::saw), handler);
+    prepare(clusters, new StrippingStore<>(), handler);
     clusters.exceptionHandler((_, failure) -> source.retriesAfter(failure));
     Function<GenericKubernetesResource, List<String>> template =
         cluster -> TemplateChoice.nameIn(ClusterMapping.read(cluster).written()).stream().toList();
@@ -271,21 +269,11 @@ final class Caches {
     return clusters.getIndexer().list().stream();
   }
 
-  /** Who gave a cluster which size, as far as was seen. */
-  List<SizeWrite> sizeWrites(Uid cluster) {
-    return sizes.of(cluster);
-  }
-
   /** Of all objects that are there. */
   Stream<String> uids() {
     return informers.values().stream()
         .flatMap(informer -> informer.getIndexer().list().stream())
         .map(object -> object.getMetadata().getUid());
-  }
-
-  /** An object has gone: nothing more is said of it. */
-  void forget(String uid) {
-    sizes.forget(uid);
   }
 
   /** The clusters whose spec refers to a template. */

@@ -36,7 +36,6 @@ final class DirtyMarker implements ResourceEventHandler<HasMetadata> {
     }
     if (!Objects.equals(old.getUid(), now.getUid())) {
       conversions.forget(old.getUid());
-      caches.forget(old.getUid());
     }
     Optional<ClusterKey> left = clusterOf(before);
     Optional<ClusterKey> joined = clusterOf(after);
@@ -47,7 +46,6 @@ final class DirtyMarker implements ResourceEventHandler<HasMetadata> {
   @Override
   public void onDelete(HasMetadata object, boolean lastStateUnknown) {
     conversions.forget(object.getMetadata().getUid());
-    caches.forget(object.getMetadata().getUid());
     mark(object);
   }
 

@@ -59,7 +59,6 @@ final class InformerClusterObserver implements ClusterObserver {
     return caches
         .cluster(key)
         .map(conversions::cluster)
-        .map(resource -> resource.withSizeWrites(caches.sizeWrites(resource.uid())))
         .<Sighting>map(resource -> new Seen(view(resource, caches, seenUpTo)))
         .orElseGet(Gone::new);
   }

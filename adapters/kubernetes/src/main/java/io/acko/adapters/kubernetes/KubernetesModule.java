@@ -12,7 +12,6 @@ import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
@@ -196,12 +195,6 @@ public final class KubernetesModule extends AbstractModule {
   @Singleton
   static ClusterEditor editor(ApiServer api, KubernetesFailureMapper mapper) {
     return new KubernetesClusterEditor(api, mapper);
-  }
-
-  @Provides
-  @Singleton
-  static PasswordSource passwordSource(ApiServer api, KubernetesFailureMapper mapper) {
-    return new SecretPasswordSource(api, mapper);
   }
 
   @Provides

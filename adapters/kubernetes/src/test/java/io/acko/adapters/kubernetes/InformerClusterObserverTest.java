@@ -13,11 +13,8 @@ import io.acko.application.port.ContractWorld;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSelector;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.SizeContest;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -180,41 +177,6 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     marks(later);
 
     assertThat(dirty).doesNotContain(cluster.key());
-  }
-
-  /** The API server keeps one owner of a field; who owned it before is what was seen. */
-  @Test
-  @Tag("B149")
-  void whoWritesOverWhoseSizeIsSeenAndNamed() {
-    ClusterResource cluster = world.createCluster();
-    marks(cluster);
-    resize(cluster.key(), "git", 4);
-    resize(cluster.key(), "autoscaler", 5);
-    resize(cluster.key(), "git", 4);
-
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                observer.observe(cluster.key()) instanceof Seen(var view)
-                    && SizeContest.of(view.resource().sizeWrites(), Instant.now())
-                        .filter(one -> one.text().contains("autoscaler writes spec.size 5"))
-                        .filter(one -> one.text().contains("git writes 4"))
-                        .isPresent());
-  }
-
-  private void resize(ClusterKey key, String manager, int size) {
-    world
-        .client()
-        .genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster")
-        .inNamespace(key.namespace())
-        .withName(key.name())
-        .patch(
-            new PatchContext.Builder()
-                .withPatchType(PatchType.JSON_MERGE)
-                .withFieldManager(manager)
-                .build(),
-            "{\"spec\":{\"size\":" + size + "}}");
   }
 
   @Test

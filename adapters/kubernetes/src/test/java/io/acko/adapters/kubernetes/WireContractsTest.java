@@ -21,8 +21,6 @@ import io.acko.application.port.ClusterWriterContract;
 import io.acko.application.port.ContractWorld;
 import io.acko.application.port.NoticeBoard;
 import io.acko.application.port.NoticeBoardContract;
-import io.acko.application.port.PasswordSource;
-import io.acko.application.port.PasswordSourceContract;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.StatusWriterContract;
 import io.acko.application.port.Surveyor;
@@ -163,21 +161,6 @@ class WireContractsTest {
     @Override
     protected NoticeBoard board() {
       return noticeBoard(world);
-    }
-  }
-
-  @Nested
-  class Passwords extends PasswordSourceContract {
-    @AutoClose private final ApiContractWorld world = simulated();
-
-    @Override
-    protected ContractWorld world() {
-      return world;
-    }
-
-    @Override
-    protected PasswordSource source() {
-      return new SecretPasswordSource(world.api(), MAPPER);
     }
   }
 

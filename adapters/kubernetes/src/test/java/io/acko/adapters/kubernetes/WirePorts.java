@@ -6,7 +6,6 @@ import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
@@ -66,11 +65,6 @@ final class WirePorts implements KubernetesPorts {
   @Override
   public TemplateCatalog templates() {
     return templates;
-  }
-
-  @Override
-  public PasswordSource passwords() {
-    return new SecretPasswordSource(api, mapper);
   }
 
   @Override

@@ -43,9 +43,7 @@ final class DeedCounters {
   }
 
   private void countStep(ClusterKey key, StepRun run) {
-    if (run.step() instanceof Step.SyncAccess) {
-      countSync(key, run.outcome());
-    }
+
     if (run.outcome() instanceof StepOutcome.Done) {
       if (run.step() instanceof Step.Disrupt) {
         series.count(Metric.COLD_RESTARTS, key, 1);
@@ -53,15 +51,6 @@ final class DeedCounters {
       if (run.step() instanceof Step.Mark) {
         series.count(Metric.LIVE_UPDATES, key, 1);
       }
-    }
-  }
-
-  private void countSync(ClusterKey key, StepOutcome outcome) {
-    switch (outcome) {
-      case StepOutcome.Done _, StepOutcome.Unchanged _ ->
-          series.count(Metric.ACCESS_SYNCS, key, 1, "success");
-      case StepOutcome.Failed _ -> series.count(Metric.ACCESS_SYNCS, key, 1, "error");
-      case StepOutcome.Superseded _, StepOutcome.Postponed _ -> {}
     }
   }
 

@@ -13,7 +13,6 @@ enum FailedPart {
   STATEFUL_SET("StatefulSet"),
   BUDGET("PDB"),
   RESTART("Restart"),
-  ACCESS("ACL"),
   MONITORING("Monitoring"),
   NETWORK_POLICY("NetworkPolicy"),
   STATUS("Status"),
@@ -47,7 +46,6 @@ enum FailedPart {
   private static FailedPart of(Step step) {
     return switch (step) {
       case Step.Disrupt _, Step.Mark _ -> RESTART;
-      case Step.SyncAccess _ -> ACCESS;
       case Step.Instruct _ -> OPERATIONS;
       case Step.Apply _,
           Step.Amend _,

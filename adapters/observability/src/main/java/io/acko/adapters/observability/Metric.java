@@ -16,7 +16,7 @@ enum Metric {
       Origin.PEER,
       "acko_cluster_phase",
       "0 unknown, 1 InProgress, 2 Completed, 3 Error, 4 ScalingUp, 5 ScalingDown,"
-          + " 6 WaitingForMigration, 7 RollingRestart, 8 ACLSync, 9 Paused, 10 Deleting,"
+          + " 6 WaitingForMigration, 7 RollingRestart, 9 Paused, 10 Deleting,"
           + " 11 Hibernated"),
   READY_PODS(Kind.GAUGE, Origin.PEER, "acko_cluster_ready_pods", "Ready pods"),
   SERVER_SIZE(
@@ -50,17 +50,12 @@ enum Metric {
       Origin.PEER,
       "acko_dynamic_config_updates_total",
       "Pods whose server was read to have taken another configuration while it ran"),
-  ACCESS_SYNCS(
-      Kind.COUNTER,
-      Origin.PEER,
-      "acko_acl_sync_total",
-      "Changes of users and roles by result: success or error",
-      "result"),
+
   STEP_ERRORS(
       Kind.COUNTER,
       Origin.PEER,
       "acko_reconcile_errors_total",
-      "Failed passes by what failed: Service, ConfigMap, StatefulSet, PDB, Restart, ACL,"
+      "Failed passes by what failed: Service, ConfigMap, StatefulSet, PDB, Restart,"
           + " Monitoring, NetworkPolicy, Status, Operations, Other",
       "reason"),
   DEFERRALS(

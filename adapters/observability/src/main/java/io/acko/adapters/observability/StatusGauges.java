@@ -70,7 +70,6 @@ final class StatusGauges {
       case SCALING_DOWN -> 5;
       case WAITING_FOR_MIGRATION -> 6;
       case ROLLING_RESTART -> 7;
-      case ACL_SYNC -> 8;
       case PAUSED -> 9;
       case DELETING -> 10;
       case HIBERNATED -> 11;

@@ -1,99 +1,217 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.access.AccessRules;
 import io.acko.domain.admission.rule.Part;
-import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.admission.rule.Rule;
-import io.acko.domain.admission.rule.Severity;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.document.DocumentPath;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.failure.RuleText;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Users and roles: what the concern that brings them to servers says, and the shape of the lists.
+ * Validates {@code spec.aerospikeAccessControl} as ACKO does, and warns that it has no effect.
+ * Community Edition has no users or roles, so no other code reads the contents of this field.
  */
 final class AccessControlRules {
-  private static final String CONTROL = "spec.aerospikeAccessControl";
-  private static final int SHORTEST_MILLIS = 100;
-  private static final int LONGEST_MILLIS = 30_000;
+  private static final String PATH = "spec.aerospikeAccessControl";
+  private static final String PRIVILEGE = PATH + ".roles[*].privileges[*]";
+  private static final int MIN_TIMEOUT_MILLIS = 100;
+  private static final int MAX_TIMEOUT_MILLIS = 30_000;
+
+  private static final List<String> ADMIN_ROLES = List.of("user-admin", "sys-admin");
+  private static final List<String> PRIVILEGE_CODES =
+      List.of(
+          "user-admin",
+          "sys-admin",
+          "data-admin",
+          "udf-admin",
+          "sindex-admin",
+          "read",
+          "read-write",
+          "read-write-udf",
+          "write",
+          "truncate");
+
+  /** One role for each privilege code, and the data masking roles of Enterprise Edition 8.1. */
+  private static final List<String> PREDEFINED_ROLES =
+      Stream.concat(
+              PRIVILEGE_CODES.stream(), Stream.of("masking-admin", "read-masked", "write-masked"))
+          .sorted()
+          .toList();
 
   static final List<Rule> ALL =
-      Stream.concat(
-              AccessRules.TEXTS.stream().map(AccessControlRules::rule),
-              Stream.of(
-                  Rule.refusing(
-                      "acl-user-without-role",
-                      CONTROL + ".users[*].roles",
-                      "names no role",
-                      "write at least one role",
-                      subject -> empty(subject, "users", "roles")),
-                  Rule.refusing(
-                      "acl-role-without-privilege",
-                      CONTROL + ".roles[*].privileges",
-                      "names no privilege",
-                      "write at least one privilege, such as read",
-                      subject -> empty(subject, "roles", "privileges")),
-                  Rule.refusing(
-                      "acl-timeout-out-of-range",
-                      CONTROL + ".adminPolicy.timeout",
-                      "'{}' is no timeout in milliseconds from 100 to 30000",
-                      "write 2000, or remove it",
-                      AccessControlRules::timeout)))
-          .toList();
+      List.of(
+          Rule.telling(
+              "acl-on-community",
+              PATH,
+              "Community Edition has no users and roles, so it takes no effect: whoever reaches a"
+                  + " server may read and write",
+              "remove it, or leave it for servers that have users; say with spec.networkPolicyConfig who"
+                  + " reaches these",
+              subject -> acl(subject).ifPresent().map(Part::spot)),
+          Rule.refusing(
+              "acl-name-missing",
+              PATH + ".*[*].name",
+              "the name is empty",
+              "give it a name",
+              subject ->
+                  Stream.concat(roles(subject), users(subject))
+                      .map(owner -> owner.at("name"))
+                      .filter(name -> name.text().isEmpty())
+                      .map(Part::missing)),
+          Rule.refusing(
+              "acl-user-repeated",
+              PATH + ".users[*].name",
+              "there are two of the user \"{}\"",
+              "leave one of them out, or give it another name",
+              subject -> Repeats.ofTexts(users(subject), "name").map(Part::spot)),
+          Rule.refusing(
+              "acl-secret-missing",
+              PATH + ".users[*].secretName",
+              "user \"{}\" names no Secret",
+              "name a Secret in the cluster's namespace that has the password under the key password",
+              subject ->
+                  users(subject)
+                      .filter(user -> text(user.at("secretName")).isBlank())
+                      .map(user -> user.at("secretName").missing(text(user.at("name"))))),
+          Rule.refusing(
+              "acl-role-unknown",
+              PATH + ".users[*].roles",
+              "\"{}\" is not defined",
+              "define it under " + PATH + ".roles or use one of {}",
+              AccessControlRules::undefinedRoles),
+          Rule.refusing(
+              "acl-no-administrator",
+              PATH + ".users",
+              "no user has both sys-admin and user-admin",
+              "give one user both roles",
+              subject ->
+                  acl(subject)
+                      .ifPresent()
+                      .filter(
+                          _ ->
+                              users(subject)
+                                  .noneMatch(user -> rolesOf(user).containsAll(ADMIN_ROLES)))
+                      .map(acl -> acl.at("users").missing())),
+          Rule.refusing(
+              "acl-role-repeated",
+              PATH + ".roles[*].name",
+              "there are two of the role \"{}\"",
+              "leave one of them out, or give it another name",
+              subject -> Repeats.ofTexts(roles(subject), "name").map(Part::spot)),
+          Rule.refusing(
+              "acl-privilege-empty",
+              PRIVILEGE,
+              "a privilege is empty",
+              "write a code such as read, or leave it out",
+              subject -> privileges(subject, String::isBlank).map(Part::spot)),
+          Rule.refusing(
+              "acl-privilege-blanks",
+              PRIVILEGE,
+              "\"{}\" has spaces around it",
+              "write \"{}\"",
+              subject ->
+                  privileges(subject, text -> !text.isBlank() && !text.equals(text.strip()))
+                      .map(privilege -> privilege.spot(text(privilege).strip()))),
+          Rule.refusing(
+              "acl-privilege-unknown",
+              PRIVILEGE,
+              "\"{}\" is no privilege",
+              "write one of "
+                  + String.join(", ", PRIVILEGE_CODES)
+                  + ", with .namespace or .namespace.set where it applies",
+              subject ->
+                  privileges(subject, AccessControlRules::hasUnknownCode)
+                      .map(privilege -> privilege.spotWith(code(text(privilege))))),
+          Rule.refusing(
+              "acl-user-without-role",
+              PATH + ".users[*].roles",
+              "names no role",
+              "write at least one role",
+              subject -> emptyLists(users(subject), "roles")),
+          Rule.refusing(
+              "acl-role-without-privilege",
+              PATH + ".roles[*].privileges",
+              "names no privilege",
+              "write at least one privilege, such as read",
+              subject -> emptyLists(roles(subject), "privileges")),
+          Rule.refusing(
+              "acl-timeout-out-of-range",
+              PATH + ".adminPolicy.timeout",
+              "'{}' is no timeout in milliseconds from 100 to 30000",
+              "write 2000, or remove it",
+              AccessControlRules::timeoutOutOfRange));
 
   private AccessControlRules() {}
 
-  private static Rule rule(RuleText text) {
-    return new Rule(
-        text.id(),
-        Set.of(ResourceKind.CLUSTER),
-        text.refuses() ? Severity.REFUSE : Severity.WARN,
-        text.path(),
-        text.wording(),
-        subject -> spots(text.id(), subject));
+  private static Part acl(Subject subject) {
+    return subject.spec().at("aerospikeAccessControl");
   }
 
-  private static Stream<Spot> spots(String rule, Subject subject) {
-    return Stream.concat(
-        AccessRules.of(subject.cluster()).refused().stream()
-            .filter(one -> one.rule().equals(rule))
-            .map(one -> spot(subject, one.path(), one.message(), one.fix())),
-        AccessRules.warnings(subject.cluster()).stream()
-            .filter(one -> one.rule().equals(rule))
-            .map(one -> spot(subject, one.path(), one.message(), one.fix())));
+  private static Stream<Part> users(Subject subject) {
+    return acl(subject).at("users").items();
   }
 
-  private static Spot spot(Subject subject, String path, String message, String fix) {
-    Value value = DocumentPath.parse(path).in(subject.effective()).orElse(NullValue.NULL);
-    return Spot.told(path, value, message, fix);
+  private static Stream<Part> roles(Subject subject) {
+    return acl(subject).at("roles").items();
   }
 
-  private static Stream<Spot> empty(Subject subject, String owners, String list) {
-    return subject
-        .spec()
-        .at("aerospikeAccessControl", owners)
-        .items()
-        .map(owner -> owner.at(list))
-        .filter(part -> part.value().asList().isEmpty())
+  private static String text(Part part) {
+    return part.text().orElse("");
+  }
+
+  private static Set<String> rolesOf(Part user) {
+    return new TreeSet<>(user.at("roles").value().asList().texts());
+  }
+
+  private static Stream<Spot> undefinedRoles(Subject subject) {
+    List<String> defined = roles(subject).map(role -> text(role.at("name"))).toList();
+    return users(subject)
+        .flatMap(
+            user ->
+                rolesOf(user).stream()
+                    .filter(role -> !defined.contains(role) && !PREDEFINED_ROLES.contains(role))
+                    .map(
+                        role ->
+                            user.at("roles").spotWith(role, String.join(", ", PREDEFINED_ROLES))));
+  }
+
+  private static Stream<Part> privileges(Subject subject, Predicate<String> test) {
+    return roles(subject)
+        .flatMap(role -> role.at("privileges").items())
+        .filter(privilege -> test.test(text(privilege)));
+  }
+
+  private static boolean hasUnknownCode(String privilege) {
+    return !privilege.isBlank()
+        && privilege.equals(privilege.strip())
+        && !PRIVILEGE_CODES.contains(code(privilege));
+  }
+
+  /** Returns the first part of {@code code[.namespace[.set]]}. */
+  private static String code(String privilege) {
+    return privilege.split("\\.", 2)[0];
+  }
+
+  private static Stream<Spot> emptyLists(Stream<Part> owners, String field) {
+    return owners
+        .map(owner -> owner.at(field))
+        .filter(list -> list.value().asList().isEmpty())
         .map(Part::missing);
   }
 
-  private static Stream<Spot> timeout(Subject subject) {
-    return subject
-        .spec()
-        .at("aerospikeAccessControl", "adminPolicy", "timeout")
+  private static Stream<Spot> timeoutOutOfRange(Subject subject) {
+    return acl(subject)
+        .at("adminPolicy", "timeout")
         .ifPresent()
         .filter(
-            part ->
-                part.value()
+            timeout ->
+                timeout
+                    .value()
                     .asInteger()
-                    .filter(millis -> millis >= SHORTEST_MILLIS && millis <= LONGEST_MILLIS)
+                    .filter(millis -> millis >= MIN_TIMEOUT_MILLIS && millis <= MAX_TIMEOUT_MILLIS)
                     .isEmpty())
         .map(Part::spot);
   }

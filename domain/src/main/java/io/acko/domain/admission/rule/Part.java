@@ -75,6 +75,11 @@ public record Part(String path, Value value) {
     return Spot.of(path, value, more);
   }
 
+  /** Reports this value as invalid, with only the given message arguments. */
+  public Spot spotWith(Object... arguments) {
+    return new Spot(path, spot().value(), missing(arguments).words(), Optional.empty());
+  }
+
   /** A rule is broken because something is missing here; its sentences have only these words. */
   public Spot missing(Object... words) {
     return Spot.missing(path, words);

@@ -46,7 +46,7 @@ final class Scenes {
             .build();
     List<MapValue> templates =
         whole.list("templates").maps().stream().map(Scenes::template).toList();
-    return new Scene(name, cluster, templates, whole.list("users").texts());
+    return new Scene(name, cluster, templates);
   }
 
   private static MapValue whole(MapValue all, String name) {

@@ -4,7 +4,6 @@ import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
@@ -20,8 +19,6 @@ public interface KubernetesPorts {
   Surveyor surveyor();
 
   TemplateCatalog templates();
-
-  PasswordSource passwords();
 
   ClusterWriter writer();
 

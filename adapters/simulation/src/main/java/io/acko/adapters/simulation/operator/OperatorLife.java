@@ -57,8 +57,6 @@ final class OperatorLife implements Execution, PassJournal {
             process.latest(),
             operator.probe(),
             operator.fabric().nodes(),
-            operator.access(),
-            process.passwords(),
             process.writer(),
             process.statusWriter(),
             process.notices(),
@@ -227,9 +225,9 @@ final class OperatorLife implements Execution, PassJournal {
 
   private static boolean isWrite(Call call) {
     return switch (call) {
-      case Call.Write _, Call.Instruct _, Call.Synchronise _, Call.Publish _, Call.Tell _ -> true;
+      case Call.Write _, Call.Instruct _, Call.Publish _, Call.Tell _ -> true;
       case Call.Observe _, Call.Probe _, Call.Consult _ -> false;
-      case Call.Inspect _, Call.Rehearse _, Call.Recheck _, Call.Finish _ -> false;
+      case Call.Rehearse _, Call.Recheck _, Call.Finish _ -> false;
     };
   }
 
@@ -244,11 +242,10 @@ final class OperatorLife implements Execution, PassJournal {
               + status.health()
               + " failures="
               + status.failedReconcileCount();
-      case Call.Synchronise(var _, var step, var _) ->
-          step.change().operations().size() + " changes of users and roles";
+
       case Call.Rehearse(var _, var steps) -> steps.size() + " objects";
       case Call.Observe _, Call.Probe _, Call.Consult _ -> key.toString();
-      case Call.Inspect _, Call.Recheck _, Call.Finish _ -> key.toString();
+      case Call.Recheck _, Call.Finish _ -> key.toString();
     };
   }
 }

@@ -7,7 +7,6 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.World;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterEditor;
 import io.acko.application.port.ClusterObserver;
@@ -18,7 +17,6 @@ import io.acko.application.port.Leadership;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
@@ -33,8 +31,6 @@ public final class OperatorProcess implements KubernetesPorts {
   private final World world;
   private final Store store;
   private final Fabric fabric;
-  private final AccessControl access;
-  private final StorePasswordSource passwords;
   private final StoreSurveyor surveyor;
   private final StoreLatestVersions latest;
   private final Informers caches;
@@ -52,14 +48,11 @@ public final class OperatorProcess implements KubernetesPorts {
       World world,
       SimulatedKubernetes kubernetes,
       Fabric fabric,
-      AccessControl access,
       Leadership leadership,
       Consumer<ClusterKey> onChange) {
     this.world = world;
     this.store = kubernetes.store();
     this.fabric = fabric;
-    this.access = access;
-    passwords = new StorePasswordSource(kubernetes.store());
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> tell(object, onChange));
     writer = new StoreClusterWriter(kubernetes.front());
@@ -124,15 +117,6 @@ public final class OperatorProcess implements KubernetesPorts {
 
   public NodeControl control() {
     return fabric.nodes();
-  }
-
-  public AccessControl access() {
-    return access;
-  }
-
-  @Override
-  public PasswordSource passwords() {
-    return passwords;
   }
 
   @Override

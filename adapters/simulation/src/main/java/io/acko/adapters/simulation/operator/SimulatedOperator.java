@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.operator;
 
 import io.acko.adapters.simulation.fabric.Fabric;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.security.SimulatedAccessControl;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.NodeProbe;
@@ -22,7 +21,6 @@ public final class SimulatedOperator {
   private final World world;
   private final SimulatedKubernetes kubernetes;
   private final Fabric fabric;
-  private final SimulatedAccessControl access;
   private final Lease lease = new Lease();
   private final OperatorClock clock;
   private final List<OperatorWatch> watches = new ArrayList<>();
@@ -43,12 +41,6 @@ public final class SimulatedOperator {
     this.fabric = fabric;
     this.probe = fabric.nodes();
     this.clock = new OperatorClock(world);
-    this.access = new SimulatedAccessControl(kubernetes.store());
-  }
-
-  /** The users and roles of the servers. */
-  public SimulatedAccessControl access() {
-    return access;
   }
 
   public Lease lease() {
@@ -133,7 +125,7 @@ public final class SimulatedOperator {
   }
 
   private KubernetesPorts atThePorts(Consumer<ClusterKey> onChange) {
-    return new OperatorProcess(world, kubernetes, fabric, access, leadership(), onChange);
+    return new OperatorProcess(world, kubernetes, fabric, leadership(), onChange);
   }
 
   /** The lease, unless the operator is one that does not mind it. */

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
 import com.google.inject.AbstractModule;
-import io.acko.application.port.AccessControl;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterEditor;
 import io.acko.application.port.ClusterObserver;
@@ -11,7 +10,6 @@ import io.acko.application.port.Leadership;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.PasswordSource;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.application.port.Timekeeper;
@@ -30,8 +28,6 @@ public final class SimulationModule extends AbstractModule {
     bind(TemplateCatalog.class).toInstance(process.templates());
     bind(NodeProbe.class).toInstance(process.probe());
     bind(NodeControl.class).toInstance(process.control());
-    bind(AccessControl.class).toInstance(process.access());
-    bind(PasswordSource.class).toInstance(process.passwords());
     bind(ClusterWriter.class).toInstance(process.writer());
     bind(StatusWriter.class).toInstance(process.statusWriter());
     bind(NoticeBoard.class).toInstance(process.notices());

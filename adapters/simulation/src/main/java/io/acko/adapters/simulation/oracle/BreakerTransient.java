@@ -75,8 +75,8 @@ public final class BreakerTransient implements Oracle {
 
   private static boolean isStep(Call call) {
     return switch (call) {
-      case Call.Write _, Call.Instruct _, Call.Synchronise _ -> true;
-      case Call.Observe _, Call.Probe _, Call.Inspect _, Call.Publish _, Call.Tell _ -> false;
+      case Call.Write _, Call.Instruct _ -> true;
+      case Call.Observe _, Call.Probe _, Call.Publish _, Call.Tell _ -> false;
       case Call.Consult _, Call.Rehearse _, Call.Recheck _, Call.Finish _ -> false;
     };
   }

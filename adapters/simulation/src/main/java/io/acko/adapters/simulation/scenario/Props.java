@@ -8,7 +8,6 @@ import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.security.SecurityBook;
 import io.acko.domain.document.MapValue;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,10 +17,7 @@ record Props(Stage stage) {
 
   /** Everything of a scene but an operator. */
   void begin(Scene scene) {
-    if (!scene.users().isEmpty()) {
-      stage.operator().access().secure(Stage.CLUSTER, new SecurityBook("admin", true));
-      scene.users().forEach(user -> stage.user().password(user, user + "-password"));
-    }
+
     scene.templates().forEach(this::put);
     put(scene.cluster());
   }

@@ -115,7 +115,6 @@ scenes:
       aerospikeConfig: *stored
   secured:
     like: plain
-    users: [boss, app, other]
     spec:
       aerospikeAccessControl:
         roles: [{name: reporting, privileges: [read.test], readQuota: 0, whitelist: [10.0.0.0/8]}]

@@ -63,12 +63,7 @@ final class RecordedCluster {
   OperatorProcess onlooker() {
     OperatorProcess process =
         new OperatorProcess(
-            stage.world(),
-            stage.kubernetes(),
-            stage.fabric(),
-            stage.operator().access(),
-            new Lease(),
-            _ -> {});
+            stage.world(), stage.kubernetes(), stage.fabric(), new Lease(), _ -> {});
     stage.world().run(Duration.ofSeconds(1));
     return process;
   }

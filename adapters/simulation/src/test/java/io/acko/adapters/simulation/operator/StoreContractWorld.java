@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.acko.adapters.simulation.fabric.Fabric;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
@@ -13,7 +11,6 @@ import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.security.SimulatedAccessControl;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.ContractWorld;
@@ -32,12 +29,10 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The simulated world as the contracts of the ports arrange it. */
 final class StoreContractWorld implements ContractWorld {
@@ -50,7 +45,6 @@ final class StoreContractWorld implements ContractWorld {
   }
 
   private int clusters;
-  private int secrets;
   private int touches;
 
   private static Optional<ApiAnswer.Refused> oddKeyOfData(ObjectKey key, MapValue next) {
@@ -64,13 +58,7 @@ final class StoreContractWorld implements ContractWorld {
   /** A process of the operator whose caches are filled. */
   OperatorProcess process() {
     OperatorProcess process =
-        new OperatorProcess(
-            world,
-            kubernetes,
-            new Fabric(world, store),
-            new SimulatedAccessControl(store),
-            new Lease(),
-            _ -> {});
+        new OperatorProcess(world, kubernetes, new Fabric(world, store), new Lease(), _ -> {});
     world.run(Duration.ofSeconds(1));
     return process;
   }
@@ -100,29 +88,6 @@ final class StoreContractWorld implements ContractWorld {
   @Override
   public String namespace() {
     return "contract";
-  }
-
-  @Override
-  public String createSecret(Map<String, String> data) {
-    String name = "secret-" + secrets++;
-    store.create(Actor.USER, secret(name), secretBody(data));
-    return name;
-  }
-
-  @Override
-  public void writeSecret(String name, Map<String, String> data) {
-    store.edit(Actor.USER, secret(name), Expectation.ANY, _ -> secretBody(data));
-  }
-
-  private ObjectKey secret(String name) {
-    return new ObjectKey(Kinds.SECRET, namespace(), name);
-  }
-
-  private static MapValue secretBody(Map<String, String> data) {
-    TreeMap<String, String> encoded = new TreeMap<>();
-    data.forEach(
-        (key, text) -> encoded.put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
-    return MapValue.EMPTY.with("data", MapValue.ofTexts(encoded));
   }
 
   @Override

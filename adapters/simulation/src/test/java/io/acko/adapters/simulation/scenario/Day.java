@@ -59,12 +59,11 @@ final class Day {
   private static Scene changed(Variation variation) {
     Scene scene = variation.scene();
     if (variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS) {
-      return new Scene(
-          scene.name(), variation.in(scene.cluster()), scene.templates(), scene.users());
+      return new Scene(scene.name(), variation.in(scene.cluster()), scene.templates());
     }
     List<MapValue> templates = new ArrayList<>(scene.templates());
     templates.set(0, variation.in(templates.getFirst()));
-    return new Scene(scene.name(), scene.cluster(), templates, scene.users());
+    return new Scene(scene.name(), scene.cluster(), templates);
   }
 
   private long live() {

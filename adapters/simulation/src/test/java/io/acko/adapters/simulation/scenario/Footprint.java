@@ -55,7 +55,7 @@ final class Footprint implements Change.Listener, OperatorWatch {
 
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    told |= call instanceof Call.Instruct || call instanceof Call.Synchronise;
+    told |= call instanceof Call.Instruct;
   }
 
   /** The strongest of what was done. */

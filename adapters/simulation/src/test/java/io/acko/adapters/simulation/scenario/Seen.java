@@ -12,7 +12,7 @@ enum Seen {
   SCALE,
   /** Pods were made anew. */
   ROLL,
-  /** Running servers, or their users and roles, were told. */
+  /** Running servers were told. */
   LIVE,
   /** A pod that is made later has it. */
   NEXT_POD,

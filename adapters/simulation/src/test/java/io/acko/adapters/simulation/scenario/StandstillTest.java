@@ -73,13 +73,7 @@ class StandstillTest {
     List<String> writes = new ArrayList<>();
     stage.kubernetes().front().observe((verb, key, _) -> writes.add(verb + " " + key));
     OperatorProcess process =
-        new OperatorProcess(
-            stage.world(),
-            stage.kubernetes(),
-            stage.fabric(),
-            stage.operator().access(),
-            () -> true,
-            _ -> {});
+        new OperatorProcess(stage.world(), stage.kubernetes(), stage.fabric(), () -> true, _ -> {});
     process.seeAtOnce();
     PassMemory memory = PassMemory.EMPTY;
     List<?> before;
@@ -114,8 +108,6 @@ class StandstillTest {
         process.latest(),
         process.probe(),
         process.control(),
-        process.access(),
-        process.passwords(),
         process.writer(),
         process.statusWriter(),
         process.notices(),

@@ -196,7 +196,7 @@ class VolumePreparationTest {
   private static Scene scene() {
     try {
       MapValue cluster = YamlText.read("emptied", CLUSTER).getFirst().object();
-      return new Scene("emptied", cluster, List.of(), List.of());
+      return new Scene("emptied", cluster, List.of());
     } catch (UnreadableTextException broken) {
       throw new AssertionError(broken);
     }

@@ -11,7 +11,6 @@ record InfoFrame(int version, int type, long length) {
 
   static final int VERSION = 2;
   static final int INFO = 1;
-  static final int SECURITY = 2;
 
   /** A server closes the connection on anything longer. */
   static final long LONGEST = 128L * 1024 * 1024;
@@ -29,15 +28,15 @@ record InfoFrame(int version, int type, long length) {
   }
 
   boolean isSpoken() {
-    return version == VERSION && (type == INFO || type == SECURITY);
+    return version == VERSION && type == INFO;
   }
 
   boolean isTooLong() {
     return length > LONGEST;
   }
 
-  static void write(OutputStream out, int type, byte[] body) throws IOException {
-    long header = (long) VERSION << 56 | (long) type << LENGTH_BITS | body.length;
+  static void write(OutputStream out, byte[] body) throws IOException {
+    long header = (long) VERSION << 56 | (long) INFO << LENGTH_BITS | body.length;
     out.write(ByteBuffer.allocate(HEADER_BYTES + body.length).putLong(header).put(body).array());
     out.flush();
   }

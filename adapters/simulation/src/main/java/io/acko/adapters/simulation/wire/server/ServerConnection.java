@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.wire.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.acko.adapters.simulation.wire.security.SecurityService;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -22,19 +21,13 @@ final class ServerConnection implements Runnable, Closeable {
   private final InfoAnswers answers;
   private final Supplier<ServerBehaviour> behaviour;
   private final Traffic traffic;
-  private final SecurityService.Conversation security;
 
   ServerConnection(
-      Socket socket,
-      InfoAnswers answers,
-      Supplier<ServerBehaviour> behaviour,
-      Traffic traffic,
-      SecurityService security) {
+      Socket socket, InfoAnswers answers, Supplier<ServerBehaviour> behaviour, Traffic traffic) {
     this.socket = socket;
     this.answers = answers;
     this.behaviour = behaviour;
     this.traffic = traffic;
-    this.security = security.begin(socket.getInetAddress());
   }
 
   @Override
@@ -66,19 +59,18 @@ final class ServerConnection implements Runnable, Closeable {
     byte[] body = new byte[(int) frame.length()];
     in.readFully(body);
     traffic.requestReceived();
-    return reply(frame, body, out);
+    return reply(body, out);
   }
 
-  private boolean reply(InfoFrame frame, byte[] body, OutputStream out)
-      throws IOException, InterruptedException {
+  private boolean reply(byte[] body, OutputStream out) throws IOException, InterruptedException {
     switch (behaviour.get()) {
-      case ServerBehaviour.Normal() -> write(frame, body, answers, out);
+      case ServerBehaviour.Normal() -> write(body, answers, out);
       case ServerBehaviour.Mute() -> {}
       case ServerBehaviour.Slow(var delay) -> {
         Thread.sleep(delay);
-        write(frame, body, command -> answers.answerLate(command, delay), out);
+        write(body, command -> answers.answerLate(command, delay), out);
       }
-      case ServerBehaviour.Failing(var answer) -> write(frame, body, _ -> answer, out);
+      case ServerBehaviour.Failing(var answer) -> write(body, _ -> answer, out);
       case ServerBehaviour.Garbage() -> {
         out.write(NOT_A_FRAME);
         out.flush();
@@ -92,13 +84,9 @@ final class ServerConnection implements Runnable, Closeable {
     return true;
   }
 
-  private void write(InfoFrame frame, byte[] body, InfoAnswers answers, OutputStream out)
-      throws IOException {
-    byte[] response =
-        frame.type() == InfoFrame.SECURITY
-            ? security.answer(body)
-            : InfoBody.respond(new String(body, ISO_8859_1), answers).getBytes(ISO_8859_1);
-    InfoFrame.write(out, frame.type(), response);
+  private void write(byte[] body, InfoAnswers answers, OutputStream out) throws IOException {
+    String response = InfoBody.respond(new String(body, ISO_8859_1), answers);
+    InfoFrame.write(out, response.getBytes(ISO_8859_1));
   }
 
   /** Closes with a reset, as a process that is gone does; its own thread may close it meanwhile. */

@@ -1,4 +1,0 @@
-package io.acko.domain.access;
-
-/** Where a server of the cluster answers. */
-public record AccessServer(String host, int port) {}

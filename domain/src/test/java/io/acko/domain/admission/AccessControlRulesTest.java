@@ -1,0 +1,68 @@
+package io.acko.domain.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.admission.check.Rules;
+import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.admission.rule.Subjects;
+import io.acko.domain.observation.Reading;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AccessControlRulesTest {
+
+  private static List<Finding> findings(String acl) {
+    AdmissionRequest request =
+        Example.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
+    return Rules.findings(
+            Subjects.ofCluster(
+                Clusters.KEY, request.after().map("spec"), new Reading.Known<>(Optional.empty())))
+        .stream()
+        .filter(finding -> finding.rule().startsWith("acl-"))
+        .toList();
+  }
+
+  @Tag("B114")
+  @Test
+  void validAccessControlCausesOnlyTheEditionWarning() {
+    assertThat(
+            findings(
+                "{users: [$ADMIN, {name: app, secretName: s, roles: [reader, sindex-admin]}],"
+                    + " roles: [{name: reader, privileges: [read, read.test, read.other, truncate]}]}"))
+        .extracting(Finding::rule)
+        .containsExactly("acl-on-community");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {users: [$ADMIN], roles: [{name: r, privileges: [read, reed]}]}    | roles[0].privileges[1] | "reed" is no privilege
+          {users: [$ADMIN], roles: [{name: r, privileges: [admin.test]}]}    | roles[0].privileges[0] | "admin" is no privilege
+          {users: [$ADMIN], roles: [{name: r, privileges: [""]}]}            | roles[0].privileges[0] | a privilege is empty
+          {users: [$ADMIN], roles: [{name: r, privileges: ["  "]}]}          | roles[0].privileges[0] | a privilege is empty
+          {users: [$ADMIN], roles: [{name: r, privileges: ["read "]}]}       | roles[0].privileges[0] | "read " has spaces around it
+          {users: [$ADMIN], roles: [{name: r, privileges: [read]}, {name: r, privileges: [read]}]} | roles[1].name | there are two of the role "r"
+          {users: [$ADMIN, $ADMIN]}                                          | users[1].name          | there are two of the user "admin"
+          {users: [$ADMIN, {name: app, roles: [read]}]}                      | users[1].secretName    | user "app" names no Secret
+          {users: [$ADMIN, {name: app, secretName: s, roles: [raeder]}]}     | users[1].roles         | "raeder" is not defined
+          {users: [{name: app, secretName: s, roles: [sys-admin]}]}          | users                  | no user has both sys-admin and user-admin
+          {}                                                                 | users                  | no user has both sys-admin and user-admin
+          """)
+  void reportsOneErrorAtTheInvalidField(String acl, String path, String message) {
+    assertThat(findings(acl))
+        .filteredOn(finding -> !finding.rule().equals("acl-on-community"))
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.path()).isEqualTo("spec.aerospikeAccessControl." + path);
+              assertThat(finding.message()).isEqualTo(message);
+            });
+  }
+}
