@@ -4,6 +4,7 @@ import io.acko.application.port.Execution;
 import io.acko.application.port.PassJournal;
 import io.acko.application.port.Timekeeper;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.disruption.Delays;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -26,12 +27,23 @@ public final class ReconcileLoop {
   private final Execution execution;
   private final Timekeeper time;
   private final PassJournal journal;
-  private final WorkQueue queue = new WorkQueue();
+  private final WorkQueue queue;
   private final Map<ClusterKey, PassMemory> memories = new TreeMap<>();
   private boolean stopped;
 
+  /** Creates a loop with the default delays. */
   public ReconcileLoop(
       ReconcileCluster reconcile, Execution execution, Timekeeper time, PassJournal journal) {
+    this(reconcile, execution, time, journal, Delays.DEFAULT);
+  }
+
+  public ReconcileLoop(
+      ReconcileCluster reconcile,
+      Execution execution,
+      Timekeeper time,
+      PassJournal journal,
+      Delays delays) {
+    this.queue = new WorkQueue(delays.pollInterval());
     this.reconcile = reconcile;
     this.execution = execution;
     this.time = time;

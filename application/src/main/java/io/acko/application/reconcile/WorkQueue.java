@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  * <p>A plain value holder without threads; {@link ReconcileLoop} guards it.
  */
 public final class WorkQueue {
-  /** Two passes of one cluster that changes caused start at least this far apart. */
-  static final Duration SPACING = Duration.ofSeconds(1);
-
   /** How long a change waits for others that come with it. */
   static final Duration GATHERING = Duration.ofMillis(100);
 
@@ -32,7 +29,17 @@ public final class WorkQueue {
   private final TreeSet<Turn> turns =
       new TreeSet<>(Comparator.comparing(Turn::at).thenComparing(Turn::key));
 
+  private final Duration spacing;
   private Instant latest = Instant.MIN;
+
+  /**
+   * Creates an empty queue.
+   *
+   * @param spacing the shortest time between two reconciles of a cluster that changes trigger
+   */
+  public WorkQueue(Duration spacing) {
+    this.spacing = spacing;
+  }
 
   private record Turn(Instant at, ClusterKey key) {}
 
@@ -155,12 +162,12 @@ public final class WorkQueue {
     return !entry.running() && entry.due().filter(due -> !due.isAfter(now)).isPresent();
   }
 
-  private static Instant afterChange(Entry entry, Instant now) {
+  private Instant afterChange(Entry entry, Instant now) {
     Instant gathered = now.plus(GATHERING);
     if (entry.started().equals(Instant.MIN)) {
       return gathered;
     }
-    Instant spaced = entry.started().plus(SPACING);
+    Instant spaced = entry.started().plus(spacing);
     return spaced.isAfter(gathered) ? spaced : gathered;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Requeue;
+import io.acko.domain.disruption.Delays;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -16,10 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkQueueTest {
+  private static final Duration SPACING = Delays.DEFAULT.pollInterval();
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
   private static final ClusterKey A = new ClusterKey("data", "a");
   private static final ClusterKey B = new ClusterKey("data", "b");
-  private final WorkQueue queue = new WorkQueue();
+  private final WorkQueue queue = new WorkQueue(SPACING);
 
   @Test
   void makesOnePassOfManyChanges() {
@@ -54,7 +56,7 @@ class WorkQueueTest {
     Instant soon = began.plus(WorkQueue.GATHERING);
     assertThat(queue.take(soon)).contains(B);
     assertThat(queue.take(soon)).isEmpty();
-    assertThat(queue.take(began.plus(WorkQueue.SPACING))).contains(A);
+    assertThat(queue.take(began.plus(SPACING))).contains(A);
   }
 
   @Test
@@ -79,7 +81,7 @@ class WorkQueueTest {
     assertThat(queue.take(yesterday)).isEmpty();
     assertThat(queue.nextDue()).contains(yesterday.plusSeconds(60));
     queue.changed(A, yesterday);
-    assertThat(queue.take(yesterday.plus(WorkQueue.SPACING))).contains(A);
+    assertThat(queue.take(yesterday.plus(SPACING))).contains(A);
   }
 
   @Test

@@ -121,7 +121,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   Reconciliation reconciliation() {
-    return new Reconciliation(VERSION, settings.breaker());
+    return new Reconciliation(VERSION, settings.breaker(), settings.delays());
   }
 
   @Provides
@@ -164,12 +164,12 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ReconcileLoop loop(
+  ReconcileLoop loop(
       ReconcileCluster reconcile,
       VirtualThreadExecution execution,
       Timekeeper time,
       PassJournal journal) {
-    return new ReconcileLoop(reconcile, execution, time, journal);
+    return new ReconcileLoop(reconcile, execution, time, journal, settings.delays());
   }
 
   @Provides

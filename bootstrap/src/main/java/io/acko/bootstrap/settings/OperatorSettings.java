@@ -3,6 +3,7 @@ package io.acko.bootstrap.settings;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.disruption.Delays;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public record OperatorSettings(
     int telemetryPort,
     int statusPagePort,
     BreakerPolicy breaker,
+    Delays delays,
     Duration passTimeout,
     Duration drainTime,
     LogFormat logFormat,
@@ -102,6 +104,7 @@ public record OperatorSettings(
         reader.number(Setting.TELEMETRY_PORT, 0, HIGHEST_PORT),
         reader.number(Setting.STATUS_PAGE_PORT, 0, HIGHEST_PORT),
         breaker(reader),
+        delays(reader),
         reader.duration(Setting.PASS_TIMEOUT),
         reader.duration(Setting.DRAIN_TIME),
         reader.choice(Setting.LOG_FORMAT, LogFormat.class),
@@ -150,6 +153,15 @@ public record OperatorSettings(
         new Backoff(reader.duration(Setting.INITIAL_BACKOFF), reader.duration(Setting.MAX_BACKOFF)),
         reader.duration(Setting.OPEN_FOR),
         reader.duration(Setting.MAX_OPEN_FOR));
+  }
+
+  private static Delays delays(SettingReader reader) {
+    // The scale-down delay replaces the stability window for a removal, so it must cover it.
+    below(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
+    return new Delays(
+        reader.duration(Setting.STABILITY_WINDOW),
+        reader.duration(Setting.SCALE_DOWN_DELAY),
+        reader.duration(Setting.POLL_INTERVAL));
   }
 
   private static void below(SettingReader reader, Setting lower, Setting upper) {

@@ -49,6 +49,17 @@ public enum Setting {
   MAX_BACKOFF("5m", "DURATION", "longest wait between failures while closed"),
   OPEN_FOR("30m", "DURATION", "wait of an open breaker before its first trial"),
   MAX_OPEN_FOR("4h", "DURATION", "longest wait between trials"),
+  STABILITY_WINDOW(
+      "5s",
+      "DURATION",
+      "how long the cluster must be stable before a pod is restarted or evicted; a safety delay:"
+          + " with a shorter one a failed node can go unnoticed, and data can be lost"),
+  SCALE_DOWN_DELAY(
+      "15s",
+      "DURATION",
+      "how long a smaller size must stay in the spec, with a stable cluster, before a pod is removed;"
+          + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
+  POLL_INTERVAL("1s", "DURATION", "shortest time between reconciles of a cluster that is changing"),
   PASS_TIMEOUT("5m", "DURATION", "how long a pass may take before it is interrupted"),
   DRAIN_TIME("20s", "DURATION", "how long passes may go on once the process is told to end"),
   LOG_FORMAT("auto", "auto|json|text", "auto: text on a terminal, else one JSON object a line"),

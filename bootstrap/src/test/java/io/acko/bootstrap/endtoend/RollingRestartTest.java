@@ -8,7 +8,7 @@ import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
 import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.wire.kubelet.PodHooks;
-import io.acko.domain.disruption.Approval;
+import io.acko.domain.disruption.Delays;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +84,7 @@ class RollingRestartTest {
       List<AuditEntry> taken, RestWatch rest) {
     for (AuditEntry one : taken.subList(1, taken.size())) {
       Duration idle = Duration.between(rest.before(one.at()).orElseThrow(), one.at());
-      assertThat(idle.minus(Approval.SECOND_LOOK))
+      assertThat(idle.minus(Delays.DEFAULT.stabilityWindow()))
           .describedAs("own delay before " + one.name())
           .isLessThan(OWN_DELAY);
     }

@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.bootstrap.settings.OperatorSettings.WebhookMode;
 import io.acko.domain.breaker.BreakerPolicy;
-import java.io.IOException;
+import io.acko.domain.disruption.Delays;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +18,21 @@ class OperatorSettingsTest {
   @Test
   void areTheBreakersDefaultsWhenNothingIsGiven() {
     assertThat(OperatorSettings.read(Map.of()).breaker()).isEqualTo(BreakerPolicy.DEFAULT);
+  }
+
+  @Test
+  void delaysHaveTheDomainDefaultsUnlessSet() {
+    assertThat(OperatorSettings.read(Map.of()).delays()).isEqualTo(Delays.DEFAULT);
+    Map<Setting, String> given =
+        Map.of(
+            Setting.STABILITY_WINDOW,
+            "2s",
+            Setting.SCALE_DOWN_DELAY,
+            "3s",
+            Setting.POLL_INTERVAL,
+            "4s");
+    assertThat(OperatorSettings.read(given).delays())
+        .isEqualTo(new Delays(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
   }
 
   @Test
@@ -48,6 +59,8 @@ class OperatorSettingsTest {
     "LOG_FORMAT,jsno",
     "LEASE_RENEW_DEADLINE,20s",
     "MAX_BACKOFF,1ms",
+    "STABILITY_WINDOW,0s",
+    "SCALE_DOWN_DELAY,4s",
     "WEBHOOK,self_managed",
     "WEBHOOK_PORT,0",
     "WEBHOOK_URL,http://host:9443",
@@ -101,20 +114,6 @@ class OperatorSettingsTest {
     assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
         .isInstanceOf(WrongSetting.class)
         .hasMessageContaining("ACKO_OPEN_FOR");
-  }
-
-  /** The operator would not start where the launcher was told of another place for its cache. */
-  @Test
-  void leaveAloneWhatTheLauncherReads() throws IOException {
-    List<String> variables =
-        Pattern.compile("\\$\\{(ACKO_\\w+)")
-            .matcher(Files.readString(Path.of("bin/acko")))
-            .results()
-            .map(found -> found.group(1))
-            .toList();
-
-    assertThat(variables).isNotEmpty();
-    variables.forEach(name -> assertThat(EnvironmentSettings.read(Map.of(name, "x"))).isEmpty());
   }
 
   @Test

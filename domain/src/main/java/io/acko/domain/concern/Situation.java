@@ -13,6 +13,7 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.Approval;
 import io.acko.domain.disruption.Bookkeeping;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.disruption.GateRule;
 import io.acko.domain.disruption.Intent;
 import io.acko.domain.disruption.Objection;
@@ -38,22 +39,33 @@ import java.util.stream.Stream;
  * @param groundwork of this view, if it was worked out
  */
 public record Situation(
-    ObservedCluster observed, Ledger ledger, Instant now, Optional<Groundwork> groundwork) {
+    ObservedCluster observed,
+    Ledger ledger,
+    Instant now,
+    Delays delays,
+    Optional<Groundwork> groundwork) {
   private static final int TOLD = 5;
   private static final Duration SOON = Duration.ofSeconds(1);
 
   /** A view with what follows from it. */
   public Situation(ObservedCluster observed, Instant now) {
+    this(observed, now, Delays.DEFAULT);
+  }
+
+  /** Like {@link #Situation(ObservedCluster, Instant)}, with the configured delays. */
+  public Situation(ObservedCluster observed, Instant now, Delays delays) {
     this(
         observed,
         OperationProgress.follow(Bookkeeping.follow(observed, now), observed, now),
         now,
+        delays,
         Optional.empty());
   }
 
   /** The same with its groundwork, for which an earlier one may do. */
   public Situation on(Optional<Groundwork> before) {
-    return new Situation(observed, ledger, now, Optional.of(Groundwork.of(observed, before)));
+    return new Situation(
+        observed, ledger, now, delays, Optional.of(Groundwork.of(observed, before)));
   }
 
   /** What running servers can be told of a changed configuration, if anything. */
@@ -128,7 +140,7 @@ public record Situation(
    * @param steps what begins it
    */
   public Verdict disrupt(Intent intent, String what, List<Step> steps) {
-    return switch (Approval.of(observed, ledger, intent, now)) {
+    return switch (Approval.of(observed, ledger, intent, now, delays)) {
       case Approval.Granted(Ledger written) ->
           new Verdict.Act(
               Stream.concat(steps.stream(), released(intent).stream()).toList(),

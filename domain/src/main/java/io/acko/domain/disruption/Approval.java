@@ -20,12 +20,6 @@ import java.util.TreeMap;
  * crash, and both readings outlive the operator.
  */
 public sealed interface Approval {
-  /** For so long the servers may go on telling of a cluster that is no more (8.1.2: 2.9 s). */
-  Duration SECOND_LOOK = Duration.ofSeconds(5);
-
-  /** For so long a smaller size must be wanted: two owners of a size may disagree about it. */
-  Duration SECOND_THOUGHTS = Duration.ofSeconds(15);
-
   /** Begin. The ledger is as it was written before. */
   record Granted(Ledger ledger) implements Approval {}
 
@@ -39,12 +33,14 @@ public sealed interface Approval {
     }
   }
 
-  static Approval of(ObservedCluster observed, Ledger ledger, Intent intent, Instant now) {
+  static Approval of(
+      ObservedCluster observed, Ledger ledger, Intent intent, Instant now, Delays delays) {
     return switch (Gate.examine(observed, ledger, intent, now)) {
       case GateState.Shut(List<Objection> objections) -> new Denied(objections);
       case GateState.Open(String key) -> {
         Scene scene = Scene.of(observed, ledger, intent, now);
-        yield secondLook(ledger, announcement(scene, intent, key), patience(intent, scene), scene);
+        yield secondLook(
+            ledger, announcement(scene, intent, key), patience(intent, scene, delays), scene);
       }
     };
   }
@@ -88,11 +84,11 @@ public sealed interface Approval {
     };
   }
 
-  private static Duration patience(Intent intent, Scene scene) {
+  private static Duration patience(Intent intent, Scene scene, Delays delays) {
     return switch (intent) {
-      case Intent.Restart _ -> Frozen.isWhole(scene) ? Frozen.FOR_GOOD : SECOND_LOOK;
-      case Intent.Repair _, Intent.Hibernate _ -> SECOND_LOOK;
-      case Intent.Remove _ -> SECOND_THOUGHTS;
+      case Intent.Restart _ -> Frozen.isWhole(scene) ? Frozen.FOR_GOOD : delays.stabilityWindow();
+      case Intent.Repair _, Intent.Hibernate _ -> delays.stabilityWindow();
+      case Intent.Remove _ -> delays.scaleDownDelay();
     };
   }
 }

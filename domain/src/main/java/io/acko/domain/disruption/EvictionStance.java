@@ -26,7 +26,8 @@ public enum EvictionStance {
   HELD;
 
   /** What holds for a cluster as it was seen and is remembered. */
-  public static EvictionStance of(ObservedCluster observed, Ledger ledger, Instant now) {
+  public static EvictionStance of(
+      ObservedCluster observed, Ledger ledger, Instant now, Delays delays) {
     Scene scene = Scene.atRest(observed, ledger, now);
     if (scene.isNew()) {
       return ALLOWED;
@@ -40,17 +41,17 @@ public enum EvictionStance {
       return HELD;
     }
     return Gate.calmKey(scene)
-        .map(key -> isSeenTwice(scene, key) ? ALLOWED : UNDECIDED)
+        .map(key -> isSeenTwice(scene, key, delays) ? ALLOWED : UNDECIDED)
         .orElse(HELD);
   }
 
-  private static boolean isSeenTwice(Scene scene, String key) {
+  private static boolean isSeenTwice(Scene scene, String key, Delays delays) {
     Calm seen = new Calm(key, pods(scene), scene.now());
     return scene
         .ledger()
         .calm()
         .filter(seen::isSameAs)
-        .filter(calm -> !confirmedAt(calm).isAfter(scene.now()))
+        .filter(calm -> !confirmedAt(calm, delays).isAfter(scene.now()))
         .isPresent();
   }
 
@@ -61,14 +62,14 @@ public enum EvictionStance {
   }
 
   /** When rest is to be looked at a second time; absent once that time has come. */
-  public static Optional<Duration> untilSecondLook(Ledger ledger, Instant now) {
+  public static Optional<Duration> untilSecondLook(Ledger ledger, Instant now, Delays delays) {
     return ledger
         .calm()
-        .map(calm -> Duration.between(now, confirmedAt(calm)))
+        .map(calm -> Duration.between(now, confirmedAt(calm, delays)))
         .filter(Duration::isPositive);
   }
 
-  private static Instant confirmedAt(Calm calm) {
-    return calm.since().plus(Approval.SECOND_LOOK);
+  private static Instant confirmedAt(Calm calm, Delays delays) {
+    return calm.since().plus(delays.stabilityWindow());
   }
 }

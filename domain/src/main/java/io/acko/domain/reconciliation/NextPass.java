@@ -9,6 +9,7 @@ import io.acko.domain.decision.Course;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Requeue;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.disruption.EvictionStance;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.reporting.StatusPolicy;
@@ -28,11 +29,6 @@ final class NextPass {
   /** How soon a pod that waits for its volumes is tried again while nothing else is. */
   private static final Duration AFTER_FAILED_START = Duration.ofSeconds(5);
 
-  /**
-   * How soon servers that are not one stable cluster yet are asked again; no watch tells of them.
-   */
-  static final Duration SERVERS_SETTLING = Duration.ofSeconds(1);
-
   /** How often the servers of a settled cluster are asked. */
   static final Duration SERVERS_SETTLED = Duration.ofMinutes(1);
 
@@ -46,23 +42,24 @@ final class NextPass {
       List<StepOutcome> outcomes,
       Breaker breaker,
       ClusterStatus status,
-      Instant now) {
+      Instant now,
+      Delays delays) {
     Requeue byBreaker =
         switch (breaker.state()) {
           case Closed closed -> new Requeue(closed.nextAttempt());
           case Open open -> Requeue.at(open.nextTrial());
-          case HalfOpen _ -> Requeue.at(now.plus(SERVERS_SETTLING));
+          case HalfOpen _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
     return switch (decision.course()) {
       case Course.Deleting _, Course.Rejected _ -> byBreaker;
       case Course.Refused _, Course.Paused _ when !Outcomes.cameThrough(decision, outcomes) ->
           Requeue.at(now.plus(AFTER_FAILED_START));
-      case Course.Refused(Instant until) -> Requeue.at(until).or(gates(decision, now));
+      case Course.Refused(Instant until) -> Requeue.at(until).or(gates(decision, now, delays));
       case Course.Paused _ ->
           (breaker.state() instanceof Open open && now.isBefore(open.nextTrial())
                   ? byBreaker
                   : Requeue.at(now.plus(SERVERS_SETTLED)))
-              .or(gates(decision, now));
+              .or(gates(decision, now, delays));
       case Course.Pursued(List<Awaited> awaited) -> {
         if (Outcomes.isSuperseded(outcomes)) {
           yield Requeue.at(now.plus(afterLostRace(status, now)));
@@ -72,8 +69,8 @@ final class NextPass {
         }
         yield recheck(awaited, now)
             .or(postponed(outcomes, now))
-            .or(servers(decision, status, now))
-            .or(secondLook(status, now));
+            .or(servers(decision, status, now, delays))
+            .or(secondLook(status, now, delays));
       }
     };
   }
@@ -82,13 +79,13 @@ final class NextPass {
    * Pods that wait for the operator's word are looked after while nothing else is, less and less
    * often the longer they do.
    */
-  private static Requeue gates(Decision decision, Instant now) {
+  private static Requeue gates(Decision decision, Instant now, Delays delays) {
     return new Requeue(
         decision.observed().pods().stream()
             .filter(ObservedPod::waitsForGate)
             .map(pod -> pod.notReadySince().orElse(now))
             .max(Instant::compareTo)
-            .map(since -> now.plus(clamped(Duration.between(since, now).dividedBy(4)))));
+            .map(since -> now.plus(clamped(Duration.between(since, now).dividedBy(4), delays))));
   }
 
   /**
@@ -101,14 +98,14 @@ final class NextPass {
         Math.clamp(silent, AFTER_SUPERSEDED.toMillis(), AFTER_MANY_SUPERSEDED.toMillis()));
   }
 
-  private static Duration clamped(Duration share) {
-    Duration atLeast = share.compareTo(SERVERS_SETTLING) < 0 ? SERVERS_SETTLING : share;
+  private static Duration clamped(Duration share, Delays delays) {
+    Duration atLeast = share.compareTo(delays.pollInterval()) < 0 ? delays.pollInterval() : share;
     return atLeast.compareTo(SERVERS_SETTLED) > 0 ? SERVERS_SETTLED : atLeast;
   }
 
   /** Rest that was seen once is looked at again, since others wait for it too. */
-  private static Requeue secondLook(ClusterStatus status, Instant now) {
-    return new Requeue(EvictionStance.untilSecondLook(status.ledger(), now).map(now::plus));
+  private static Requeue secondLook(ClusterStatus status, Instant now, Delays delays) {
+    return new Requeue(EvictionStance.untilSecondLook(status.ledger(), now, delays).map(now::plus));
   }
 
   private static Requeue recheck(List<Awaited> awaited, Instant now) {
@@ -129,13 +126,14 @@ final class NextPass {
     return earliest;
   }
 
-  private static Requeue servers(Decision decision, ClusterStatus status, Instant now) {
+  private static Requeue servers(
+      Decision decision, ClusterStatus status, Instant now, Delays delays) {
     if (StatusPolicy.isSettled(status, decision.observed().resource().spec(), decision.course())) {
       return Requeue.at(inCompany(now.plus(SERVERS_SETTLED)));
     }
     boolean anyServes =
         decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.serves());
-    return anyServes ? Requeue.at(now.plus(settlingWait(status, now))) : Requeue.ON_CHANGE;
+    return anyServes ? Requeue.at(now.plus(settlingWait(status, now, delays))) : Requeue.ON_CHANGE;
   }
 
   /** To wake a processor for one cluster costs several times what its pass does. */
@@ -150,7 +148,7 @@ final class NextPass {
    * next step waits for nothing but their end, which only the servers tell: as long as their number
    * changes they are asked as often as at first.
    */
-  private static Duration settlingWait(ClusterStatus status, Instant now) {
+  private static Duration settlingWait(ClusterStatus status, Instant now, Delays delays) {
     Duration share =
         status
             .migration()
@@ -161,8 +159,8 @@ final class NextPass {
                     status
                         .lastReconcileTime()
                         .map(written -> Duration.between(written, now).dividedBy(4)))
-            .orElse(SERVERS_SETTLING);
-    return clamped(share);
+            .orElse(delays.pollInterval());
+    return clamped(share, delays);
   }
 
   static Requeue ofDeletion(List<StepOutcome> outcomes, Instant now) {

@@ -19,6 +19,7 @@ import io.acko.domain.decision.Plan;
 import io.acko.domain.decision.Settlement;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.disruption.Bookkeeping;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.document.Digest;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.live.SettingsInquiry;
@@ -42,16 +43,23 @@ import java.util.Optional;
 public final class Reconciliation {
   private final String operatorVersion;
   private final BreakerPolicy operatorPolicy;
+  private final Delays delays;
   private final Settling settling;
+
+  /** Creates a reconciler with the default delays. */
+  public Reconciliation(String operatorVersion, BreakerPolicy operatorPolicy) {
+    this(operatorVersion, operatorPolicy, Delays.DEFAULT);
+  }
 
   /**
    * @param operatorVersion part of the input: a new version deserves another try
    * @param operatorPolicy the breaker's numbers where a spec gives none
    */
-  public Reconciliation(String operatorVersion, BreakerPolicy operatorPolicy) {
+  public Reconciliation(String operatorVersion, BreakerPolicy operatorPolicy, Delays delays) {
+    this.delays = delays;
     this.operatorVersion = operatorVersion;
     this.operatorPolicy = operatorPolicy;
-    this.settling = new Settling(operatorVersion, operatorPolicy);
+    this.settling = new Settling(operatorVersion, operatorPolicy, delays);
   }
 
   /**
@@ -62,7 +70,7 @@ public final class Reconciliation {
     ClusterResource resource = observed.resource();
     boolean openAndRefused =
         resource.status().breaker().state() instanceof Open
-            && (isPaused(new Situation(observed, now))
+            && (isPaused(new Situation(observed, now, delays))
                 || permit(resource, now) instanceof Permit.Refuse);
     boolean unasked =
         openAndRefused && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
@@ -88,7 +96,7 @@ public final class Reconciliation {
       ObservedCluster observed, Instant now, Optional<Groundwork> before) {
     ClusterResource resource = observed.resource();
     Breaker breaker = resource.status().breaker();
-    Situation situation = new Situation(observed, now);
+    Situation situation = new Situation(observed, now, delays);
     if (resource.deleting()) {
       Verdicts verdicts = Verdicts.of(List.of(ConcernOrder.DELETION), situation);
       return new Deliberation(
@@ -117,7 +125,7 @@ public final class Reconciliation {
       case Permit.Refuse(var transition, Instant until) ->
           new Deliberation(
               decision(
-                  new Situation(observed.withNodes(Collections.emptySortedMap()), now),
+                  new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays),
                   new Course.Refused(until),
                   startingPods(situation),
                   transition.next(),

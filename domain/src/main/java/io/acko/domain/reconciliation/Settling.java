@@ -17,6 +17,7 @@ import io.acko.domain.decision.Requeue;
 import io.acko.domain.decision.Settlement;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ClusterResource;
@@ -41,8 +42,10 @@ import java.util.stream.Stream;
 final class Settling {
   private final StatusPolicy statusPolicy;
   private final BreakerPolicy operatorPolicy;
+  private final Delays delays;
 
-  Settling(String operatorVersion, BreakerPolicy operatorPolicy) {
+  Settling(String operatorVersion, BreakerPolicy operatorPolicy, Delays delays) {
+    this.delays = delays;
     this.statusPolicy = new StatusPolicy(operatorVersion);
     this.operatorPolicy = operatorPolicy;
   }
@@ -66,7 +69,7 @@ final class Settling {
     ClusterStatus status = statusPolicy.compose(result);
     news.addAll(NoticePolicy.of(resource, status));
     Requeue requeue =
-        NextPass.of(decision, outcomes, transition.next(), status, now)
+        NextPass.of(decision, outcomes, transition.next(), status, now, delays)
             .or(new Requeue(StatusPolicy.overdueAt(status).filter(now::isBefore)));
     Duration patience = StatusPolicy.patience(resource.status(), status, result);
     boolean later = !status.equals(resource.status()) && patience.isPositive();

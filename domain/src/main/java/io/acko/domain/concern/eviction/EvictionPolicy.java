@@ -65,7 +65,8 @@ public final class EvictionPolicy implements Concern {
   }
 
   private static boolean isOpen(Situation situation, Optional<ObservedObject> budget) {
-    return switch (EvictionStance.of(situation.observed(), situation.ledger(), situation.now())) {
+    return switch (EvictionStance.of(
+        situation.observed(), situation.ledger(), situation.now(), situation.delays())) {
       case ALLOWED -> true;
       case HELD -> false;
       case UNDECIDED -> budget.filter(EvictionPolicy::isClosed).isEmpty();

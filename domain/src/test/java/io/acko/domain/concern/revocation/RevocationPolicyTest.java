@@ -8,6 +8,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.disruption.EvictionStance;
 import io.acko.domain.document.Value;
 import io.acko.domain.status.Phase;
@@ -99,7 +100,7 @@ class RevocationPolicyTest {
     SmallWorld world = announcing(CHANGED).wanting(SmallWorld.spec(3));
     world.pass();
 
-    assertThat(EvictionStance.of(world.view(), world.ledger(), world.now()))
+    assertThat(EvictionStance.of(world.view(), world.ledger(), world.now(), Delays.DEFAULT))
         .isEqualTo(EvictionStance.HELD);
     assertThat(world.status().phase().orElseThrow()).isNotEqualTo(Phase.COMPLETED);
   }

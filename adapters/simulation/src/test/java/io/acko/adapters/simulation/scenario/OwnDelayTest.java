@@ -10,7 +10,7 @@ import io.acko.adapters.simulation.server.MeshSettings;
 import io.acko.adapters.simulation.server.Tempo;
 import io.acko.adapters.simulation.server.data.Pace;
 import io.acko.adapters.simulation.world.Seed;
-import io.acko.domain.disruption.Approval;
+import io.acko.domain.disruption.Delays;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +115,7 @@ class OwnDelayTest {
               && change.after().terminating()
               && !change.before().terminating();
       if (rolling && taken) {
-        delays.add(whole().minus(Approval.SECOND_LOOK));
+        delays.add(whole().minus(Delays.DEFAULT.stabilityWindow()));
       } else if (rolling && delays.size() == 3 && change.isOf(Kinds.CLUSTER) && isCompleted()) {
         delays.add(whole());
         rolling = false;
