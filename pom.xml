@@ -33,6 +33,7 @@
     <aerospike.version>8.0.0</aerospike.version>
     <guice.version>7.0.0</guice.version>
     <guava.version>33.5.0-jre</guava.version>
+    <jmustache.version>1.16</jmustache.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -110,6 +111,11 @@
         <groupId>com.google.inject</groupId>
         <artifactId>guice</artifactId>
         <version>${guice.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

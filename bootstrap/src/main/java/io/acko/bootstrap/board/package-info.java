@@ -1,8 +1,8 @@
 /**
- * The page on which a person sees how all clusters stand, from what the operator holds anyway.
+ * The read-only web page that shows the status of all clusters.
  *
- * <p>Why it is made from nothing but values: nobody is asked for a viewer, neither the API server
- * nor a database server, and what is drawn can be tested without either.
+ * <p>It is rendered from the operator's caches, so viewing it sends no request to the API server or
+ * to an Aerospike node.
  */
 @NullMarked
 package io.acko.bootstrap.board;

@@ -5,9 +5,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.script.Player;
 import io.acko.adapters.simulation.script.Script;
 import io.acko.adapters.simulation.story.Story;
-import io.acko.adapters.simulation.story.Timeline;
-import io.acko.bootstrap.report.Page;
-import io.acko.bootstrap.report.PerformancePage;
+import io.acko.bootstrap.report.SimulationReport;
+import io.acko.bootstrap.report.SimulationSummary;
 import io.acko.bootstrap.report.TerminalTimeline;
 import java.io.Console;
 import java.io.IOException;
@@ -156,24 +155,23 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int one(Performance performance) {
-    timeline().with(performance.chart()).print(performance.timeline());
-    int written = write(PerformancePage.of(performance));
+    timeline().print(performance);
+    int written = write(SimulationReport.render(performance));
     PrintWriter out = spec.commandLine().getOut();
-    PerformanceSummary.print(performance, out);
+    SimulationSummary.of(performance).print(out);
     out.flush();
     return performance.holds() ? written : 1;
   }
 
   private int story() {
     long number = seed.orElse(1L);
-    Timeline timeline;
+    Performance run;
     try {
-      timeline = new Story(number).run();
+      run = new Story(number).run();
     } catch (IllegalStateException broken) {
       return failed("The story of seed " + number + " went wrong: " + broken.getMessage());
     }
-    timeline().print(timeline);
-    return write(Page.of(timeline, number));
+    return one(run);
   }
 
   private int write(String page) {

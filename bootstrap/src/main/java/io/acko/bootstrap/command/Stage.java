@@ -1,8 +1,8 @@
 package io.acko.bootstrap.command;
 
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.story.Rehearsal;
-import io.acko.adapters.simulation.story.Timeline;
 import io.acko.application.plan.Outlook;
 import io.acko.application.plan.PlanCluster;
 import io.acko.bootstrap.profile.OperatorModule;

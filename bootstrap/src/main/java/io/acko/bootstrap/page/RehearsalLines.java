@@ -1,8 +1,8 @@
 package io.acko.bootstrap.page;
 
-import io.acko.adapters.simulation.story.Timeline;
-import io.acko.adapters.simulation.story.Timeline.Actor;
-import io.acko.adapters.simulation.story.Timeline.Entry;
+import io.acko.adapters.simulation.chart.Timeline;
+import io.acko.adapters.simulation.chart.Timeline.Actor;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;

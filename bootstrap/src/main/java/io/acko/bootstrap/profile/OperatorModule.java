@@ -39,8 +39,8 @@ import io.acko.application.reconcile.ReconcileLoop;
 import io.acko.application.shard.ShardedClusters;
 import io.acko.application.survey.SurveyedClusters;
 import io.acko.application.template.TemplatedClusters;
-import io.acko.bootstrap.board.Board;
-import io.acko.bootstrap.board.BoardPage;
+import io.acko.bootstrap.board.Overview;
+import io.acko.bootstrap.board.OverviewPage;
 import io.acko.bootstrap.life.LeaderIntake;
 import io.acko.bootstrap.life.Operator;
 import io.acko.bootstrap.life.ProcessHealth;
@@ -190,11 +190,11 @@ public final class OperatorModule extends AbstractModule {
   static ShownPage statusPage(ClusterWatch watch, Leadership leadership, Timekeeper time) {
     return new ShownPage(
         () ->
-            BoardPage.of(
-                new Board(
+            OverviewPage.render(
+                new Overview(
                     watch.clusters(), leadership.holds(), watch.following(), VERSION, time.now())),
-        BoardPage.STYLE,
-        BoardPage.SCRIPT);
+        OverviewPage.STYLE,
+        OverviewPage.SCRIPT);
   }
 
   @Provides

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Says durations the way people do. */
+/** Formats virtual times and durations. */
 final class Elapsed {
   private static final long MINUTE = 60;
   private static final long HOUR = 60 * MINUTE;
@@ -15,7 +15,7 @@ final class Elapsed {
 
   private Elapsed() {}
 
-  /** A time of day that begins with the story, such as {@code 0:12:01.3}. */
+  /** The time since the start of the run, such as {@code 0:12:01.3}. */
   static String clock(Duration since) {
     return String.format(
         Locale.ROOT,
@@ -26,8 +26,8 @@ final class Elapsed {
         since.toMillisPart() / 100);
   }
 
-  /** Times as {@code 0:12}, or with as much more as it takes to tell them apart. */
-  static List<String> apart(List<Duration> times) {
+  /** Formats times as {@code 0:12}, with more precision if that is needed to make them distinct. */
+  static List<String> distinctClocks(List<Duration> times) {
     List<String> clocks = times.stream().map(Elapsed::clock).toList();
     return IntStream.of(":00.0".length(), ".0".length(), 0)
         .mapToObj(

@@ -1,7 +1,7 @@
 package io.acko.bootstrap.report;
 
-import io.acko.adapters.simulation.story.Timeline;
-import io.acko.adapters.simulation.story.Timeline.Entry;
+import io.acko.adapters.simulation.chart.Timeline;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

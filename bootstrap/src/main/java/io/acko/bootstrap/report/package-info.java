@@ -1,4 +1,4 @@
-/** Draws the timeline of a simulated story, in a terminal and as a page. */
+/** Presents a simulation run in the terminal and as an HTML report. */
 @NullMarked
 package io.acko.bootstrap.report;
 

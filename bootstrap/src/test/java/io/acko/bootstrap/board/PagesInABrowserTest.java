@@ -16,8 +16,7 @@ import io.acko.adapters.simulation.chart.SeedReplay;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.story.Story;
 import io.acko.application.port.Leadership;
-import io.acko.bootstrap.report.Page;
-import io.acko.bootstrap.report.PerformancePage;
+import io.acko.bootstrap.report.SimulationReport;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -80,7 +79,7 @@ class PagesInABrowserTest {
   @BeforeAll
   static void openIt() throws IOException, InterruptedException {
     browser = Browser.open();
-    board = BoardPage.of(PlayedClusters.ofEverySort().board());
+    board = OverviewPage.render(PlayedClusters.ofEverySort().overview());
   }
 
   @AfterAll
@@ -119,9 +118,10 @@ class PagesInABrowserTest {
   void reportsOfSimulationsCanBeReadOnAPhone() throws Exception {
     Map<String, String> reports =
         Map.of(
-            "story", Page.of(new Story(1).run(), 1),
+            "story", SimulationReport.render(new Story(1).run()),
             "performance",
-                PerformancePage.of(new SeedReplay(Scenario.promise(2)).performance("promise")));
+                SimulationReport.render(
+                    new SeedReplay(Scenario.promise(2)).performance("promise")));
     for (Map.Entry<String, String> report : reports.entrySet()) {
       Path file = folder.resolve(report.getKey() + ".html");
       Files.writeString(file, report.getValue());
@@ -192,7 +192,8 @@ class PagesInABrowserTest {
               @Override
               protected void configure() {
                 bind(ShownPage.class)
-                    .toInstance(new ShownPage(() -> shown, BoardPage.STYLE, BoardPage.SCRIPT));
+                    .toInstance(
+                        new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
                 bind(WatchAges.class).toInstance(TreeMap::new);
                 bind(ApiRequests.class).toInstance(_ -> {});
                 bind(Leadership.class).toInstance(() -> true);

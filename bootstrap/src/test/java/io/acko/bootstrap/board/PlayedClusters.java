@@ -84,7 +84,7 @@ final class PlayedClusters {
   }
 
   /** The board of a leader whose caches have followed. */
-  Board board() {
+  Overview overview() {
     OperatorProcess process = new OperatorProcess(world, kubernetes, fabric, () -> true, _ -> {});
     process.seeAtOnce();
     List<ObservedCluster> seen = new ArrayList<>();
@@ -94,7 +94,7 @@ final class PlayedClusters {
       }
     }
     process.close();
-    return new Board(seen, true, true, "1.0", world.now());
+    return new Overview(seen, true, true, "1.0", world.now());
   }
 
   private static MapValue spec(String sample) {

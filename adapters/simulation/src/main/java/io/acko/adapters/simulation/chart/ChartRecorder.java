@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.chart;
 
+import io.acko.adapters.simulation.chart.Timeline.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -7,9 +8,6 @@ import io.acko.adapters.simulation.operator.OperatorWatch;
 import io.acko.adapters.simulation.scenario.Load;
 import io.acko.adapters.simulation.scenario.Stage;
 import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.story.Recorder;
-import io.acko.adapters.simulation.story.Timeline;
-import io.acko.adapters.simulation.story.Timeline.Actor;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.Value;
 import io.acko.domain.status.ClusterStatus;

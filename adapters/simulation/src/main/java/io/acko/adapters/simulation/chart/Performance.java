@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.chart;
 
-import io.acko.adapters.simulation.story.Timeline;
 import java.util.List;
 
 /**

@@ -1,12 +1,11 @@
 package io.acko.adapters.simulation.chart;
 
+import io.acko.adapters.simulation.chart.Timeline.Actor;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.story.Timeline;
-import io.acko.adapters.simulation.story.Timeline.Actor;
-import io.acko.adapters.simulation.story.Timeline.Entry;
 import io.acko.adapters.simulation.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;

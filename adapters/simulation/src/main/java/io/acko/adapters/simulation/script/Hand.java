@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.script;
 
 import io.acko.adapters.simulation.chart.ChartRecorder;
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.story.Timeline;
 import io.acko.domain.cluster.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.script;
 
 import io.acko.adapters.simulation.chart.ChartRecorder;
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Evictions;
@@ -9,7 +10,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.story.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

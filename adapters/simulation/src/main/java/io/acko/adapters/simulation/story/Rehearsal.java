@@ -1,5 +1,8 @@
 package io.acko.adapters.simulation.story;
 
+import io.acko.adapters.simulation.chart.Recorder;
+import io.acko.adapters.simulation.chart.Timeline;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.simulation.fabric.Fabric;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
@@ -10,7 +13,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.Lease;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
-import io.acko.adapters.simulation.story.Timeline.Entry;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
 import io.acko.domain.breaker.Open;

@@ -1,6 +1,8 @@
 package io.acko.adapters.simulation.story;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.chart.ChartRecorder;
+import io.acko.adapters.simulation.chart.Performance;
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Expectation;
@@ -10,6 +12,8 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.scenario.Stage;
+import io.acko.adapters.simulation.server.MeshSettings;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
 import io.acko.domain.breaker.Open;
@@ -20,6 +24,7 @@ import io.acko.domain.document.Value;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -30,24 +35,22 @@ import java.util.function.UnaryOperator;
  */
 public final class Story {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
+  private static final int TRACE_KEPT = 1;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final World world;
   private final SimulatedKubernetes kubernetes;
   private final SimulatedOperator operator;
-  private final Recorder recorder;
+  private final ChartRecorder recorder;
   private boolean statefulSetsRefused;
 
   /** A story whose delays follow from a seed. */
   public Story(long seed) {
-    world = new World(new Seed(seed));
-    kubernetes = new SimulatedKubernetes(world);
-    Fabric fabric = new Fabric(world, kubernetes.store());
-    kubernetes.askBeforeStart(fabric::refusal);
-    operator = new SimulatedOperator(world, kubernetes, fabric);
-    recorder = new Recorder(world, kubernetes.store(), CLUSTER);
-    kubernetes.store().listen(recorder);
-    operator.watch(recorder);
+    Stage stage = new Stage(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
+    world = stage.world();
+    kubernetes = stage.kubernetes();
+    operator = stage.operator();
+    recorder = new ChartRecorder(stage, CLUSTER);
     kubernetes.front().add(this::refusal);
   }
 
@@ -57,30 +60,30 @@ public final class Story {
    * @return what happened
    * @throws IllegalStateException if the operator did not do what the story promises
    */
-  public Timeline run() {
+  public Performance run() {
     operator.start();
     create();
     await("the cluster is ready", status -> status.phase().equals(Optional.of(Phase.COMPLETED)));
     breakPermanently();
     breakTransiently();
-    return new Timeline(recorder.entries(), kubernetes.front().calls(), world.clock().elapsed());
+    return recorder.performance("Circuit breaker demo", List.of());
   }
 
   private void create() {
-    recorder.user("creates a cluster of 3");
+    recorder.tell(Timeline.Actor.USER, "creates a cluster of 3");
     ObjectKey key = ObjectKey.of(CLUSTER);
     var _ = kubernetes.store().create(Actor.USER, key, key.with(spec()));
   }
 
   private void breakPermanently() {
     world.run(Duration.ofMinutes(1));
-    recorder.user("adds xdr, which only the Enterprise server knows");
+    recorder.tell(Timeline.Actor.USER, "adds xdr, which only the Enterprise server knows");
     editConfig(config -> config.with("xdr", MapValue.EMPTY));
     await("the breaker opens", Story::isOpen);
     long writes = kubernetes.front().calls();
     world.run(Duration.ofMinutes(10));
     expect("an open breaker writes nothing", kubernetes.front().calls() - writes == 0);
-    recorder.user("takes xdr out again");
+    recorder.tell(Timeline.Actor.USER, "takes xdr out again");
     editConfig(config -> config.without("xdr"));
     await("the breaker closes", status -> status.breaker().isClean());
     await("the cluster is ready", status -> status.phase().equals(Optional.of(Phase.COMPLETED)));
@@ -89,13 +92,15 @@ public final class Story {
   private void breakTransiently() {
     world.run(Duration.ofMinutes(1));
     statefulSetsRefused = true;
-    recorder.user("asks for 4 pods while the API server answers StatefulSet writes with 500");
+    recorder.tell(
+        Timeline.Actor.USER,
+        "asks for 4 pods while the API server answers StatefulSet writes with 500");
     edit(spec -> spec.with("size", Value.of(4)));
     world.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
     expect("ten failures open the breaker", isOpen(status()));
     expect("exactly ten", status().failedReconcileCount() == 10);
     statefulSetsRefused = false;
-    recorder.user("repairs the API server, and does nothing else");
+    recorder.tell(Timeline.Actor.USER, "repairs the API server, and does nothing else");
     world.runUntil(() -> status().breaker().isClean(), Duration.ofMinutes(35));
     expect("the trial closes the breaker", status().breaker().isClean());
     await("the cluster is ready", status -> status.phase().equals(Optional.of(Phase.COMPLETED)));

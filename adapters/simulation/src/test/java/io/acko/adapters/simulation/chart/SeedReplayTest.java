@@ -2,11 +2,11 @@ package io.acko.adapters.simulation.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.chart.Timeline.Actor;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.simulation.decision.Decisions;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
-import io.acko.adapters.simulation.story.Timeline.Actor;
-import io.acko.adapters.simulation.story.Timeline.Entry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

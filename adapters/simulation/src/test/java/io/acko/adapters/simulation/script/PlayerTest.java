@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.chart.Problem;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.scenario.Sheet;
 import io.acko.adapters.simulation.script.Cue.Moment;
-import io.acko.adapters.simulation.story.Timeline.Entry;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;

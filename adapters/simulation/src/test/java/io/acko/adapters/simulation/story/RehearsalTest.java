@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.application.port.ClusterObserver;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Open;

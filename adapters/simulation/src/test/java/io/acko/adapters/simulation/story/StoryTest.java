@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.chart.Timeline;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class StoryTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89, -1, Long.MAX_VALUE})
   void goesAsPromisedWhateverTheDelays(long seed) {
-    Timeline timeline = new Story(seed).run();
+    Timeline timeline = new Story(seed).run().timeline();
     assertThat(timeline.entries()).isNotEmpty();
   }
 
@@ -29,7 +30,7 @@ class StoryTest {
   void tellsThePermanentErrorOnceWithTheWayToForceATrial() {
     List<String> told =
         new Story(7)
-            .run().entries().stream()
+            .run().timeline().entries().stream()
                 .map(Timeline.Entry::text)
                 .filter(text -> text.startsWith("event PermanentError"))
                 .toList();
@@ -39,7 +40,7 @@ class StoryTest {
 
   @Test
   void writesLittleToCreateAClusterOfThree() {
-    Timeline timeline = new Story(7).run();
+    Timeline timeline = new Story(7).run().timeline();
     long writes =
         timeline.entries().stream()
             .takeWhile(entry -> !entry.phase().equals("Completed"))

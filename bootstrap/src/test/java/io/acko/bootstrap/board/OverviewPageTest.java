@@ -21,9 +21,9 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** What the page on all clusters says, of clusters that the operator's core has worked on. */
-class BoardPageTest {
-  private static final Board BOARD = PlayedClusters.ofEverySort().board();
-  private static final String PAGE = BoardPage.of(BOARD);
+class OverviewPageTest {
+  private static final Overview OVERVIEW = PlayedClusters.ofEverySort().overview();
+  private static final String PAGE = OverviewPage.render(OVERVIEW);
 
   @Test
   void isWellFormedAndNeedsNothingFromElsewhere() {
@@ -38,7 +38,7 @@ class BoardPageTest {
     assertThat(elements(PAGE, "article").stream().map(one -> one.getAttribute("id")))
         .containsExactly(
             "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
-    assertThat(standings(PAGE))
+    assertThat(attentionLevels(PAGE))
         .containsExactly(
             "! your turn: error",
             "… at work: rolling restart",
@@ -57,10 +57,10 @@ class BoardPageTest {
 
   @Test
   void everyPodIsAPictureWithItsStateInWordsItsRackAndItsNode() {
-    for (ObservedCluster cluster : BOARD.clusters()) {
+    for (ObservedCluster cluster : OVERVIEW.clusters()) {
       ClusterKey key = cluster.resource().key();
       List<String> pictures =
-          elements(article(ClusterCard.anchor(key)), "li").stream()
+          elements(article(key.namespace() + "/" + key.name()), "li").stream()
               .map(Element::getTextContent)
               .toList();
 
@@ -72,7 +72,7 @@ class BoardPageTest {
                   assertThat(pictures)
                       .anyMatch(
                           text ->
-                              text.contains(PodLook.of(pod).text())
+                              text.contains(PodDisplayState.of(pod).text())
                                   && text.contains(pod.machine())
                                   && text.contains(pod.name().replace(key.name() + "-", ""))));
     }
@@ -95,7 +95,7 @@ class BoardPageTest {
             "demo-0-1", Map.of("migratingPartitions", 30));
     ObservedCluster cluster = Clusters.bare(stored(Map.of("phase", "ScalingUp", "pods", pods)));
 
-    String page = BoardPage.of(board(Clusters.withPods(cluster, 3, 3)));
+    String page = OverviewPage.render(overview(Clusters.withPods(cluster, 3, 3)));
 
     assertThat(elements(page, "meter"))
         .extracting(one -> one.getAttribute("value") + " of " + one.getAttribute("max"))
@@ -105,9 +105,11 @@ class BoardPageTest {
   @Test
   void aFollowerSaysThatItDoesNotLeadAndABlindOneThatItMayBeWrong() {
     assertThat(PAGE).contains("This process leads.").doesNotContain("may be old");
-    assertThat(BoardPage.of(new Board(BOARD.clusters(), false, false, "1.0", BOARD.now())))
+    assertThat(
+            OverviewPage.render(
+                new Overview(OVERVIEW.clusters(), false, false, "1.0", OVERVIEW.now())))
         .contains("This process does not lead", "may be old or incomplete");
-    assertThat(BoardPage.of(new Board(List.of(), true, true, "1.0", BOARD.now())))
+    assertThat(OverviewPage.render(new Overview(List.of(), true, true, "1.0", OVERVIEW.now())))
         .contains("There is no AerospikeCluster");
   }
 
@@ -115,7 +117,7 @@ class BoardPageTest {
   void whatOthersWroteIsTextAndNeverMarkup() {
     String planted = "</dd><script>alert(1)</script>\u0000{{version}}";
 
-    String page = BoardPage.of(board(planted));
+    String page = OverviewPage.render(overview(planted));
 
     assertThat(elements(page, "script")).hasSize(1);
     assertThat(parsed(page).getDocumentElement().getTextContent())
@@ -124,22 +126,24 @@ class BoardPageTest {
 
   @Test
   void whatLooksLikeASecretIsNotShown() {
-    assertThat(BoardPage.of(board("cannot log in with password=hunter2 as admin")))
-        .contains("cannot log in with password=")
-        .doesNotContain("hunter2");
+    String page = OverviewPage.render(overview("cannot log in with password=hunter2 as admin"));
+
+    assertThat(page).doesNotContain("hunter2");
+    assertThat(parsed(page).getDocumentElement().getTextContent())
+        .contains("cannot log in with password=");
   }
 
   /** One of a cluster whose status a stranger wrote. */
-  private static Board board(String message) {
+  private static Overview overview(String message) {
     Map<String, String> stalled =
         Map.of("type", "Stalled", "status", "True", "reason", "Odd", "message", message);
-    return board(
+    return overview(
         Clusters.bare(
             stored(Map.of("phase", "Error", "health", message, "conditions", List.of(stalled)))));
   }
 
-  private static Board board(ObservedCluster cluster) {
-    return new Board(List.of(cluster), true, true, "1.0", Clusters.NOON);
+  private static Overview overview(ObservedCluster cluster) {
+    return new Overview(List.of(cluster), true, true, "1.0", Clusters.NOON);
   }
 
   private static ClusterResource stored(Map<String, Object> status) {
@@ -150,9 +154,9 @@ class BoardPageTest {
     return ClusterMapping.read(stored);
   }
 
-  private static List<String> standings(String page) {
+  private static List<String> attentionLevels(String page) {
     return elements(page, "p").stream()
-        .filter(one -> one.getAttribute("class").equals("standing"))
+        .filter(one -> one.getAttribute("class").equals("attention"))
         .map(Element::getTextContent)
         .toList();
   }

@@ -1,4 +1,4 @@
-package io.acko.adapters.simulation.story;
+package io.acko.adapters.simulation.chart;
 
 import java.time.Duration;
 import java.util.List;

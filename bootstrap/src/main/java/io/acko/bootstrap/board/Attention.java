@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** How a cluster stands for who has a second, those first that wait for a person. */
-enum Standing {
-  YOUR_TURN("your turn", "!"),
-  AT_WORK("at work", "…"),
-  LEAVING("being deleted", "×"),
+/** How much attention a cluster needs from the user, most urgent first. */
+enum Attention {
+  ACTION_REQUIRED("your turn", "!"),
+  PROGRESSING("at work", "…"),
+  DELETING("being deleted", "×"),
   PAUSED("paused", "Ⅱ"),
   READY("ready", "✓");
 
-  /** True when somebody has to do something, however long one waits. */
-  private static final Set<ConditionType> CALLS =
+  /** Conditions that stay true until the user acts. */
+  private static final Set<ConditionType> NEEDS_USER =
       Set.of(STALLED, DISRUPTION_OVERDUE, CONFIG_DEGRADED);
 
-  /** Reasons to wait that only a person's word or deed ends. */
-  private static final Set<String> ANSWERED_BY_PEOPLE =
+  /** Reasons for a blocked disruption that only the user can resolve. */
+  private static final Set<String> REASONS_NEEDING_USER =
       Set.of(
           GateRule.CANARY_RELEASED.reason(),
           GateRule.COPIES_REMAIN.reason(),
@@ -42,52 +42,51 @@ enum Standing {
           "RecordsMayBeLost");
 
   private final String text;
-  private final String sign;
+  private final String symbol;
 
-  Standing(String text, String sign) {
+  Attention(String text, String symbol) {
     this.text = text;
-    this.sign = sign;
+    this.symbol = symbol;
   }
 
-  static Standing of(ClusterResource resource) {
+  static Attention of(ClusterResource resource) {
     ClusterStatus status = resource.status();
     if (resource.deleting()) {
-      return LEAVING;
+      return DELETING;
     }
     if (isTrue(status, ConditionType.PAUSED)) {
       return PAUSED;
     }
-    if (isStuck(status)) {
-      return YOUR_TURN;
+    if (needsUser(status)) {
+      return ACTION_REQUIRED;
     }
-    boolean told = status.observedGeneration() == resource.generation();
-    return told && isTrue(status, ConditionType.READY) ? READY : AT_WORK;
+    boolean current = status.observedGeneration() == resource.generation();
+    return current && isTrue(status, ConditionType.READY) ? READY : PROGRESSING;
   }
 
-  private static boolean isStuck(ClusterStatus status) {
+  private static boolean needsUser(ClusterStatus status) {
     return !(status.breaker().state() instanceof Closed)
         || status.phase().equals(Optional.of(Phase.ERROR))
-        || CALLS.stream().anyMatch(type -> isTrue(status, type))
+        || NEEDS_USER.stream().anyMatch(type -> isTrue(status, type))
         || Stream.of(DISRUPTION_HELD, DATA_AT_RISK)
             .flatMap(type -> status.condition(type).stream())
-            .anyMatch(one -> ANSWERED_BY_PEOPLE.contains(one.reason()));
+            .anyMatch(condition -> REASONS_NEEDING_USER.contains(condition.reason()));
   }
 
   private static boolean isTrue(ClusterStatus status, ConditionType type) {
-    return status.condition(type).filter(one -> one.truth() == Truth.TRUE).isPresent();
+    return status.condition(type).filter(condition -> condition.truth() == Truth.TRUE).isPresent();
   }
 
   String text() {
     return text;
   }
 
-  /** What tells it from the others without colour. */
-  String sign() {
-    return sign;
+  /** Distinguishes the levels for users who cannot see the colors. */
+  String symbol() {
+    return symbol;
   }
 
-  /** The class of whatever bears its colour. */
-  String kind() {
+  String cssClass() {
     return "is-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

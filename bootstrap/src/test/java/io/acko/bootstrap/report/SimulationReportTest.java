@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.chart.Chart;
 import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.chart.SeedReplay;
+import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.story.Story;
-import io.acko.adapters.simulation.story.Timeline;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** The page says what the timeline says, and needs nothing from elsewhere. */
-class PerformancePageTest {
+class SimulationReportTest {
   private static final Performance PERFORMANCE =
       new SeedReplay(Scenario.promise(2)).performance("a <promise> & more");
-  private static final String PAGE = PerformancePage.of(PERFORMANCE);
+  private static final String PAGE = SimulationReport.render(PERFORMANCE);
 
   @Test
   void bothPagesAreWellFormedAndNameNothingFromElsewhere() throws Exception {
-    for (String text : List.of(PAGE, Page.of(new Story(1).run(), 1))) {
+    for (String text : List.of(PAGE, SimulationReport.render(new Story(1).run()))) {
       assertThat(parsed(text).getDocumentElement().getTagName()).isEqualTo("html");
       assertThat(text)
           .doesNotContain("http:", "https:", "src=", "@import", "url(", "<link", "{{")
@@ -50,10 +50,10 @@ class PerformancePageTest {
     Document document = parsed(PAGE);
 
     assertThat(texts(document, "dt"))
-        .containsExactlyElementsOf(Facts.of(PERFORMANCE).all().keySet());
+        .containsExactlyElementsOf(SimulationSummary.of(PERFORMANCE).figures().keySet());
     assertThat(texts(document, "dd"))
-        .containsExactlyElementsOf(Facts.of(PERFORMANCE).all().values());
-    assertThat(Facts.of(PERFORMANCE).all())
+        .containsExactlyElementsOf(SimulationSummary.of(PERFORMANCE).figures().values());
+    assertThat(SimulationSummary.of(PERFORMANCE).figures())
         .containsEntry("records missing in the end", "0")
         .containsEntry(
             "acknowledged writes", String.valueOf(PERFORMANCE.chart().last().acknowledged()));
@@ -97,7 +97,7 @@ class PerformancePageTest {
     Performance performance =
         new Performance("short", 1, timeline, new Chart(List.of(), List.of()), List.of());
 
-    assertThat(texts(parsed(PerformancePage.of(performance)), "time"))
+    assertThat(texts(parsed(SimulationReport.render(performance)), "time"))
         .hasSizeGreaterThan(4)
         .doesNotHaveDuplicates();
   }
@@ -114,7 +114,7 @@ class PerformancePageTest {
                 new io.acko.adapters.simulation.chart.Problem(
                     Duration.ofSeconds(61), "3 < 5 records & more")));
 
-    assertThat(texts(parsed(PerformancePage.of(broken)), "p"))
+    assertThat(texts(parsed(SimulationReport.render(broken)), "p"))
         .contains("It did not go as promised.", "0:01:01.0 3 < 5 records & more");
   }
 

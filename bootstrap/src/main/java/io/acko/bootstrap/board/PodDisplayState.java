@@ -3,32 +3,30 @@ package io.acko.bootstrap.board;
 import io.acko.domain.observation.ObservedPod;
 import java.util.Locale;
 
-/** How a pod looks, with a sign for those who do not see its colour. */
-enum PodLook {
+/** The displayed state of a pod, with a symbol for users who cannot see its color. */
+enum PodDisplayState {
   READY("ready", "✓"),
   STARTING("starts", "▲"),
-  LEAVING("ends", "▼"),
+  TERMINATING("ends", "▼"),
   FAILING("fails", "✕"),
-  /** Its kubelet is not heard of: nobody knows what runs. */
+  /** The kubelet has stopped reporting, so the container state is unknown. */
   LOST("lost", "?"),
-  WAITING("waits for a node", "○"),
-  /** It is to be, and is not there. */
-  MISSING("not there", "·");
+  UNSCHEDULED("waits for a node", "○");
 
   private final String text;
-  private final String sign;
+  private final String symbol;
 
-  PodLook(String text, String sign) {
+  PodDisplayState(String text, String symbol) {
     this.text = text;
-    this.sign = sign;
+    this.symbol = symbol;
   }
 
-  static PodLook of(ObservedPod pod) {
+  static PodDisplayState of(ObservedPod pod) {
     if (pod.terminating()) {
-      return LEAVING;
+      return TERMINATING;
     }
     if (pod.machine().isEmpty()) {
-      return WAITING;
+      return UNSCHEDULED;
     }
     if (pod.ready()) {
       return READY;
@@ -44,12 +42,11 @@ enum PodLook {
     return text;
   }
 
-  String sign() {
-    return sign;
+  String symbol() {
+    return symbol;
   }
 
-  /** The class of whatever bears its colour. */
-  String kind() {
+  String cssClass() {
     return "p-" + name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,13 +1,13 @@
-package io.acko.adapters.simulation.story;
+package io.acko.adapters.simulation.chart;
 
+import io.acko.adapters.simulation.chart.Timeline.Actor;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorWatch;
-import io.acko.adapters.simulation.story.Timeline.Actor;
-import io.acko.adapters.simulation.story.Timeline.Entry;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
@@ -34,10 +34,6 @@ public final class Recorder implements Change.Listener, OperatorWatch {
   /** What there was so far. */
   public List<Entry> entries() {
     return entries;
-  }
-
-  void user(String text) {
-    tell(Actor.USER, text);
   }
 
   @Override
