@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.concern.Groundwork;
 import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
@@ -23,28 +22,19 @@ import java.util.Set;
  * @param watermark what was written and may not be seen yet
  * @param unpublished passes in a row whose status could not be written
  * @param handled forces that had their trial but could not be taken away from the resource
- * @param groundwork what the last pass worked out and this one may build on
  * @param patience how long to leave the API server alone, where no status tells
  */
 public record PassMemory(
-    Watermark watermark,
-    int unpublished,
-    Set<RetryToken> handled,
-    Optional<Groundwork> groundwork,
-    Optional<Patience> patience) {
+    Watermark watermark, int unpublished, Set<RetryToken> handled, Optional<Patience> patience) {
   public static final PassMemory EMPTY =
-      new PassMemory(Watermark.NONE, 0, Set.of(), Optional.empty(), Optional.empty());
+      new PassMemory(Watermark.NONE, 0, Set.of(), Optional.empty());
 
   public PassMemory {
     handled = Set.copyOf(handled);
   }
 
   PassMemory with(Watermark newer) {
-    return new PassMemory(newer, unpublished, handled, groundwork, patience);
-  }
-
-  PassMemory with(Optional<Groundwork> laid) {
-    return new PassMemory(watermark, unpublished, handled, laid, patience);
+    return new PassMemory(newer, unpublished, handled, patience);
   }
 
   /** What a step wrote is to be seen before the next decision. */
@@ -60,7 +50,7 @@ public record PassMemory(
   }
 
   PassMemory unpublished(int count) {
-    return new PassMemory(watermark, count, handled, groundwork, patience);
+    return new PassMemory(watermark, count, handled, patience);
   }
 
   /** After a try to take a handled force away: it stays on the resource, or it is gone. */
@@ -87,7 +77,7 @@ public record PassMemory(
   }
 
   private PassMemory handled(Set<RetryToken> tokens) {
-    return new PassMemory(watermark, unpublished, tokens, groundwork, patience);
+    return new PassMemory(watermark, unpublished, tokens, patience);
   }
 
   /** Without the forces that the resource does not bear any more, and a wait that is over. */
@@ -113,6 +103,6 @@ public record PassMemory(
   }
 
   PassMemory waiting(Optional<Patience> asked) {
-    return new PassMemory(watermark, unpublished, handled, groundwork, asked);
+    return new PassMemory(watermark, unpublished, handled, asked);
   }
 }

@@ -9,7 +9,6 @@ import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.concern.Groundwork;
 import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Requeue;
@@ -21,7 +20,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Watermark;
-import io.acko.domain.reconciliation.Deliberation;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,8 +99,7 @@ public final class ReconcilePass {
     switch (sighting) {
       case Gone _ -> finish(Requeue.ON_CHANGE, "the resource is gone, or another operator's");
       case Unclear(String why) -> finish(Requeue.at(now.plus(PassTimes.CATCHING_UP)), why);
-      case Seen(ObservedCluster view) -> {
-        ObservedCluster cluster = Groundwork.recognised(view, memory.groundwork());
+      case Seen(ObservedCluster cluster) -> {
         Watermark watermark = memory.watermark().forgettingWhatIsSeenBy(cluster);
         memory = memory.with(watermark).forgettingWhatIsPast(cluster.resource(), now);
         observed = Optional.of(cluster.withResource(memory.withoutHandled(cluster.resource())));
@@ -143,10 +140,7 @@ public final class ReconcilePass {
   }
 
   private void decide(ObservedCluster cluster) {
-    Deliberation deliberation =
-        reconciliation.deliberate(cluster, look.answered(), memory.groundwork());
-    memory = memory.with(deliberation.groundwork());
-    Decision decided = deliberation.decision();
+    Decision decided = reconciliation.decide(cluster, look.answered());
     observed = Optional.of(cluster);
     decision = Optional.of(decided);
 

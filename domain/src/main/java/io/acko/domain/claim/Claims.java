@@ -10,7 +10,6 @@ import io.acko.domain.observation.ObservedObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,17 +17,12 @@ import java.util.stream.Stream;
  * a StatefulSet that it controls, by their whole name.
  */
 public record Claims(List<Claim> all) {
-  private static final Function<ObservedCluster, Claims> SEEN = Claims::seen;
 
   public Claims {
     all = List.copyOf(all);
   }
 
   public static Claims of(ObservedCluster observed) {
-    return observed.recall(SEEN);
-  }
-
-  private static Claims seen(ObservedCluster observed) {
     Formation formation = Formation.of(observed);
     List<Claim> all = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * What is wanted of a cluster.
@@ -30,17 +29,11 @@ public record ClusterSpec(
     boolean paused,
     MapValue document) {
 
-  private static final Function<MapValue, ClusterSpec> READ = ClusterSpec::readAnew;
-
   public ClusterSpec {
     racks = List.copyOf(racks);
   }
 
   public static ClusterSpec read(MapValue spec) {
-    return spec.recall(READ);
-  }
-
-  private static ClusterSpec readAnew(MapValue spec) {
     List<Rack> racks =
         spec.map("rackConfig").list("racks").maps().stream().map(Rack::read).toList();
     return new ClusterSpec(

@@ -36,14 +36,10 @@ import java.util.stream.Stream;
  * What a concern examines: the view, what is remembered, and the moment.
  *
  * @param ledger as this view carries it on
- * @param groundwork of this view, if it was worked out
+ * @param judged the validation result, computed once per reconcile; empty during deletion
  */
 public record Situation(
-    ObservedCluster observed,
-    Ledger ledger,
-    Instant now,
-    Delays delays,
-    Optional<Groundwork> groundwork) {
+    ObservedCluster observed, Ledger ledger, Instant now, Delays delays, JudgedSpec judged) {
   private static final int TOLD = 5;
   private static final Duration SOON = Duration.ofSeconds(1);
 
@@ -59,23 +55,14 @@ public record Situation(
         OperationProgress.follow(Bookkeeping.follow(observed, now), observed, now),
         now,
         delays,
-        Optional.empty());
-  }
-
-  /** The same with its groundwork, for which an earlier one may do. */
-  public Situation on(Optional<Groundwork> before) {
-    return new Situation(
-        observed, ledger, now, delays, Optional.of(Groundwork.of(observed, before)));
+        observed.resource().deleting()
+            ? new JudgedSpec(List.of())
+            : JudgedSpec.of(observed.resource()));
   }
 
   /** What running servers can be told of a changed configuration, if anything. */
   public Optional<LivePlan> live() {
     return LivePlan.of(observed);
-  }
-
-  /** What every rule says of the spec. */
-  public JudgedSpec judged() {
-    return groundwork.map(Groundwork::judged).orElseGet(() -> JudgedSpec.of(resource()));
   }
 
   public ClusterResource resource() {

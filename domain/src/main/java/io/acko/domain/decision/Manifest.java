@@ -7,12 +7,10 @@ import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Digest;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Table;
 import io.acko.domain.document.Value;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
  * A whole object as it is to be: every field that the operator owns, and no other.
@@ -32,41 +30,21 @@ public record Manifest(ObjectRef ref, MapValue body) {
       Map<String, String> labels,
       MapValue annotations,
       MapValue content) {
-    Draft draft =
-        new Draft(ref, owner.key(), owner.uid(), Table.copyOf(labels), annotations, content);
-    return owner.written().recall(draft);
-  }
-
-  /**
-   * Kept with the spec: it is made anew whenever a pod stirs, and is much cheaper to compare than
-   * to sign.
-   */
-  private record Draft(
-      ObjectRef ref,
-      ClusterKey cluster,
-      Uid uid,
-      Map<String, String> labels,
-      MapValue annotations,
-      MapValue content)
-      implements Function<MapValue, Manifest> {
-    @Override
-    public Manifest apply(MapValue spec) {
-      MapValue metadata =
-          MapValue.build()
-              .put("name", ref.name())
-              .put("namespace", cluster.namespace())
-              .put("labels", MapValue.ofTexts(labels))
-              .put("ownerReferences", ListValue.of(reference(cluster, uid)))
-              .put("annotations", annotations)
-              .build();
-      MapValue whole =
-          content
-              .with("apiVersion", Value.of(ref.kind().apiVersion()))
-              .with("kind", Value.of(ref.kind().kind()))
-              .with("metadata", metadata);
-      MapValue signed = annotations.with(DIGEST, Value.of(Digest.of(withoutReplicas(whole))));
-      return new Manifest(ref, whole.with("metadata", metadata.with("annotations", signed)));
-    }
+    MapValue metadata =
+        MapValue.build()
+            .put("name", ref.name())
+            .put("namespace", owner.key().namespace())
+            .put("labels", MapValue.ofTexts(labels))
+            .put("ownerReferences", ListValue.of(reference(owner.key(), owner.uid())))
+            .put("annotations", annotations)
+            .build();
+    MapValue whole =
+        content
+            .with("apiVersion", Value.of(ref.kind().apiVersion()))
+            .with("kind", Value.of(ref.kind().kind()))
+            .with("metadata", metadata);
+    MapValue signed = annotations.with(DIGEST, Value.of(Digest.of(withoutReplicas(whole))));
+    return new Manifest(ref, whole.with("metadata", metadata.with("annotations", signed)));
   }
 
   /**
@@ -81,14 +59,7 @@ public record Manifest(ObjectRef ref, MapValue body) {
 
   /** Whether an object already is as this says; what others added to it does not matter. */
   public boolean isHeldBy(ObservedObject object) {
-    return object.body().recall(new Holds(body));
-  }
-
-  private record Holds(MapValue wanted) implements Function<MapValue, Boolean> {
-    @Override
-    public Boolean apply(MapValue observed) {
-      return Containment.holds(observed, wanted);
-    }
+    return Containment.holds(object.body(), body);
   }
 
   /** The digest that it bears. */

@@ -5,23 +5,17 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.function.Function;
 
 /**
  * A short digest of a document: the first eight bytes of SHA-256 over its JSON, as 16 hex digits.
  */
 public final class Digest {
   private static final int BYTES = 8;
-  private static final Function<MapValue, String> OF_MAP = Digest::ofMap;
 
   private Digest() {}
 
   public static String of(Value value) {
-    return value instanceof MapValue map ? map.recall(OF_MAP) : of(Json.print(value));
-  }
-
-  private static String ofMap(MapValue map) {
-    return of(Json.print(map));
+    return of(Json.print(value));
   }
 
   public static String of(String text) {

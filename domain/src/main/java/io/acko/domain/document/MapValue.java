@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A map from names to values, sorted by name. */
@@ -14,7 +13,6 @@ public final class MapValue implements Value {
   public static final MapValue EMPTY = new MapValue(new TreeMap<>());
 
   private final Table<String, Value> own;
-  private final Memo memo = new Memo();
 
   public MapValue(SortedMap<String, Value> entries) {
     this.own = Table.copyOf(entries);
@@ -26,16 +24,6 @@ public final class MapValue implements Value {
 
   public Table<String, Value> entries() {
     return own;
-  }
-
-  /**
-   * What follows from this map alone, worked out once.
-   *
-   * @param question a constant, or a record that is equal when it asks the same
-   */
-  public <T> T recall(Function<? super MapValue, ? extends T> question) {
-    // The empty map is one for all, and would gather what everybody ever asked.
-    return own.isEmpty() ? question.apply(this) : memo.answer(question, this);
   }
 
   /** A map of texts, such as labels. */

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The StatefulSets that this very resource controls, as they were told to be.
@@ -19,17 +18,12 @@ import java.util.function.Function;
  * @param sets those of listed racks in the order of the spec, then the others by id
  */
 public record Formation(List<RackSet> sets) {
-  private static final Function<ObservedCluster, Formation> SEEN = Formation::seen;
 
   public Formation {
     sets = List.copyOf(sets);
   }
 
   public static Formation of(ObservedCluster observed) {
-    return observed.recall(SEEN);
-  }
-
-  private static Formation seen(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     ObjectNames names = observed.resource().names();
     Optional<Sleep> sleep = observed.resource().status().ledger().sleep();

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,20 +32,12 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
 
   static final String NAME = "replication-factor";
 
-  private static final Function<MapValue, Factors> WANTED = Factors::wanted;
-  private static final Function<MapValue, Factors> IN_FILE = Factors::read;
-
   public Factors {
     byNamespace = Table.copyOf(byNamespace);
   }
 
   /** Those that a spec wants. */
   public static Factors of(ClusterSpec spec) {
-    return spec.document().recall(WANTED);
-  }
-
-  private static Factors wanted(MapValue document) {
-    ClusterSpec spec = ClusterSpec.read(document);
     SortedMap<String, Integer> factors = new TreeMap<>();
     spec.racks().stream()
         .flatMap(rack -> ServerConfig.of(spec, rack).document().stream())
@@ -64,10 +55,6 @@ public record Factors(SortedMap<String, Integer> byNamespace) {
    * server starts with it.
    */
   public static Factors inFile(MapValue data) {
-    return data.recall(IN_FILE);
-  }
-
-  private static Factors read(MapValue data) {
     return switch (ConfParser.parse(data.text("aerospike.conf").orElse(""))) {
       case ParsedConf.Read(Conf conf) -> of(conf.blocks("namespace"));
       case ParsedConf.Unreadable _ -> new Factors(Collections.emptySortedMap());

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * What running servers can be told, so that they need no restart for it, or must be told before any
@@ -33,7 +32,6 @@ import java.util.function.Function;
  */
 public record LivePlan(String wish, SortedMap<String, Target> targets) {
   private static final String FLAG = "enableDynamicConfigUpdate";
-  private static final Function<ObservedCluster, Optional<LivePlan>> SEEN = LivePlan::seen;
 
   /**
    * What is wanted of one server.
@@ -60,10 +58,6 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
 
   /** The plan, if there is anything to tell. */
   public static Optional<LivePlan> of(ObservedCluster observed) {
-    return observed.recall(SEEN);
-  }
-
-  private static Optional<LivePlan> seen(ObservedCluster observed) {
     Revisions revisions = Revisions.of(observed);
     if (revisions.superseded().isEmpty()) {
       return Optional.empty();

@@ -16,8 +16,6 @@ public final class ConfigHash {
 
   static final char AND = '+';
 
-  private static final Function<MapValue, String> IN_DATA = ConfigHash::read;
-
   private ConfigHash() {}
 
   /** The hash of a wish, and the digest of the file that was made of it. */
@@ -30,10 +28,6 @@ public final class ConfigHash {
    * digest if somebody has edited it; nothing without a seal.
    */
   public static String in(MapValue data) {
-    return data.recall(IN_DATA);
-  }
-
-  private static String read(MapValue data) {
     String digest = Digest.of(data.text("aerospike.conf").orElse(""));
     return data.text(KEY)
         .map(seal -> seal.endsWith(" " + digest) ? seal.substring(0, seal.indexOf(' ')) : digest)

@@ -3,7 +3,6 @@ package io.acko.domain.observation;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.document.Memo;
 import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Everything one pass sees.
@@ -25,7 +23,6 @@ import java.util.function.Function;
  * @param unserved kinds that the API server does not know, so that no object of them can be made
  * @param hosts of the pods that wait for an address of theirs, by the pod's name
  * @param surroundings what no watch tells, as far as it was looked up
- * @param parts what was worked out of the wish, the objects and the pods
  */
 public record ObservedCluster(
     ClusterResource resource,
@@ -36,11 +33,7 @@ public record ObservedCluster(
     ObservedSettings settings,
     Set<ObjectKind> unserved,
     SortedMap<String, Reading<HostAddresses>> hosts,
-    Surroundings surroundings,
-    Memo parts) {
-
-  private static final Function<ObservedCluster, List<NodeAddress>> SERVERS =
-      ObservedCluster::serving;
+    Surroundings surroundings) {
 
   /** A view in which nobody asked for more than how the servers stand. */
   public ObservedCluster(
@@ -58,8 +51,7 @@ public record ObservedCluster(
         ObservedSettings.UNASKED,
         Set.of(),
         Collections.emptySortedMap(),
-        Surroundings.UNASKED,
-        new Memo());
+        Surroundings.UNASKED);
   }
 
   public ObservedCluster {
@@ -82,10 +74,6 @@ public record ObservedCluster(
 
   /** Where the servers that serve can be asked. */
   public List<NodeAddress> servers() {
-    return recall(SERVERS);
-  }
-
-  private List<NodeAddress> serving() {
     return pods.stream().flatMap(pod -> pod.node().stream()).toList();
   }
 
@@ -96,16 +84,6 @@ public record ObservedCluster(
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * What follows from the wish, what was brought about of it, the objects and the pods, whatever
-   * servers say and whatever else is remembered; worked out once.
-   *
-   * @param question a constant
-   */
-  public <T> T recall(Function<? super ObservedCluster, ? extends T> question) {
-    return parts.answer(question, this);
   }
 
   public ObservedCluster withNodes(SortedMap<String, Reading<ObservedNode>> answers) {
@@ -129,28 +107,13 @@ public record ObservedCluster(
       SortedMap<String, Reading<ObservedNode>> answers,
       ObservedSettings read,
       Set<ObjectKind> kinds) {
-    boolean sameWish =
-        other.spec().document().equals(resource.spec().document())
-            && other.generation() == resource.generation()
-            && other.status().appliedSpec().equals(resource.status().appliedSpec())
-            && other.status().ledger().sleep().equals(resource.status().ledger().sleep())
-            && other.uid().equals(resource.uid());
     return new ObservedCluster(
-        other,
-        objects,
-        pods,
-        answers,
-        seenUpTo,
-        read,
-        kinds,
-        hosts,
-        surroundings,
-        sameWish ? parts : new Memo());
+        other, objects, pods, answers, seenUpTo, read, kinds, hosts, surroundings);
   }
 
   public ObservedCluster withHosts(SortedMap<String, Reading<HostAddresses>> asked) {
     return new ObservedCluster(
-        resource, objects, pods, nodes, seenUpTo, settings, unserved, asked, surroundings, parts);
+        resource, objects, pods, nodes, seenUpTo, settings, unserved, asked, surroundings);
   }
 
   /** The same with what was looked up; objects that were found are among its objects. */
@@ -165,13 +128,7 @@ public record ObservedCluster(
               }
             });
     return new ObservedCluster(
-        resource, all, pods, nodes, seenUpTo, settings, unserved, hosts, found, new Memo());
-  }
-
-  /** The same with what was worked out of a view that differs in no part that counts for it. */
-  public ObservedCluster withParts(Memo known) {
-    return new ObservedCluster(
-        resource, objects, pods, nodes, seenUpTo, settings, unserved, hosts, surroundings, known);
+        resource, all, pods, nodes, seenUpTo, settings, unserved, hosts, found);
   }
 
   /** What the host of a pod says; unknown if it was not asked. */

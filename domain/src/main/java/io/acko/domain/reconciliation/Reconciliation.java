@@ -1,6 +1,5 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
@@ -10,7 +9,6 @@ import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.Permit;
 import io.acko.domain.concern.Concern;
-import io.acko.domain.concern.Groundwork;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Course;
@@ -70,8 +68,7 @@ public final class Reconciliation {
     ClusterResource resource = observed.resource();
     boolean openAndRefused =
         resource.status().breaker().state() instanceof Open
-            && (isPaused(new Situation(observed, now, delays))
-                || permit(resource, now) instanceof Permit.Refuse);
+            && (resource.spec().paused() || permit(resource, now) instanceof Permit.Refuse);
     boolean unasked =
         openAndRefused && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
     return resource.deleting() || unasked ? List.of() : observed.servers();
@@ -84,55 +81,39 @@ public final class Reconciliation {
 
   /** What a pass over this view is to do. */
   public Decision decide(ObservedCluster observed, Instant now) {
-    return deliberate(observed, now, Optional.empty()).decision();
-  }
-
-  /**
-   * What a pass over this view is to do, and what the next pass may build on.
-   *
-   * @param before what the last pass left to build on; the decision is the same without it
-   */
-  public Deliberation deliberate(
-      ObservedCluster observed, Instant now, Optional<Groundwork> before) {
     ClusterResource resource = observed.resource();
     Breaker breaker = resource.status().breaker();
     Situation situation = new Situation(observed, now, delays);
     if (resource.deleting()) {
       Verdicts verdicts = Verdicts.of(List.of(ConcernOrder.DELETION), situation);
-      return new Deliberation(
-          decision(
-              situation,
-              new Course.Deleting(verdicts.awaited()),
-              verdicts,
-              breaker,
-              List.of(),
-              List.of()),
-          before);
+      return decision(
+          situation,
+          new Course.Deleting(verdicts.awaited()),
+          verdicts,
+          breaker,
+          List.of(),
+          List.of());
     }
     if (isPaused(situation)) {
-      return new Deliberation(
-          decision(
-              situation,
-              new Course.Paused(),
-              startingPods(situation),
-              breaker,
-              List.of(),
-              warnings(resource, before)),
-          before);
+      return decision(
+          situation,
+          new Course.Paused(),
+          startingPods(situation),
+          breaker,
+          List.of(),
+          situation.judged().warnings());
     }
     Permit permit = permit(resource, now);
     return switch (permit) {
       case Permit.Refuse(var transition, Instant until) ->
-          new Deliberation(
-              decision(
-                  new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays),
-                  new Course.Refused(until),
-                  startingPods(situation),
-                  transition.next(),
-                  transition.events(),
-                  warnings(resource, before)),
-              before);
-      case Permit.Proceed _, Permit.Probe _ -> pursue(situation.on(before), permit);
+          decision(
+              new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays),
+              new Course.Refused(until),
+              startingPods(situation),
+              transition.next(),
+              transition.events(),
+              situation.judged().warnings());
+      case Permit.Proceed _, Permit.Probe _ -> pursue(situation, permit);
     };
   }
 
@@ -154,12 +135,10 @@ public final class Reconciliation {
     return settling.settle(decision, outcomes, now);
   }
 
-  private static Deliberation pursue(Situation situation, Permit permit) {
+  private static Decision pursue(Situation situation, Permit permit) {
     List<Concern> concerns = situation.isAsleep() ? ConcernOrder.ASLEEP : ConcernOrder.PERMITTED;
     Verdicts verdicts = Verdicts.of(concerns, situation);
-    return new Deliberation(
-        pursued(situation, permit, verdicts),
-        situation.groundwork().map(laid -> laid.with(concerns, verdicts.all())));
+    return pursued(situation, permit, verdicts);
   }
 
   private static Decision pursued(Situation situation, Permit permit, Verdicts verdicts) {
@@ -205,10 +184,6 @@ public final class Reconciliation {
         Bookkeeping.withWhatIsGivenUp(verdicts.accomplished().orElse(remembered), observed),
         warnings,
         situation.now());
-  }
-
-  private static List<Finding> warnings(ClusterResource resource, Optional<Groundwork> before) {
-    return JudgedSpec.of(resource, before.map(Groundwork::judged)).warnings();
   }
 
   private static boolean isPaused(Situation situation) {

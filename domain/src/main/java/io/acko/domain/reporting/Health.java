@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -55,9 +54,6 @@ record Health(
     Optional<Long> migrations) {
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
-  private static final Function<ObservedCluster, List<String>> REMAINS = Health::remains;
-  private static final Function<ObservedCluster, List<String>> CONFIG_PENDING =
-      Health::configPending;
 
   static Health of(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
@@ -75,8 +71,8 @@ record Health(
         revisions.pending(),
         revisions.unsettled().stream().findFirst(),
         Formation.of(observed).sets().stream().mapToInt(RackSet::surplus).sum(),
-        observed.recall(REMAINS),
-        observed.recall(CONFIG_PENDING),
+        remains(observed),
+        configPending(observed),
         all ? agreedSize(nodes) : Optional.empty(),
         disagreement(observed, ready, nodes),
         all ? migrations(nodes) : Optional.empty());

@@ -18,13 +18,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Makes the status, and decides whether it is worth a write. */
 public final class StatusPolicy {
   private static final int ERROR_BYTES = 256;
   private static final int LARGEST_COPY = 200_000;
-  private static final Function<MapValue, Integer> LENGTH = StatusPolicy::length;
 
   /** How long a change that nobody waits for may stay unwritten, so that many become one write. */
   static final Duration DETAIL_DELAY = Duration.ofSeconds(15);
@@ -136,7 +134,7 @@ public final class StatusPolicy {
 
   /** A resource holds about a megabyte and a half, the spec itself included. */
   private static boolean fits(MapValue copy) {
-    return copy.recall(LENGTH) <= LARGEST_COPY;
+    return length(copy) <= LARGEST_COPY;
   }
 
   private static int length(MapValue copy) {

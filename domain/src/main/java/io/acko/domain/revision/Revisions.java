@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * How the pods stand against what they are to be.
@@ -23,7 +22,6 @@ import java.util.function.Function;
  */
 public record Revisions(
     SortedMap<String, RestartReason> superseded, List<String> pending, List<String> unsettled) {
-  private static final Function<ObservedCluster, Revisions> SEEN = Revisions::seen;
 
   public Revisions {
     superseded = Table.copyOf(superseded);
@@ -32,10 +30,6 @@ public record Revisions(
   }
 
   public static Revisions of(ObservedCluster observed) {
-    return observed.recall(SEEN);
-  }
-
-  private static Revisions seen(ObservedCluster observed) {
     Formation formation = Formation.of(observed);
     SortedMap<String, RestartReason> superseded = new TreeMap<>();
     List<String> pending = new ArrayList<>();

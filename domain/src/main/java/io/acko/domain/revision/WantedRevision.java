@@ -6,7 +6,6 @@ import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * What a StatefulSet would make a pod of.
@@ -23,13 +22,8 @@ public record WantedRevision(
     Optional<Adoption> adopted,
     String keepsOff) {
 
-  private static final Function<MapValue, WantedRevision> OF_BODY = WantedRevision::ofBody;
-
-  public static WantedRevision of(ObservedObject set) {
-    return set.body().recall(OF_BODY);
-  }
-
-  private static WantedRevision ofBody(MapValue set) {
+  public static WantedRevision of(ObservedObject object) {
+    MapValue set = object.body();
     MapValue template = set.map("spec").map("template");
     String image =
         template.map("spec").list("containers").maps().stream()

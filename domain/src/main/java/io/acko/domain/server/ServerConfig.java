@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,15 +40,8 @@ public record ServerConfig(Optional<MapValue> document) {
     Optional<MapValue> own = spec.aerospikeConfig();
     return rack.aerospikeConfig().isEmpty()
         ? new ServerConfig(own)
-        : rack.aerospikeConfig().recall(new Over(own.orElse(MapValue.EMPTY)));
-  }
-
-  /** Asks what a rack's own configuration comes to over the cluster's; it answers that once. */
-  private record Over(MapValue cluster) implements Function<MapValue, ServerConfig> {
-    @Override
-    public ServerConfig apply(MapValue own) {
-      return new ServerConfig(Optional.of(cluster.overlaidBy(own)));
-    }
+        : new ServerConfig(
+            Optional.of(own.orElse(MapValue.EMPTY).overlaidBy(rack.aerospikeConfig())));
   }
 
   /**

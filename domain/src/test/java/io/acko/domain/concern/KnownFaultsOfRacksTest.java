@@ -41,7 +41,7 @@ class KnownFaultsOfRacksTest {
   }
 
   private static List<String> told(ClusterSpec spec) {
-    return JudgedSpec.of(Clusters.resource(spec)).own().stream().map(Finding::rule).toList();
+    return JudgedSpec.of(Clusters.resource(spec)).findings().stream().map(Finding::rule).toList();
   }
 
   /** Clients leave during the sleep; what is left of the grace is for the server to write down. */

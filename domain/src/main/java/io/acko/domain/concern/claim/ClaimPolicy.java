@@ -23,7 +23,6 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,13 +32,12 @@ import java.util.stream.Stream;
  */
 public final class ClaimPolicy implements Concern {
   private static final String WHY = "its pod has left for good, and cascadeDelete says so";
-  private static final Function<ObservedCluster, List<Step>> KEPT = ClaimPolicy::keep;
 
   @Override
   public Verdict examine(Situation situation) {
     Claims claims = Claims.of(situation.observed());
     Formation formation = Formation.of(situation.observed());
-    List<Step> kept = situation.observed().recall(KEPT);
+    List<Step> kept = keep(situation.observed());
     List<Claim> left =
         claims.all().stream().filter(claim -> isLeft(situation, formation, claim)).toList();
     List<Step> discarded = discard(situation, formation);

@@ -3,7 +3,6 @@ package io.acko.domain.concern.configuration;
 import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.claim.ClaimMark;
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Keeps each rack's ConfigMap as the spec wants it, and refuses a spec that admission would refuse.
@@ -39,7 +37,7 @@ public final class ConfigurationPolicy implements Concern {
     if (!violations.isEmpty()) {
       return Verdict.reject(violations);
     }
-    if (!judged.subject().isWhole()) {
+    if (situation.resource().template() instanceof TemplateUse.Awaited) {
       return new Verdict.Hold(templateOf(situation.resource().template()));
     }
     ClusterSpec spec = situation.spec();
@@ -49,24 +47,10 @@ public final class ConfigurationPolicy implements Concern {
     List<Rack> racks = new ArrayList<>(spec.racks());
     racks.addAll(FormerRacks.of(situation.observed()));
     for (Rack rack : racks) {
-      File file = new File(situation.names(), ServerConfig.of(spec, rack), leaving, quorum);
-      steps.addAll(situation.apply(configMap(situation, rack, spec.document().recall(file))));
+      String file = ServerConfig.of(spec, rack).render(situation.names(), spec, leaving, quorum);
+      steps.addAll(situation.apply(configMap(situation, rack, file)));
     }
     return Verdict.of(steps);
-  }
-
-  /** Asks for a file; a spec answers that once, and most racks have one and the same. */
-  private record File(ObjectNames names, ServerConfig config, List<String> leaving, int quorum)
-      implements Function<MapValue, String> {
-    @Override
-    public String apply(MapValue spec) {
-      return config.render(names, ClusterSpec.read(spec), leaving, quorum);
-    }
-  }
-
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
   }
 
   /** A template may bring storage, and no claim can be added to the pods that run without it. */

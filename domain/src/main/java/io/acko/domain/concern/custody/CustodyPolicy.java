@@ -9,6 +9,7 @@ import io.acko.domain.disruption.Consent;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.live.Factors;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.sleep.Forgetful;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class CustodyPolicy implements Concern {
 
   @Override
   public Verdict examine(Situation situation) {
-    if (!situation.judged().subject().isWhole()) {
+    if (situation.resource().template() instanceof TemplateUse.Awaited) {
       return new Verdict.Satisfied();
     }
     return unlessGivenUp(situation, dropped(situation), DROPPED)

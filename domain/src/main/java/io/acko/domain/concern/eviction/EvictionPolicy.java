@@ -19,16 +19,12 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateUse;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Keeps the PodDisruptionBudget: open while the cluster is at rest, closed while it is not. */
 public final class EvictionPolicy implements Concern {
   private static final Value NONE = Value.of(0);
   private static final String MAX = "maxUnavailable";
-
-  private static final Function<ObservedCluster, Manifest> OPEN = EvictionPolicy::open;
-  private static final Function<ObservedCluster, Manifest> CLOSED = EvictionPolicy::closed;
 
   @Override
   public Verdict examine(Situation situation) {
@@ -46,7 +42,9 @@ public final class EvictionPolicy implements Concern {
         : kept(
             situation,
             situation.apply(
-                situation.observed().recall(isOpen(situation, budget) ? OPEN : CLOSED)));
+                isOpen(situation, budget)
+                    ? open(situation.observed())
+                    : closed(situation.observed())));
   }
 
   private static Stream<Step> withdrawn(ObservedObject budget) {

@@ -26,9 +26,4 @@ public final class GrowthPolicy implements Concern {
         .<Verdict>map(why -> new Verdict.Hold(new Awaited("StaleClaim", why, Optional.empty())))
         .orElseGet(Verdict.Satisfied::new);
   }
-
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
-  }
 }

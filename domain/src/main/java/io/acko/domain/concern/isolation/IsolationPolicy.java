@@ -37,11 +37,6 @@ public final class IsolationPolicy implements Concern {
             : steps);
   }
 
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
-  }
-
   private static List<Step> withdrawn(Situation situation, List<ObjectKind> kinds, String why) {
     return kinds.stream()
         .map(situation.names()::networkPolicy)

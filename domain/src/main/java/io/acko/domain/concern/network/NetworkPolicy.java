@@ -30,11 +30,6 @@ public final class NetworkPolicy implements Concern {
     return Verdict.of(steps);
   }
 
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
-  }
-
   private static Manifest headlessService(Situation situation) {
     ObjectNames names = situation.names();
     ServerConfig config = ServerConfig.of(situation.spec(), situation.spec().racks().getFirst());

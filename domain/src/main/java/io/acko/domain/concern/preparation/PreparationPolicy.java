@@ -44,11 +44,6 @@ public final class PreparationPolicy implements Concern {
     return Verdict.of(steps);
   }
 
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
-  }
-
   private static List<Step> prepare(ClusterSpec spec, Claims claims, RackSet set, ObservedPod pod) {
     Optional<ClaimMark> mark = ClaimMark.on(set.object());
     List<Claim> marked =

@@ -19,6 +19,7 @@ import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.live.Factors;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.server.info.NodeOrder;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class ReplicationPolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
     // What a template says of it is not known then; nothing is applied without it.
-    if (!situation.judged().subject().isWhole()) {
+    if (situation.resource().template() instanceof TemplateUse.Awaited) {
       return new Verdict.Satisfied();
     }
     Servers servers = new Servers(situation, Factors.of(situation.spec()));

@@ -22,7 +22,6 @@ import io.acko.domain.revision.Adoption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Keeps each rack's StatefulSet. */
 public final class WorkloadPolicy implements Concern {
@@ -40,11 +39,6 @@ public final class WorkloadPolicy implements Concern {
       steps.addAll(former(situation, former));
     }
     return Verdict.of(steps);
-  }
-
-  @Override
-  public boolean restsOnObjectsAlone() {
-    return true;
   }
 
   /**
@@ -70,15 +64,6 @@ public final class WorkloadPolicy implements Concern {
     return set.body().map("spec").list("volumeClaimTemplates").items().size();
   }
 
-  /** Asks what the pods of a rack are made of; a spec answers that once. */
-  private record Pods(ObjectNames names, Rack rack, Optional<ClaimMark> mark)
-      implements Function<MapValue, MapValue> {
-    @Override
-    public MapValue apply(MapValue spec) {
-      return new PodTemplate(names, ClusterSpec.read(spec), rack, mark).build();
-    }
-  }
-
   /** How many pods it gets back is taken off in the very write that brings them back. */
   private static MapValue annotations(Situation situation, Rack rack, int size) {
     Optional<RackSet> set = Formation.of(situation.observed()).set(rack.id());
@@ -92,7 +77,6 @@ public final class WorkloadPolicy implements Concern {
     ClusterSpec spec = situation.spec();
     ObjectRef ref = situation.names().statefulSet(rack.id());
     Optional<ClaimMark> mark = ClaimMark.of(situation.resource(), rack, situation.owned(ref));
-    Pods pods = new Pods(situation.names(), rack, mark);
     MapValue body =
         MapValue.build()
             .put("serviceName", situation.names().headlessService().name())
@@ -104,7 +88,7 @@ public final class WorkloadPolicy implements Concern {
                 MapValue.build()
                     .put("matchLabels", MapValue.ofTexts(situation.names().selector()))
                     .build())
-            .put("template", spec.document().recall(pods))
+            .put("template", new PodTemplate(situation.names(), spec, rack, mark).build())
             .putUnlessEmpty(
                 "volumeClaimTemplates",
                 ClaimTemplates.of(situation.resource(), rack, situation.owned(ref)))

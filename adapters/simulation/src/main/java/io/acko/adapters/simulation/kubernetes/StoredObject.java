@@ -3,14 +3,15 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Memo;
 import io.acko.domain.document.Value;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public final class StoredObject {
   private final FieldOwners owners;
   private final ObjectStatus status;
   private final Optional<Uid> owner;
-  private final Memo memo = new Memo();
+  private final Map<Function<?, ?>, Object> converted = new ConcurrentHashMap<>(2);
   private @Nullable MapValue body;
 
   private StoredObject(
@@ -164,12 +165,13 @@ public final class StoredObject {
   }
 
   /**
-   * What follows from this version alone, worked out once.
+   * Converts this version of the object once, as an informer cache does.
    *
-   * @param question a constant
+   * @param converter a constant, because it is the cache key
    */
-  public <T> T recall(Function<? super StoredObject, ? extends T> question) {
-    return memo.answer(question, this);
+  @SuppressWarnings("unchecked") // Each entry was produced by its key.
+  public <T> T as(Function<StoredObject, T> converter) {
+    return (T) converted.computeIfAbsent(converter, _ -> converter.apply(this));
   }
 
   /** The whole object as the API server would print it. */

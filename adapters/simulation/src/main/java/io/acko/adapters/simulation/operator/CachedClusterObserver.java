@@ -68,7 +68,7 @@ final class CachedClusterObserver implements ClusterObserver {
         .filter(ObservedPod::awaitsAddresses)
         .forEach(pod -> hosts.put(pod.name(), host(pod.hostAddress())));
     return new ObservedCluster(
-            stored.recall(RESOURCE), objects, pods, new TreeMap<>(), caches.seenUpTo())
+            stored.as(RESOURCE), objects, pods, new TreeMap<>(), caches.seenUpTo())
         .withHosts(hosts);
   }
 

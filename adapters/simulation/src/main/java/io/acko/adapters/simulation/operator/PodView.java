@@ -20,7 +20,7 @@ final class PodView {
   private PodView() {}
 
   static ObservedPod of(StoredObject pod) {
-    return pod.recall(SEEN);
+    return pod.as(SEEN);
   }
 
   private static ObservedPod seen(StoredObject pod) {
