@@ -108,7 +108,7 @@ class ClusterMappingTest {
   @Tag("B122")
   void readsAnythingThatCouldBeStored() {
     List<String> names =
-        SchemaTable.load().fieldsOf("ClusterSpec").keySet().stream()
+        SchemaFields.ofCluster("spec").keySet().stream()
             .map(path -> path.substring(path.lastIndexOf('.') + 1).replaceAll("[\\[\\]{}]", ""))
             .distinct()
             .toList();

@@ -6,29 +6,29 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a definition says of each field, in the words of the table. */
+/** Flattens a CRD's schema into a map from each field's path to its type and constraints. */
 final class SchemaFields {
-  private final Predicate<String> closed;
   private final SortedMap<String, SortedMap<String, String>> fields = new TreeMap<>();
 
-  /**
-   * @param closed paths that are not looked into
-   */
-  private SchemaFields(Predicate<String> closed) {
-    this.closed = closed;
+  private SchemaFields() {}
+
+  /** All fields, except those inside free-form objects and embedded Kubernetes types. */
+  static SortedMap<String, SortedMap<String, String>> of(CustomResourceDefinitions definition) {
+    SchemaFields reader = new SchemaFields();
+    reader.below(definition.parsed().getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema(), "");
+    return reader.fields;
   }
 
-  static SortedMap<String, SortedMap<String, String>> of(
-      JSONSchemaProps root, Predicate<String> closed) {
-    SchemaFields reading = new SchemaFields(closed);
-    reading.below(root, "");
-    return reading.fields;
+  /** The fields of a cluster's {@code spec} or {@code status}, by their paths inside it. */
+  static SortedMap<String, SortedMap<String, String>> ofCluster(String section) {
+    SortedMap<String, SortedMap<String, String>> fields = new TreeMap<>();
+    of(CustomResourceDefinitions.CLUSTERS)
+        .subMap(section + ".", section + "/")
+        .forEach((path, field) -> fields.put(path.substring(section.length() + 1), field));
+    return fields;
   }
 
   private void below(JSONSchemaProps schema, String path) {
-    if (closed.test(path)) {
-      return;
-    }
     if (schema.getProperties() != null) {
       schema
           .getProperties()
@@ -58,8 +58,8 @@ final class SchemaFields {
     put(facts, "minItems", schema.getMinItems());
     put(facts, "maxItems", schema.getMaxItems());
     put(facts, "required", required ? "yes" : null);
-    boolean kept = Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
-    put(facts, "preserve", kept ? "yes" : null);
+    boolean preserve = Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
+    put(facts, "preserve", preserve ? "yes" : null);
     put(facts, "format", "date-time".equals(schema.getFormat()) ? schema.getFormat() : null);
     if (schema.getEnum() != null && !schema.getEnum().isEmpty()) {
       put(
@@ -68,7 +68,9 @@ final class SchemaFields {
           String.join(",", schema.getEnum().stream().map(e -> e.asString()).sorted().toList()));
     }
     fields.put(path, facts);
-    below(schema, path);
+    if (!preserve) {
+      below(schema, path);
+    }
   }
 
   private static String type(JSONSchemaProps schema) {

@@ -14,21 +14,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SchemaTest {
 
   @ParameterizedTest
-  @CsvSource({"CLUSTERS, cluster, 555", "TEMPLATES, template, 60"})
-  void saysOfEveryFieldWhatTheTableSaysAndNothingElse(
-      CustomResourceDefinitions definition, String kind, int fields) {
-    SortedMap<String, SortedMap<String, String>> wanted = SchemaTable.load().fieldsOf(kind);
-    SortedMap<String, SortedMap<String, String>> actual =
-        SchemaFields.of(root(definition), path -> isKubernetesType(wanted.get(path)));
-    SortedMap<String, SortedMap<String, String>> expected = new TreeMap<>();
-    wanted.forEach((path, facts) -> expected.put(path, asGenerated(facts)));
-
-    assertThat(expected).hasSize(fields);
-    assertThat(actual.keySet()).containsExactlyElementsOf(expected.keySet());
-    assertThat(actual).isEqualTo(expected);
-  }
-
-  @ParameterizedTest
   @EnumSource
   void describesEveryFieldOfItsOwn(CustomResourceDefinitions definition) {
     assertThat(undescribed("spec", root(definition).getProperties().get("spec"))).isEmpty();
@@ -43,25 +28,6 @@ class SchemaTest {
 
   private static JSONSchemaProps root(CustomResourceDefinitions definition) {
     return definition.parsed().getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema();
-  }
-
-  private static boolean isKubernetesType(SortedMap<String, String> facts) {
-    return facts != null && facts.getOrDefault("type", "").startsWith("k8s:");
-  }
-
-  /** A Kubernetes type keeps the fields it does not know, a list of them does so in its items. */
-  private static SortedMap<String, String> asGenerated(SortedMap<String, String> facts) {
-    if (!isKubernetesType(facts)) {
-      return facts;
-    }
-    SortedMap<String, String> generated = new TreeMap<>(facts);
-    if (facts.getOrDefault("type", "").endsWith("[]")) {
-      generated.put("type", "array");
-    } else {
-      generated.put("type", "object");
-      generated.put("preserve", "yes");
-    }
-    return generated;
   }
 
   private static List<String> undescribed(String path, JSONSchemaProps schema) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class StatusMappingTest {
   private static final SortedMap<String, SortedMap<String, String>> TABLE =
-      SchemaTable.load().fieldsOf("ClusterStatus");
+      SchemaFields.ofCluster("status");
 
   @Test
   void everyStatusComesBackAsItWas() {
