@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.driver;
 
+import io.acko.domain.document.ListValue;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.DocumentPath;
@@ -33,6 +34,9 @@ public final class Repertoire {
 
   /** What stands for nothing where nothing stands. */
   private static final String NO_CHOICE = "none";
+
+  /** Valid as a name, a label value and free text. */
+  private static final String OTHER = "other";
 
   private final SortedMap<String, Scene> scenes = Scenes.all();
   private final SortedMap<String, MapValue> specials = new TreeMap<>();
@@ -157,7 +161,7 @@ public final class Repertoire {
     return usual(leaf, present).toList();
   }
 
-  /** What the type alone tells. */
+  /** Derives a different value from the schema. Objects and lists of objects have none. */
   private static Stream<Value> usual(Leaf leaf, Optional<Value> present) {
     Optional<String> now = present.flatMap(Value::asText).or(() -> leaf.field().fallback());
     if (!leaf.field().choices().isEmpty()) {
@@ -168,6 +172,10 @@ public final class Repertoire {
     }
     return switch (leaf.field().type()) {
       case "boolean" -> Stream.of(new BooleanValue(!now.equals(Optional.of("true"))));
+      case "integer", "int-or-string" ->
+          Stream.of(Value.of(now.filter(n -> n.matches("\\d+")).map(Long::parseLong).orElse(1L) + 1));
+      case "string" -> Stream.of(Value.of(OTHER));
+      case "list of strings" -> Stream.of(ListValue.ofTexts(List.of(OTHER)));
       case "map of strings" ->
           Stream.of(
               present.map(Value::asMap).orElse(MapValue.EMPTY).with("walked", Value.of("by")));

@@ -1,10 +1,16 @@
-# What the driver starts from, and the other values of those leaves whose type does not tell one.
+# The initial specs of the spec fuzzer, and the field values that it cannot derive from the CRD.
 #
-# scenes: clusters by name, each laid over the one that it is like, and the templates beside it.
-#   A leaf of the overrides is that of the template; it starts from the scene NAME-overridden where there is one.
-# values: KIND.PATH of a leaf: {to: other values, scene, at: another place than the path with every [] as [0],
-#   with: what else must be otherwise for the value to be valid or to count,
-#   stays: those of the other values that cannot be taken back once a cluster has them}
+# A new boolean, enum, integer, string, list of strings or map of strings needs no entry. Add one if the
+# field is an object, if the derived value (see Repertoire) is invalid, or if it needs another initial spec.
+#
+# scenes: initial clusters with their templates, by name. Each is merged over the one named by "like".
+#   A field of spec.overrides uses the template's entry, and the scene NAME-overridden if it exists.
+# values: by KIND.PATH of a field:
+#   to: the values to try
+#   scene: the initial cluster
+#   at: where to set the value (default: the path, with [0] for each [])
+#   with: other fields that must change for the value to be valid or to take effect
+#   stays: the values that cannot be reverted
 scenes:
   plain:
     spec:
@@ -202,9 +208,9 @@ values:
     scene: live
     at: spec.aerospikeConfig.service.proto-fd-max
     to: [16000]
-  cluster.spec.aerospikeNetworkPolicy.customAccessNetworkNames: {scene: reached, to: [[net]]}
-  cluster.spec.aerospikeNetworkPolicy.customAlternateAccessNetworkNames: {scene: reached, to: [[net]]}
-  cluster.spec.aerospikeNetworkPolicy.customFabricNetworkNames: {scene: reached, to: [[net]]}
+  cluster.spec.aerospikeNetworkPolicy.customAccessNetworkNames: {scene: reached}
+  cluster.spec.aerospikeNetworkPolicy.customAlternateAccessNetworkNames: {scene: reached}
+  cluster.spec.aerospikeNetworkPolicy.customFabricNetworkNames: {scene: reached}
   cluster.spec.aerospikeNetworkPolicy.fabricType: {scene: reached}
   cluster.spec.bandwidthConfig.egress: {to: [1G]}
   cluster.spec.bandwidthConfig.ingress: {to: [1G]}
@@ -225,13 +231,12 @@ values:
 
   cluster.spec.monitoring.env: {to: [[{name: WALKED, value: by}]]}
   cluster.spec.monitoring.exporterImage: {to: ["exporter:2"]}
-  cluster.spec.monitoring.port: {to: [9146]}
   cluster.spec.monitoring.prometheusRule.customRules: {to: [[{name: own, rules: [{alert: Down, expr: up == 0}]}]]}
   cluster.spec.monitoring.resources: {to: [{requests: {cpu: 100m, memory: 64Mi}}]}
   cluster.spec.monitoring.serviceMonitor.interval: {to: [15s]}
   cluster.spec.networkPolicyConfig.type: {scene: guarded}
 
-  cluster.spec.operations[].id: {scene: operating, to: [second]}
+  cluster.spec.operations[].id: {scene: operating}
   cluster.spec.operations[].kind: {scene: operating, to: [WarmRestart], with: {"spec.operations[0].id": second}}
   cluster.spec.operations[].podList: {scene: operating, to: [[demo-0-1]], with: {"spec.operations[0].id": second}}
   cluster.spec.podService.serviceType: {scene: served}
@@ -246,9 +251,7 @@ values:
   cluster.spec.podSpec.imagePullSecrets: {to: [[{name: pull}]]}
   cluster.spec.podSpec.initContainers: {to: [[{name: extra, image: "extra:1"}]]}
   cluster.spec.podSpec.nodeSelector: {to: [{disk: ssd}]}
-  cluster.spec.podSpec.priorityClassName: {to: [high]}
   cluster.spec.podSpec.securityContext: {to: [{fsGroup: 1000}]}
-  cluster.spec.podSpec.serviceAccountName: {to: [robot]}
   cluster.spec.podSpec.sidecars: {to: [[{name: extra, image: "extra:1"}]]}
   cluster.spec.podSpec.terminationGracePeriodSeconds: {to: [90]}
   cluster.spec.podSpec.tolerations: {to: [[{key: dedicated, operator: Exists}]]}
@@ -258,18 +261,15 @@ values:
   cluster.spec.rackConfig.maxIgnorablePods: {scene: batches, to: [1, "40%"]}
   cluster.spec.rackConfig.namespaces: {to: [[test]]}
   cluster.spec.rackConfig.rollingUpdateBatchSize: {scene: batches, to: [2, "50%"]}
-  cluster.spec.rackConfig.scaleDownBatchSize: {to: [2]}
   cluster.spec.rackConfig.racks[].aerospikeConfig: {to: [{service: {proto-fd-idle-ms: 70000}}]}
   cluster.spec.rackConfig.racks[].id: {to: [3], at: "spec.rackConfig.racks[2].id"}
   cluster.spec.rackConfig.racks[].nodeName: {to: [host-a]}
   cluster.spec.rackConfig.racks[].podSpec.affinity: {to: [{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd]}]}]}}}]}
   cluster.spec.rackConfig.racks[].podSpec.nodeSelector: {to: [{disk: ssd}]}
   cluster.spec.rackConfig.racks[].podSpec.tolerations: {to: [[{key: dedicated, operator: Exists}]]}
-  cluster.spec.rackConfig.racks[].rackLabel: {to: [first]}
   cluster.spec.rackConfig.racks[].region: {to: [north]}
-  cluster.spec.rackConfig.racks[].revision: {to: [v2]}
   cluster.spec.rackConfig.racks[].zone: {to: [a]}
-  cluster.spec.rollingUpdateBatchSize: {scene: batches, to: [2]}
+  cluster.spec.rollingUpdateBatchSize: {scene: batches}
 
   cluster.spec.seedsFinderServices.loadBalancer.externalTrafficPolicy: {scene: sought, to: [Local]}
   cluster.spec.seedsFinderServices.loadBalancer.loadBalancerSourceRanges: {scene: sought, to: [[10.0.0.0/8]]}
@@ -277,7 +277,6 @@ values:
   cluster.spec.seedsFinderServices.loadBalancer.targetPort: {scene: sought, to: [3100]}
   cluster.spec.size: {to: [4, 2]}
 
-  cluster.spec.storage.cleanupThreads: {to: [2]}
   cluster.spec.storage.filesystemVolumePolicy.initMethod: {to: [deleteFiles]}
   cluster.spec.storage.filesystemVolumePolicy.wipeMethod: {to: [deleteFiles]}
   cluster.spec.storage.volumes[].initMethod: {to: [deleteFiles]}
@@ -312,23 +311,17 @@ values:
   cluster.spec.storage.volumes[].source.persistentVolume.storageClass: {to: [slow]}
 
   cluster.spec.validationPolicy.skipWorkDirValidate: {scene: working}
-  cluster.spec.templateRef.name: {scene: templated, to: [other]}
+  cluster.spec.templateRef.name: {scene: templated}
 
   template.spec.aerospikeConfig.namespaceDefaults: {to: [{replication-factor: 2, nsup-period: 240}]}
-  template.spec.aerospikeConfig.network.heartbeat.interval: {to: [200]}
   template.spec.aerospikeConfig.network.heartbeat.mode: {to: [multicast]}
-  template.spec.aerospikeConfig.network.heartbeat.timeout: {to: [12]}
   template.spec.aerospikeConfig.service: {to: [{proto-fd-max: 16000}]}
-  template.spec.aerospikeNetworkPolicy.customAccessNetworkNames: {to: [[net]]}
-  template.spec.aerospikeNetworkPolicy.customAlternateAccessNetworkNames: {to: [[net]]}
-  template.spec.aerospikeNetworkPolicy.customFabricNetworkNames: {to: [[net]]}
-  template.spec.description: {to: [others]}
   template.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   template.spec.monitoring.enabled: {scene: templated-monitoring}
   template.spec.monitoring.env: {scene: templated-monitoring, to: [[{name: WALKED, value: by}]]}
   template.spec.monitoring.exporterImage: {scene: templated-monitoring, to: ["exporter:2"]}
   template.spec.monitoring.metricLabels: {scene: templated-monitoring}
-  template.spec.monitoring.port: {scene: templated-monitoring, to: [9146]}
+  template.spec.monitoring.port: {scene: templated-monitoring}
   template.spec.monitoring.prometheusRule.customRules: {scene: templated-monitoring, to: [[{name: own, rules: [{alert: Down, expr: up == 0}]}]]}
   template.spec.monitoring.prometheusRule.enabled: {scene: templated-monitoring}
   template.spec.monitoring.prometheusRule.labels: {scene: templated-monitoring}
