@@ -7,7 +7,7 @@ import io.acko.application.port.ClusterRecords.Told;
 import io.acko.bootstrap.page.Paper;
 import io.acko.bootstrap.page.PlanPage;
 import io.acko.bootstrap.page.StatusDocument;
-import io.acko.bootstrap.page.StatusPage;
+import io.acko.bootstrap.page.StatusPrinter;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -63,7 +63,7 @@ public record Bundle(
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());
     files.put("resource.json", json(object));
-    files.put("status.txt", page(paper -> new StatusPage(object, events, at).print(paper)));
+    files.put("status.txt", page(paper -> new StatusPrinter(object, events, at).print(paper)));
     files.put("status.json", json(StatusDocument.of(object, events)));
     files.put("breaker.json", json(object.map("status").map("circuitBreaker")));
     switch (outlook) {

@@ -4,7 +4,7 @@ import io.acko.adapters.crd.yaml.JsonText;
 import io.acko.application.port.ClusterRecords.Told;
 import io.acko.bootstrap.page.Paper;
 import io.acko.bootstrap.page.StatusDocument;
-import io.acko.bootstrap.page.StatusPage;
+import io.acko.bootstrap.page.StatusPrinter;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;
 import java.io.PrintWriter;
@@ -48,7 +48,8 @@ public final class StatusCommand implements Callable<Integer> {
       out.println(JsonText.write(StatusDocument.of(object, events)));
       out.flush();
     } else {
-      new StatusPage(object, events, around.time().now()).print(new Paper(out, around.columns()));
+      new StatusPrinter(object, events, around.time().now())
+          .print(new Paper(out, around.columns()));
     }
     return 0;
   }

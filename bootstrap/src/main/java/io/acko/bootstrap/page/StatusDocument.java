@@ -8,7 +8,7 @@ import io.acko.domain.document.Value;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 
-/** The same as {@link StatusPage} for a program: the stored status with its events. */
+/** The same as {@link StatusPrinter} for a program: the stored status with its events. */
 public final class StatusDocument {
   private StatusDocument() {}
 

@@ -3,7 +3,6 @@ package io.acko.adapters.crd;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Flattens a CRD's schema into a map from each field's path to its type and constraints. */
@@ -15,7 +14,9 @@ final class SchemaFields {
   /** All fields, except those inside free-form objects and embedded Kubernetes types. */
   static SortedMap<String, SortedMap<String, String>> of(CustomResourceDefinitions definition) {
     SchemaFields reader = new SchemaFields();
-    reader.below(definition.parsed().getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema(), "");
+    reader.below(
+        definition.parsed().getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema(),
+        "");
     return reader.fields;
   }
 

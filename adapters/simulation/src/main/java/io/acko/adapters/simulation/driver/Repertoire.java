@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.driver;
 
-import io.acko.domain.document.ListValue;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.DocumentPath;
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.ArrayList;
@@ -173,7 +173,8 @@ public final class Repertoire {
     return switch (leaf.field().type()) {
       case "boolean" -> Stream.of(new BooleanValue(!now.equals(Optional.of("true"))));
       case "integer", "int-or-string" ->
-          Stream.of(Value.of(now.filter(n -> n.matches("\\d+")).map(Long::parseLong).orElse(1L) + 1));
+          Stream.of(
+              Value.of(now.filter(n -> n.matches("\\d+")).map(Long::parseLong).orElse(1L) + 1));
       case "string" -> Stream.of(Value.of(OTHER));
       case "list of strings" -> Stream.of(ListValue.ofTexts(List.of(OTHER)));
       case "map of strings" ->

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page word for word; run with {@code -Dpages.write=true} to write it anew, and read it. */
-class StatusPageTest {
+class StatusPrinterTest {
   private static final Path RESOURCES = Path.of("src/test/resources/io/acko/bootstrap");
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
@@ -44,7 +44,7 @@ class StatusPageTest {
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
   void saysWhatTheStatusSays(String name) throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
-    new StatusPage(given(name), EVENTS, NOON).print(new Paper(new PrintWriter(out), 100));
+    new StatusPrinter(given(name), EVENTS, NOON).print(new Paper(new PrintWriter(out), 100));
 
     Path golden = RESOURCES.resolve("golden/" + name + ".txt");
     if (Boolean.getBoolean("pages.write")) {
@@ -56,10 +56,25 @@ class StatusPageTest {
   @Test
   void eventsThatCannotBeReadAreUnknownAndNotNone() throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
-    new StatusPage(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
+    new StatusPrinter(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
         .print(new Paper(new PrintWriter(out), 100));
 
     assertThat(out.toString()).contains("events  unknown: events is forbidden");
+  }
+
+  @Test
+  void printsPhasesAndConditionsThatThisVersionDoesNotDefine() throws UnreadableTextException {
+    String yaml =
+        """
+        status:
+          phase: FuturePhase
+          conditions: [{type: FutureCondition, status: "True", reason: Why, message: text}]
+        """;
+    StringWriter out = new StringWriter();
+    new StatusPrinter(YamlText.read("acko", yaml).getFirst().object(), EVENTS, NOON)
+        .print(new Paper(new PrintWriter(out), 100));
+
+    assertThat(out.toString()).contains("FuturePhase", "FutureCondition").doesNotContain("breaker");
   }
 
   @Test
