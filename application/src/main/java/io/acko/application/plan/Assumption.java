@@ -85,7 +85,6 @@ final class Assumption {
     switch (amendment) {
       case Amendment.AddFinalizer(String finalizer) -> finalizers.add(finalizer);
       case Amendment.RemoveFinalizer(String finalizer) -> finalizers.remove(finalizer);
-      case Amendment.PutAnnotation(String name, String value) -> annotations.put(name, value);
       case Amendment.RemoveAnnotation(String name, _) -> annotations.remove(name);
     }
     return resource.bearing(finalizers, annotations);

@@ -268,39 +268,6 @@ public abstract class ClusterWriterContract {
   }
 
   @Test
-  void anAnnotationIsPutWhetherThereAreOthersOrNone() {
-    for (Map<String, String> before : List.of(Map.<String, String>of(), Map.of("mine", "kept"))) {
-      ClusterResource owner = world().createCluster(before, Set.of());
-
-      done(amend(owner, new Amendment.PutAnnotation(ANNOTATION, "one")));
-      done(amend(reload(owner), new Amendment.PutAnnotation(ANNOTATION, "two")));
-
-      assertThat(reload(owner).annotations()).containsAllEntriesOf(before);
-      assertThat(reload(owner).annotations()).containsEntry(ANNOTATION, "two");
-    }
-  }
-
-  @Test
-  void anAnnotationIsPutAlthoughTheResourceChangedMeanwhile() {
-    ClusterResource owner = world().createCluster(Map.of("mine", "kept"), Set.of());
-    world().touch(owner.key());
-
-    done(amend(owner, new Amendment.PutAnnotation(ANNOTATION, "one")));
-
-    assertThat(reload(owner).annotations())
-        .containsEntry(ANNOTATION, "one")
-        .containsKey(ContractWorld.TOUCHED);
-  }
-
-  @Test
-  void anAnnotationIsNotPutOnAnotherResourceOfTheSameName() {
-    ClusterResource owner = world().createCluster(Map.of("mine", "kept"), Set.of());
-    world().makeAnew(owner.key());
-
-    superseded(amend(owner, new Amendment.PutAnnotation(ANNOTATION, "one")));
-  }
-
-  @Test
   @Tag("B153")
   void amendingAResourceThatIsGoneIsSuperseded() {
     ClusterResource owner = world().createCluster(Map.of(ANNOTATION, "true"), Set.of());

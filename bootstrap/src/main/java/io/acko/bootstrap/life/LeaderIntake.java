@@ -52,8 +52,4 @@ public final class LeaderIntake implements DirtyListener {
     leading.set(true);
     known.forEach(loop::takeUp);
   }
-
-  public boolean isLeading() {
-    return leading.get();
-  }
 }

@@ -190,8 +190,7 @@ public final class PlanPage {
       case Amendment.AddFinalizer(String finalizer) -> "put the finalizer " + finalizer + " on ";
       case Amendment.RemoveFinalizer(String finalizer) ->
           "take the finalizer " + finalizer + " off ";
-      case Amendment.PutAnnotation(String annotation, String value) ->
-          "put the annotation " + annotation + "=" + value + " on ";
+
       case Amendment.RemoveAnnotation(String annotation, _) ->
           "take the annotation " + annotation + " off ";
     };

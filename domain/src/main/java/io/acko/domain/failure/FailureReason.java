@@ -16,7 +16,6 @@ public enum FailureReason {
   TIMEOUT("Timeout", FailureKind.TRANSIENT),
   UNREACHABLE("Unreachable", FailureKind.TRANSIENT),
   DATABASE_SILENT("DatabaseSilent", FailureKind.TRANSIENT),
-  REFUSED_BY_DATABASE("RefusedByDatabase", FailureKind.TRANSIENT),
   UNEXPECTED("Unexpected", FailureKind.TRANSIENT);
 
   private final String text;

@@ -89,15 +89,6 @@ record Health(
     return wanted > 0 && ready == wanted;
   }
 
-  boolean isWhole() {
-    return allPodsReady()
-        && outdated.isEmpty()
-        && unjudged.isEmpty()
-        && configPending.isEmpty()
-        && disagreement.isEmpty()
-        && migrations.equals(Optional.of(0L));
-  }
-
   private static List<String> troubles(ObservedCluster observed) {
     return observed.pods().stream()
         .filter(pod -> !pod.trouble().isEmpty())

@@ -7,10 +7,8 @@ import java.time.Duration;
 final class Deadline {
 
   private final long end;
-  private final Duration whole;
 
   private Deadline(Duration whole) {
-    this.whole = whole;
     this.end = System.nanoTime() + whole.toNanos();
   }
 
@@ -29,9 +27,5 @@ final class Deadline {
 
   long nanosLeft() {
     return Math.max(0, end - System.nanoTime());
-  }
-
-  Duration whole() {
-    return whole;
   }
 }

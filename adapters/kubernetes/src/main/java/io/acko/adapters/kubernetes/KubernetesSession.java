@@ -27,11 +27,6 @@ public final class KubernetesSession implements AutoCloseable {
     return configured == null || configured.isBlank() ? "default" : configured;
   }
 
-  /** Where the API server is, for messages. */
-  public String address() {
-    return client.getConfiguration().getMasterUrl();
-  }
-
   @Override
   public void close() {
     client.close();

@@ -1,7 +1,5 @@
 package io.acko.domain.server.info;
 
-import java.util.List;
-
 /** What a server knows of its cluster and of its data. */
 public final class ClusterCommands {
   /** The service's statistics. */
@@ -12,29 +10,17 @@ public final class ClusterCommands {
   public static final Command<Long> PARTITION_GENERATION =
       new Command<>("partition-generation", Texts::generation);
 
-  /** Rebalances since the start of the process. */
-  public static final Command<Long> REBALANCE_GENERATION =
-      new Command<>("rebalance-generation", Texts::generation);
-
   /**
    * Asks for a new cluster key and rebalance. Only the principal does it, the others refuse with
    * {@link ErrorCode#NOT_PRINCIPAL}; the safe form is to send it to all.
    */
   public static final Command<Acknowledgement> RECLUSTER = new Command<>("recluster:", Texts::ok);
 
-  /** All sets of all namespaces. */
-  public static final Command<List<SetFields>> SETS = new Command<>("sets", SetFields::readAll);
-
   private ClusterCommands() {}
 
   /** Statistics, then settings, of a namespace. */
   public static Command<Fields> namespace(String name) {
     return new Command<>("namespace/" + name, text -> Fields.read(text, ';'));
-  }
-
-  /** All sets of a namespace. */
-  public static Command<List<SetFields>> sets(String namespace) {
-    return new Command<>("sets/" + namespace, SetFields::readAll);
   }
 
   /** The cluster key, if the question is answered with yes, from this one node's point of view. */

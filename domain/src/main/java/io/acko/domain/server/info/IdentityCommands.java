@@ -27,14 +27,5 @@ public final class IdentityCommands {
    */
   public static final Command<Acknowledgement> STATUS = new Command<>("status", Texts::ok);
 
-  /** The checks that failed; none if all passed. */
-  public static final Command<List<String>> BEST_PRACTICES =
-      new Command<>(
-          "best-practices",
-          text ->
-              Fields.read(text, ';')
-                  .then(fields -> fields.text("failed_best_practices"))
-                  .map(failed -> failed.equals("none") ? List.of() : Texts.split(failed, ',')));
-
   private IdentityCommands() {}
 }

@@ -12,9 +12,6 @@ import java.util.StringJoiner;
  */
 public record Stable(Optional<Integer> size, boolean ignoreMigrations, Optional<String> namespace) {
 
-  /** Any size, and no migrations. */
-  public static final Stable AT_ANY_SIZE = new Stable(Optional.empty(), false, Optional.empty());
-
   /** A cluster of so many nodes in which nothing migrates. */
   public static Stable atSize(int size) {
     return new Stable(Optional.of(size), false, Optional.empty());

@@ -23,7 +23,6 @@ class CommandTextTest {
         Arguments.of(
             ClusterCommands.clusterStable(Stable.atSize(3)),
             "cluster-stable:size=3;ignore-migrations=false"),
-        Arguments.of(ClusterCommands.clusterStable(Stable.AT_ANY_SIZE), "cluster-stable:"),
         Arguments.of(
             ClusterCommands.clusterStable(new Stable(Optional.empty(), true, test)),
             "cluster-stable:ignore-migrations=true;namespace=test"),
@@ -31,7 +30,6 @@ class CommandTextTest {
             ClusterCommands.clusterStable(new Stable(Optional.empty(), false, test)),
             "cluster-stable:namespace=test"),
         Arguments.of(ClusterCommands.namespace("test"), "namespace/test"),
-        Arguments.of(ClusterCommands.sets("test"), "sets/test"),
         Arguments.of(ClusterCommands.RECLUSTER, "recluster:"),
         Arguments.of(ConfigurationCommands.getConfig(new Service()), "get-config:context=service"),
         Arguments.of(ConfigurationCommands.getConfig(new Network()), "get-config:context=network"),
@@ -41,7 +39,6 @@ class CommandTextTest {
         Arguments.of(
             ConfigurationCommands.change(new LiveCommand("set-config:context=service;a=1")),
             "set-config:context=service;a=1"),
-        Arguments.of(ConfigurationCommands.log(1), "log/1"),
         Arguments.of(
             PeerCommands.tipClear(
                 List.of(new Endpoint("demo-0-1.demo", 3002), new Endpoint("fd00::2", 3002))),

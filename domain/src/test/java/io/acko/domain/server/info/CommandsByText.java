@@ -29,28 +29,17 @@ final class CommandsByText {
       case "cluster-name" -> Optional.of(IdentityCommands.CLUSTER_NAME);
       case "namespaces" -> Optional.of(IdentityCommands.NAMESPACES);
       case "status" -> Optional.of(IdentityCommands.STATUS);
-      case "best-practices" -> Optional.of(IdentityCommands.BEST_PRACTICES);
       case "service-clear-std" -> Optional.of(PeerCommands.SERVICE_CLEAR_STD);
-      case "service-clear-alt" -> Optional.of(PeerCommands.SERVICE_CLEAR_ALT);
-      case "peers-clear-std" -> Optional.of(PeerCommands.PEERS_CLEAR_STD);
-      case "peers-clear-alt" -> Optional.of(PeerCommands.PEERS_CLEAR_ALT);
-      case "alumni-clear-std" -> Optional.of(PeerCommands.ALUMNI_CLEAR_STD);
-      case "peers-generation" -> Optional.of(PeerCommands.PEERS_GENERATION);
-      case "get-sl" -> Optional.of(PeerCommands.SUCCESSION);
       case "services-alumni-reset" -> Optional.of(PeerCommands.SERVICES_ALUMNI_RESET);
       case "statistics" -> Optional.of(ClusterCommands.STATISTICS);
       case "partition-generation" -> Optional.of(ClusterCommands.PARTITION_GENERATION);
-      case "rebalance-generation" -> Optional.of(ClusterCommands.REBALANCE_GENERATION);
       case "recluster" -> Optional.of(ClusterCommands.RECLUSTER);
-      case "logs" -> Optional.of(ConfigurationCommands.LOGS);
       case "cluster-stable",
           "namespace",
-          "sets",
           "get-config",
           "set-config",
           "log-set",
           "set-log",
-          "log",
           "tip-clear" ->
           withParameters(name, text);
       default -> Optional.empty();
@@ -59,15 +48,13 @@ final class CommandsByText {
 
   private static Optional<Command<?>> withParameters(String name, String text) {
     return switch (name) {
-      case "cluster-stable" -> Optional.of(ClusterCommands.clusterStable(Stable.AT_ANY_SIZE));
+      case "cluster-stable" -> Optional.of(ClusterCommands.clusterStable(Stable.atSize(3)));
       case "namespace" -> Optional.of(ClusterCommands.namespace("test"));
       case "get-config" -> Optional.of(ConfigurationCommands.getConfig(new Service()));
       case "set-config", "log-set", "set-log" ->
           Optional.of(ConfigurationCommands.change(new LiveCommand(text)));
-      case "log" -> Optional.of(ConfigurationCommands.log(0));
       case "tip-clear" -> Optional.of(PeerCommands.tipClear(List.of()));
-      case "sets" ->
-          text.split("/").length < 3 ? Optional.of(ClusterCommands.SETS) : Optional.empty();
+
       default -> throw new IllegalArgumentException(text);
     };
   }

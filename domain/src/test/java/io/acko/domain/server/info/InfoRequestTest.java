@@ -1,7 +1,6 @@
 package io.acko.domain.server.info;
 
 import static io.acko.domain.server.info.ClusterCommands.PARTITION_GENERATION;
-import static io.acko.domain.server.info.ClusterCommands.REBALANCE_GENERATION;
 import static io.acko.domain.server.info.IdentityCommands.BUILD;
 import static io.acko.domain.server.info.IdentityCommands.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InfoRequestTest {
+  private static final Command<Long> REBALANCE_GENERATION =
+      new Command<>("rebalance-generation", Texts::generation);
   private static final InfoRequest REQUEST =
       InfoRequest.of(NODE, PARTITION_GENERATION, REBALANCE_GENERATION, BUILD);
   private static final List<String> LINES =

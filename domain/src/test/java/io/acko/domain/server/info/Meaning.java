@@ -3,10 +3,8 @@ package io.acko.domain.server.info;
 import io.acko.domain.server.info.InfoAnswer.Refused;
 import io.acko.domain.server.info.InfoAnswer.Unparsable;
 import io.acko.domain.server.info.InfoAnswer.Value;
-import io.acko.domain.server.info.Peers.Peer;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -29,10 +27,8 @@ final class Meaning {
       case Long number -> "number " + number;
       case Release(var edition, var version, var system, var machine, var revision) ->
           "release " + String.join(" | ", edition, version, system, machine, revision);
-      case Peers(long generation, List<Peer> peers) ->
-          "peers " + generation + ": " + joined(peers, Meaning::peer);
+
       case Fields fields -> "fields " + fields.all().size() + ": " + chosen(fields, row);
-      case Map<?, ?> map -> map(map);
       case List<?> list -> list(list, row);
       default -> throw new IllegalArgumentException(value.toString());
     };
@@ -44,12 +40,6 @@ final class Meaning {
     return isOwn ? row.meaning().split(" ", 2)[0] + " " + text : "text";
   }
 
-  private static String map(Map<?, ?> map) {
-    boolean numbered = map.keySet().stream().allMatch(Integer.class::isInstance);
-    return (numbered ? "sinks " : "levels ")
-        + joined(map.entrySet(), entry -> entry.getKey() + "=" + entry.getValue());
-  }
-
   private static String list(List<?> list, MeasuredAnswer row) {
     String kind = row.meaning().split(" ")[0];
     return kind + " " + joined(list, Meaning::element);
@@ -59,17 +49,9 @@ final class Meaning {
     return switch (element) {
       case String text -> text;
       case Endpoint endpoint -> endpoint.text();
-      case SetFields(String namespace, String set, Fields fields) ->
-          namespace + "/" + set + " objects=" + String.join(",", fields.values("objects"));
+
       default -> throw new IllegalArgumentException(element.toString());
     };
-  }
-
-  private static String peer(Peer peer) {
-    return (peer.node()
-            + " "
-            + String.join(",", peer.endpoints().stream().map(Endpoint::text).toList()))
-        .stripTrailing();
   }
 
   /** The keys that the row names, with what they are in the answer. */

@@ -84,21 +84,11 @@ class MeasuredAnswersTest {
             IdentityCommands.CLUSTER_NAME,
             IdentityCommands.NAMESPACES,
             IdentityCommands.STATUS,
-            IdentityCommands.BEST_PRACTICES,
             PeerCommands.SERVICE_CLEAR_STD,
-            PeerCommands.SERVICE_CLEAR_ALT,
-            PeerCommands.PEERS_CLEAR_STD,
-            PeerCommands.PEERS_CLEAR_ALT,
-            PeerCommands.ALUMNI_CLEAR_STD,
-            PeerCommands.PEERS_GENERATION,
-            PeerCommands.SUCCESSION,
             PeerCommands.SERVICES_ALUMNI_RESET,
             ClusterCommands.STATISTICS,
-            ClusterCommands.SETS,
             ClusterCommands.PARTITION_GENERATION,
-            ClusterCommands.REBALANCE_GENERATION,
-            ClusterCommands.RECLUSTER,
-            ConfigurationCommands.LOGS);
+            ClusterCommands.RECLUSTER);
   }
 
   /** Where the measurements lie beside the checkout, none of them may be missing in the table. */

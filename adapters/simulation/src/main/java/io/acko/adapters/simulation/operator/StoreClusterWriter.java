@@ -136,12 +136,18 @@ final class StoreClusterWriter implements ClusterWriter {
 
   private ApiAnswer annotate(ObjectKey key, Step.Annotate step) {
     Expectation expected = Expectation.of(step.precondition());
-    Amendment put = new Amendment.PutAnnotation(step.annotation(), step.value());
     return front.write(
         Verb.PATCH,
         key,
         expected,
-        () -> front.store().edit(Actor.OPERATOR, key, expected, written -> amended(written, put)));
+        () ->
+            front
+                .store()
+                .edit(
+                    Actor.OPERATOR,
+                    key,
+                    expected,
+                    written -> annotated(written, step.annotation(), step.value())));
   }
 
   private ApiAnswer vouch(ObjectKey key, Step.Vouch vouch) {
@@ -166,9 +172,15 @@ final class StoreClusterWriter implements ClusterWriter {
   }
 
   private static MapValue marked(MapValue pod, Step.Mark mark) {
-    MapValue hashed =
-        amended(pod, new Amendment.PutAnnotation(ObjectNames.CONFIG_HASH, mark.configHash()));
-    return amended(hashed, new Amendment.PutAnnotation(ObjectNames.CHANGED_IN, mark.process()));
+    MapValue hashed = annotated(pod, ObjectNames.CONFIG_HASH, mark.configHash());
+    return annotated(hashed, ObjectNames.CHANGED_IN, mark.process());
+  }
+
+  private static MapValue annotated(MapValue object, String name, String value) {
+    MapValue metadata = object.map("metadata");
+    return object.with(
+        "metadata",
+        metadata.with("annotations", metadata.map("annotations").with(name, Value.of(value))));
   }
 
   private StepOutcome taken(ObjectKey key, Precondition precondition, Step.Manner manner) {
@@ -202,7 +214,6 @@ final class StoreClusterWriter implements ClusterWriter {
   private ApiAnswer amend(ObjectKey key, Amendment amendment, Precondition precondition) {
     Expectation expected =
         amendment instanceof Amendment.RemoveAnnotation
-                || amendment instanceof Amendment.PutAnnotation
             ? new Expectation(Optional.of(precondition.uid()), Optional.empty())
             : Expectation.of(precondition);
     return front.write(
@@ -228,8 +239,6 @@ final class StoreClusterWriter implements ClusterWriter {
             finalizers.remove(finalizer);
             yield metadata.with("finalizers", ListValue.ofTexts(List.copyOf(finalizers)));
           }
-          case Amendment.PutAnnotation(String name, String value) ->
-              metadata.with("annotations", metadata.map("annotations").with(name, Value.of(value)));
           case Amendment.RemoveAnnotation(String name, String value) -> {
             MapValue annotations = metadata.map("annotations");
             yield annotations.text(name).equals(Optional.of(value))

@@ -23,10 +23,6 @@ record KnownGap(String leaves, Seen seen, String reason) {
                       "it is read with deleteLocalStorageOnRestart, which is walked with it")),
               Stream.of(
                   new KnownGap(
-                      "cluster.spec.aerospikeAccessControl.adminPolicy.timeout",
-                      Seen.NOTHING,
-                      "simulated servers answer at once, so that no time limit is reached"),
-                  new KnownGap(
                       "cluster.spec.overrides.aerospikeConfig.network.heartbeat.mode",
                       Seen.REFUSED,
                       "there is no other valid value: only mesh works in Kubernetes"),
