@@ -1,6 +1,7 @@
 package io.acko.application.plan;
 
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.Mount;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.cluster.Volume;
@@ -91,10 +92,6 @@ record HeldData(String namespace, int copies, boolean survives) {
   }
 
   private static String mount(Volume volume) {
-    return volume
-        .aerospike()
-        .flatMap(mount -> mount.text("path"))
-        .map(path -> path.replaceFirst("/+$", ""))
-        .orElse("");
+    return volume.aerospike().map(Mount::path).map(path -> path.replaceFirst("/+$", "")).orElse("");
   }
 }

@@ -22,17 +22,16 @@ public record Advertised(Channel channel, Origin origin, boolean nodePort) {
     BALANCER
   }
 
-  /** What a spec asks for; nothing where it asks for nothing that can be understood. */
-  static Optional<Advertised> read(Channel channel, MapValue access, Optional<MapValue> service) {
-    String type = access.text(channel.field()).orElse("pod");
-    String via = service.flatMap(one -> one.text("serviceType")).orElse("");
-    boolean nodePort = via.equals("NodePort");
+  /** Parses one access type of {@code aerospikeNetworkPolicy}; absent if it is unknown. */
+  static Optional<Advertised> read(Channel channel, MapValue policy, Networking.ServiceType via) {
+    String type = policy.text(channel.field()).orElse("pod");
+    boolean nodePort = via == Networking.ServiceType.NODE_PORT;
     return switch (type) {
       case "pod" -> Optional.of(new Advertised(channel, Origin.POD, false));
       case "hostInternal" -> Optional.of(new Advertised(channel, Origin.HOST, nodePort));
       case "hostExternal" ->
           Optional.of(
-              via.equals("LoadBalancer")
+              via == Networking.ServiceType.LOAD_BALANCER
                   ? new Advertised(channel, Origin.BALANCER, false)
                   : new Advertised(channel, Origin.HOST_EXTERNAL, nodePort));
       case "configuredIP" -> Optional.of(new Advertised(channel, Origin.HOST_CONFIGURED, nodePort));

@@ -1,162 +1,146 @@
 package io.acko.domain.cluster;
 
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What is wanted of a cluster.
+ * The spec of an AerospikeCluster, parsed after the template merge.
  *
- * <p>Reading never fails: what makes no sense is kept as it is and told by the rules, so that one
- * list of rules judges every spec, however it came here.
+ * <p>Parsing never fails. A malformed value is read as absent or as its default, and the validation
+ * rules report it. Fields that are accepted for compatibility and have no effect are not parsed.
  *
- * @param size pods over all racks; 0 when a template is to supply it
- * @param racks never empty; one implicit rack 0 when none is configured
- * @param document the spec as it was read, for what no field above covers
+ * @param size the number of pods over all racks; 0 if a template has yet to supply it
+ * @param aerospikeConfig the server configuration, which is free-form
+ * @param rollingUpdateBatchSize the top-level field; see {@link #restartBatch()}
+ * @param maxUnavailable a number or a percentage, passed through to the PDB
+ * @param blockedMachines {@code k8sNodeBlockList}: Kubernetes nodes that must not run a pod
+ * @param operation the first entry of {@code spec.operations}; validation allows only one
+ * @param maintenanceWindows the valid windows; absent if disruptions are allowed at any time
+ * @param hasAccessControl whether {@code aerospikeAccessControl} is set, which CE does not support
+ * @param templateName {@code templateRef.name}
+ * @param document the JSON that was parsed, for the template merge, validation, hashing and {@code
+ *     status.appliedSpec}; an architecture test limits who may read it
  */
 public record ClusterSpec(
     int size,
     String image,
     Optional<MapValue> aerospikeConfig,
-    List<Rack> racks,
+    boolean enableDynamicConfigUpdate,
+    RackConfig rackConfig,
     Storage storage,
     PodSettings pod,
+    Networking networking,
+    Monitoring monitoring,
+    Optional<PodShare> rollingUpdateBatchSize,
+    boolean disruptionBudgetDisabled,
+    Value maxUnavailable,
+    SortedSet<String> blockedMachines,
+    Optional<OnDemandOperation> operation,
+    Optional<List<MaintenanceWindow>> maintenanceWindows,
     boolean paused,
+    Lifecycle lifecycle,
+    BreakerOverrides circuitBreaker,
+    boolean hasAccessControl,
+    boolean skipWorkDirValidate,
+    Optional<String> templateName,
     MapValue document) {
 
   public ClusterSpec {
-    racks = List.copyOf(racks);
+    blockedMachines = Collections.unmodifiableSortedSet(new TreeSet<>(blockedMachines));
   }
 
+  /** Parses a spec. */
   public static ClusterSpec read(MapValue spec) {
-    List<Rack> racks =
-        spec.map("rackConfig").list("racks").maps().stream().map(Rack::read).toList();
     return new ClusterSpec(
-        spec.get("size").flatMap(Value::asInteger).orElse(0),
+        spec.integer("size").orElse(0),
         spec.text("image").orElse(""),
-        spec.get("aerospikeConfig").map(Value::asMap),
-        racks.isEmpty() ? List.of(Rack.IMPLICIT) : racks,
+        spec.optionalMap("aerospikeConfig"),
+        spec.isTrue("enableDynamicConfigUpdate"),
+        RackConfig.read(spec.map("rackConfig")),
         Storage.read(spec.map("storage")),
-        new PodSettings(spec.map("podSpec")),
-        spec.text("paused").equals(Optional.of("true")),
+        PodSettings.read(spec.map("podSpec")),
+        Networking.read(spec),
+        Monitoring.read(spec.map("monitoring")),
+        PodShare.read(spec.get("rollingUpdateBatchSize")),
+        spec.isTrue("disablePDB"),
+        spec.get("maxUnavailable").orElse(Value.of(1)),
+        new TreeSet<>(spec.list("k8sNodeBlockList").texts()),
+        spec.list("operations").maps().stream().findFirst().flatMap(OnDemandOperation::read),
+        readWindows(spec.list("maintenanceWindows")),
+        spec.isTrue("paused"),
+        Lifecycle.in(spec),
+        BreakerOverrides.read(spec.map("circuitBreaker")),
+        spec.get("aerospikeAccessControl").isPresent(),
+        spec.map("validationPolicy").isTrue("skipWorkDirValidate"),
+        spec.map("templateRef").nonEmptyText("name"),
         spec);
   }
 
+  private static Optional<List<MaintenanceWindow>> readWindows(ListValue windows) {
+    return windows.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            windows.maps().stream().flatMap(one -> MaintenanceWindow.read(one).stream()).toList());
+  }
+
+  /** The racks; never empty, because a cluster without racks has the implicit rack 0. */
+  public List<Rack> racks() {
+    return rackConfig.racks();
+  }
+
   /**
-   * How many pods each rack has, in rack order: equal shares, the remainder to the first racks;
-   * none of a size below zero, which a rule refuses.
+   * The number of pods of each rack, in rack order. Pods are divided equally, and the first racks
+   * get the remainder. A negative size counts as 0.
    */
   public List<Integer> rackSizes() {
     int pods = Math.max(0, size);
+    int racks = racks().size();
     List<Integer> sizes = new ArrayList<>();
-    for (int i = 0; i < racks.size(); i++) {
-      sizes.add(pods / racks.size() + (i < pods % racks.size() ? 1 : 0));
+    for (int i = 0; i < racks; i++) {
+      sizes.add(pods / racks + (i < pods % racks ? 1 : 0));
     }
     return sizes;
   }
 
-  /** The rack of an id, if it is listed. */
+  /** The rack with this id, if it is listed. */
   public Optional<Rack> rack(int id) {
-    return racks.stream().filter(rack -> rack.id() == id).findFirst();
+    return racks().stream().filter(rack -> rack.id() == id).findFirst();
   }
 
+  /** The storage of a rack: its own, else that of the cluster. */
   public Storage storageOf(Rack rack) {
     return rack.storage().orElse(storage);
   }
 
-  /** The advertised-address policy, if the spec has one. */
-  public Optional<MapValue> networkAccess() {
-    return document.get("aerospikeNetworkPolicy").map(Value::asMap);
-  }
-
-  /** How an address for clients is found, if the spec says so. */
-  public Optional<Advertised> advertised(Channel channel) {
-    return networkAccess().flatMap(access -> Advertised.read(channel, access, podService()));
-  }
-
-  /** How each pod is to have a Service of its own; even an empty wish is one. */
-  public Optional<MapValue> podService() {
-    return document.get("podService").map(Value::asMap);
-  }
-
-  /** The balancer by which clients from elsewhere find a first node, if one is wanted. */
-  public Optional<MapValue> seedBalancer() {
-    return document.map("seedsFinderServices").get("loadBalancer").map(Value::asMap);
-  }
-
-  /** The kind of network policy that is to be around the pods, if one is. */
-  public Optional<ObjectKind> networkPolicyKind() {
-    MapValue config = document.map("networkPolicyConfig");
-    return config.text("enabled").equals(Optional.of("true"))
-        ? Optional.of(
-            config.text("type").equals(Optional.of("cilium"))
-                ? ObjectKind.CILIUM_NETWORK_POLICY
-                : ObjectKind.NETWORK_POLICY)
-        : Optional.empty();
-  }
-
-  public boolean disruptionBudgetDisabled() {
-    return document.text("disablePDB").equals(Optional.of("true"));
-  }
-
-  public Value maxUnavailable() {
-    return document.get("maxUnavailable").orElse(Value.of(1));
-  }
-
-  /** How many pods {@link #maxUnavailable} comes to; none if it cannot be read. */
+  /** {@link #maxUnavailable} as a number of pods; 0 if it is malformed. */
   public int unavailablePods() {
-    return PodShare.read(Optional.of(maxUnavailable())).orElse(PodShare.NONE).roundedUp(size);
+    return PodShare.read(Optional.of(maxUnavailable)).orElse(PodShare.NONE).roundedUp(size);
   }
 
-  /** Names of Kubernetes nodes that are to run no pod of the cluster. */
-  public Set<String> blockedMachines() {
-    return new TreeSet<>(document.list("k8sNodeBlockList").texts());
-  }
-
-  /** What is asked of monitoring. */
-  public Monitoring monitoring() {
-    return new Monitoring(document.map("monitoring"));
-  }
-
-  /** How many pods of a rack that do not start may be left out of account; none unless told. */
-  public PodShare ignorablePods() {
-    return PodShare.read(rackConfig("maxIgnorablePods")).orElse(PodShare.NONE);
-  }
-
-  /**
-   * How many pods the user lets be restarted together; the rack configuration's word goes first.
-   */
+  /** How many pods may restart together; {@code rackConfig} overrides the top-level field. */
   public Optional<PodShare> restartBatch() {
-    return PodShare.read(rackConfig("rollingUpdateBatchSize"))
-        .or(() -> PodShare.read(document.get("rollingUpdateBatchSize")));
+    return rackConfig.rollingUpdateBatchSize().or(() -> rollingUpdateBatchSize);
   }
 
-  /**
-   * Whether serving pods may be taken away at a time: always where no window is given, and never in
-   * one that cannot be read.
-   */
+  /** Whether ready pods may be disrupted at this time. A malformed window is never open. */
   public boolean isMaintenanceTime(Instant time) {
-    List<MapValue> windows = document.list("maintenanceWindows").maps();
-    return document.list("maintenanceWindows").isEmpty()
-        || windows.stream()
-            .flatMap(window -> MaintenanceWindow.read(window).stream())
-            .anyMatch(window -> window.isOpen(time));
+    return maintenanceWindows
+        .map(windows -> windows.stream().anyMatch(window -> window.isOpen(time)))
+        .orElse(true);
   }
 
-  /** When serving pods may be taken away next; absent where no window will ever open. */
+  /** When the next maintenance window opens; absent if there is no valid window. */
   public Optional<Instant> nextMaintenance(Instant time) {
-    return document.list("maintenanceWindows").maps().stream()
-        .flatMap(window -> MaintenanceWindow.read(window).stream())
+    return maintenanceWindows.orElse(List.of()).stream()
         .map(window -> window.opensAfter(time))
         .min(Instant::compareTo);
-  }
-
-  private Optional<Value> rackConfig(String field) {
-    return document.map("rackConfig").get(field);
   }
 }

@@ -1,32 +1,22 @@
 package io.acko.domain.cluster;
 
 import io.acko.domain.document.MapValue;
-import java.util.Optional;
 
 /**
- * What {@code spec.lifecycle} asks for the cluster as a whole.
+ * {@code spec.lifecycle}.
  *
- * @param document the section; empty if there is none
+ * @param isProtected whether the cluster and its data are kept when the resource is deleted
+ * @param hasCanary whether a rolling restart waits for the user's approval after the first pod
+ * @param isHibernated whether all pods are stopped while the PVCs are kept
  */
-public record Lifecycle(MapValue document) {
+public record Lifecycle(boolean isProtected, boolean hasCanary, boolean isHibernated) {
 
-  /** What a spec says, whatever else it says. */
+  /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static Lifecycle in(MapValue spec) {
-    return new Lifecycle(spec.map("lifecycle"));
-  }
-
-  /** Whether the cluster and its data are to stay though somebody deletes it. */
-  public boolean isProtected() {
-    return document.text("deletionProtection").equals(Optional.of("true"));
-  }
-
-  /** Whether a roll waits for the user's word once its first pod serves. */
-  public boolean hasCanary() {
-    return document.text("canary").equals(Optional.of("true"));
-  }
-
-  /** Whether no pod is to run, while the data stay where they are. */
-  public boolean isHibernated() {
-    return document.text("hibernated").equals(Optional.of("true"));
+    MapValue lifecycle = spec.map("lifecycle");
+    return new Lifecycle(
+        lifecycle.isTrue("deletionProtection"),
+        lifecycle.isTrue("canary"),
+        lifecycle.isTrue("hibernated"));
   }
 }

@@ -1,74 +1,89 @@
 package io.acko.domain.cluster;
 
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.document.Table;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedMap;
 
-/** What {@code spec.monitoring} asks for, with the peer's values where it says nothing. */
-public record Monitoring(MapValue document) {
-  /** The exporter's image, with a fixed tag: a moving one would restart pods unasked. */
+/**
+ * {@code spec.monitoring}, with ACKO's defaults.
+ *
+ * @param isEnabled whether each pod runs the Prometheus exporter as a sidecar
+ * @param resources the exporter's resource requirements, passed through
+ * @param env the exporter's additional environment variables, passed through
+ * @param metricLabels labels that the exporter adds to every metric
+ */
+public record Monitoring(
+    boolean isEnabled,
+    String image,
+    int port,
+    MapValue resources,
+    ListValue env,
+    MapValue metricLabels,
+    ServiceMonitor serviceMonitor,
+    PrometheusRule prometheusRule) {
+
+  /** The default exporter image. Its tag is fixed, because a new default would restart pods. */
   public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.16.1";
 
+  /** The default exporter port. */
   public static final int PORT = 9145;
 
-  /** Between two scrapes, as Prometheus writes it. */
+  /** The default scrape interval. */
   public static final String INTERVAL = "30s";
 
-  /** Whether exporters run beside the servers. */
-  public boolean isEnabled() {
-    return isTrue(document);
+  /**
+   * The settings of the ServiceMonitor.
+   *
+   * @param interval the scrape interval in Prometheus syntax, passed through
+   */
+  public record ServiceMonitor(boolean enabled, String interval, SortedMap<String, String> labels) {
+
+    public ServiceMonitor {
+      labels = Table.copyOf(labels);
+    }
   }
 
-  /** Whether Prometheus is to be told whom to scrape. */
+  /**
+   * The settings of the PrometheusRule.
+   *
+   * @param customRules rule groups that replace the default alerts, passed through
+   */
+  public record PrometheusRule(
+      boolean enabled, SortedMap<String, String> labels, List<MapValue> customRules) {
+
+    public PrometheusRule {
+      labels = Table.copyOf(labels);
+      customRules = List.copyOf(customRules);
+    }
+  }
+
+  static Monitoring read(MapValue monitoring) {
+    MapValue monitor = monitoring.map("serviceMonitor");
+    MapValue rule = monitoring.map("prometheusRule");
+    return new Monitoring(
+        monitoring.isTrue("enabled"),
+        monitoring.nonEmptyText("exporterImage").orElse(IMAGE),
+        monitoring.integer("port").filter(port -> port > 0).orElse(PORT),
+        monitoring.map("resources"),
+        monitoring.list("env"),
+        monitoring.map("metricLabels"),
+        new ServiceMonitor(
+            monitor.isTrue("enabled"),
+            monitor.nonEmptyText("interval").orElse(INTERVAL),
+            monitor.map("labels").texts()),
+        new PrometheusRule(
+            rule.isTrue("enabled"), rule.map("labels").texts(), rule.list("customRules").maps()));
+  }
+
+  /** Whether the cluster has a ServiceMonitor. */
   public boolean isScraped() {
-    return isEnabled() && isTrue(scraping());
+    return isEnabled && serviceMonitor.enabled();
   }
 
-  /** Whether Prometheus is to be told of what to warn. */
+  /** Whether the cluster has a PrometheusRule. */
   public boolean hasAlerts() {
-    return isEnabled() && isTrue(alerts());
-  }
-
-  public String image() {
-    return document.text("exporterImage").filter(text -> !text.isEmpty()).orElse(IMAGE);
-  }
-
-  public int port() {
-    return document.get("port").flatMap(Value::asInteger).filter(port -> port > 0).orElse(PORT);
-  }
-
-  public MapValue scraping() {
-    return document.map("serviceMonitor");
-  }
-
-  public String interval() {
-    return scraping().text("interval").filter(text -> !text.isEmpty()).orElse(INTERVAL);
-  }
-
-  public MapValue alerts() {
-    return document.map("prometheusRule");
-  }
-
-  /** Groups of rules that take the place of the operator's own; none for those. */
-  public List<MapValue> ownGroups() {
-    return alerts().list("customRules").maps();
-  }
-
-  /** What of it makes another pod; empty where no exporter is to run. */
-  public MapValue sidecarInputs() {
-    return isEnabled()
-        ? MapValue.build()
-            .put("image", image())
-            .put("port", port())
-            .putUnlessEmpty("resources", document.map("resources"))
-            .putUnlessEmpty("env", document.list("env"))
-            .putUnlessEmpty("metricLabels", document.map("metricLabels"))
-            .build()
-        : MapValue.EMPTY;
-  }
-
-  private static boolean isTrue(MapValue section) {
-    return section.text("enabled").equals(Optional.of("true"));
+    return isEnabled && prometheusRule.enabled();
   }
 }

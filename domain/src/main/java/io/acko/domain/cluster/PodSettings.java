@@ -2,67 +2,85 @@ package io.acko.domain.cluster;
 
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code spec.podSpec} asks of the pods; fragments of Kubernetes' own types pass through as
- * documents.
+ * {@code spec.podSpec}. Components of JSON type are Kubernetes fragments that are passed through.
+ *
+ * @param serverResources {@code aerospikeContainer.resources}
+ * @param serverSecurityContext {@code aerospikeContainer.securityContext}
+ * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
+ * @param readinessGate whether a pod becomes Ready only after the operator has seen it join
  */
-public record PodSettings(MapValue document) {
+public record PodSettings(
+    CustomMetadata metadata,
+    MapValue serverResources,
+    MapValue serverSecurityContext,
+    List<MapValue> sidecars,
+    List<MapValue> initContainers,
+    MapValue affinity,
+    ListValue tolerations,
+    MapValue nodeSelector,
+    ListValue topologySpreadConstraints,
+    ListValue imagePullSecrets,
+    MapValue securityContext,
+    Optional<String> serviceAccountName,
+    Optional<String> priorityClassName,
+    Optional<String> dnsPolicy,
+    boolean hostNetwork,
+    boolean multiPodPerHost,
+    boolean readinessGate,
+    Duration terminationGracePeriod,
+    ManagementPolicy podManagementPolicy) {
 
-  public MapValue serverResources() {
-    return document.map("aerospikeContainer").map("resources");
+  private static final int DEFAULT_GRACE_SECONDS = 60;
+
+  /** The {@code podManagementPolicy} of the StatefulSets. */
+  public enum ManagementPolicy {
+    PARALLEL("Parallel"),
+    ORDERED_READY("OrderedReady");
+
+    private final String text;
+
+    ManagementPolicy(String text) {
+      this.text = text;
+    }
+
+    /** The value in the Kubernetes API. */
+    public String text() {
+      return text;
+    }
   }
 
-  public MapValue serverSecurityContext() {
-    return document.map("aerospikeContainer").map("securityContext");
+  public PodSettings {
+    sidecars = List.copyOf(sidecars);
+    initContainers = List.copyOf(initContainers);
   }
 
-  public ListValue sidecars() {
-    return document.list("sidecars");
-  }
-
-  public ListValue initContainers() {
-    return document.list("initContainers");
-  }
-
-  public MapValue affinity() {
-    return document.map("affinity");
-  }
-
-  public boolean hostNetwork() {
-    return isTrue("hostNetwork");
-  }
-
-  /** Whether Kubernetes is to wait for the operator's word before it calls a pod ready. */
-  public boolean readinessGate() {
-    return isTrue("readinessGateEnabled");
-  }
-
-  /** Whether two pods of the cluster may share a host; only an explicit false forbids it. */
-  public boolean multiPodPerHost() {
-    return !document.text("multiPodPerHost").equals(Optional.of("false"));
-  }
-
-  /** How long a server may take to stop, in seconds as Kubernetes counts it. */
-  public Value terminationGracePeriod() {
-    return document.get("terminationGracePeriodSeconds").orElse(Value.of(60));
-  }
-
-  public String podManagementPolicy() {
-    return document.text("podManagementPolicy").filter(text -> !text.isEmpty()).orElse("Parallel");
-  }
-
-  public MapValue labels() {
-    return document.map("metadata").map("labels");
-  }
-
-  public MapValue annotations() {
-    return document.map("metadata").map("annotations");
-  }
-
-  private boolean isTrue(String field) {
-    return document.text(field).equals(Optional.of("true"));
+  static PodSettings read(MapValue pod) {
+    return new PodSettings(
+        CustomMetadata.read(pod.map("metadata")),
+        pod.map("aerospikeContainer").map("resources"),
+        pod.map("aerospikeContainer").map("securityContext"),
+        pod.list("sidecars").maps(),
+        pod.list("initContainers").maps(),
+        pod.map("affinity"),
+        pod.list("tolerations"),
+        pod.map("nodeSelector"),
+        pod.list("topologySpreadConstraints"),
+        pod.list("imagePullSecrets"),
+        pod.map("securityContext"),
+        pod.nonEmptyText("serviceAccountName"),
+        pod.nonEmptyText("priorityClassName"),
+        pod.nonEmptyText("dnsPolicy"),
+        pod.isTrue("hostNetwork"),
+        pod.text("multiPodPerHost").filter("false"::equals).isEmpty(),
+        pod.isTrue("readinessGateEnabled"),
+        Duration.ofSeconds(
+            pod.integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_SECONDS)),
+        pod.choice("podManagementPolicy", ManagementPolicy.values(), ManagementPolicy::text)
+            .orElse(ManagementPolicy.PARALLEL));
   }
 }

@@ -1,41 +1,75 @@
 package io.acko.domain.cluster;
 
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Table;
+import io.acko.domain.document.Value;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * A group of pods scheduled together, one StatefulSet.
+ * A group of pods that are scheduled together, as one StatefulSet. Racks affect scheduling only,
+ * because Community Edition does not place replicas by rack.
  *
- * <p>Community Edition places no replicas by rack: this is scheduling only.
- *
- * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else 1 and more
- * @param placement node labels that the rack's pods require
- * @param aerospikeConfig laid over the cluster's configuration
+ * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
+ * @param placement the node labels that the rack's pods require
+ * @param aerospikeConfig merged over the cluster's configuration
  * @param storage replaces the cluster's storage for this rack
- * @param podOverrides affinity, tolerations and nodeSelector that replace the cluster's
  */
 public record Rack(
     int id,
-    MapValue placement,
+    SortedMap<String, String> placement,
     MapValue aerospikeConfig,
     Optional<Storage> storage,
-    MapValue podOverrides) {
+    PodOverrides podOverrides) {
 
-  /** The one rack of a cluster that configures none. */
-  public static final Rack IMPLICIT =
-      new Rack(0, MapValue.EMPTY, MapValue.EMPTY, Optional.empty(), MapValue.EMPTY);
+  /** The node label that {@code nodeName} selects. */
+  public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+
+  /** The only rack of a cluster that configures none. */
+  public static final Rack IMPLICIT = withDefaults(0);
+
+  /**
+   * A rack's {@code podSpec}. A field that is present, even empty, replaces the cluster's.
+   *
+   * @param document the JSON that was parsed, as input of the pod spec hash
+   */
+  public record PodOverrides(
+      Optional<MapValue> affinity,
+      Optional<ListValue> tolerations,
+      Optional<MapValue> nodeSelector,
+      MapValue document) {
+
+    static PodOverrides read(MapValue pod) {
+      return new PodOverrides(
+          pod.optionalMap("affinity"),
+          pod.get("tolerations").map(Value::asList),
+          pod.optionalMap("nodeSelector"),
+          pod);
+    }
+  }
+
+  public Rack {
+    placement = Table.copyOf(placement);
+  }
+
+  /** A rack that overrides nothing. */
+  public static Rack withDefaults(int id) {
+    return read(MapValue.of("id", Value.of(id)));
+  }
 
   static Rack read(MapValue rack) {
-    var placement = MapValue.build();
+    SortedMap<String, String> placement = new TreeMap<>();
     rack.text("zone").ifPresent(zone -> placement.put("topology.kubernetes.io/zone", zone));
     rack.text("region").ifPresent(region -> placement.put("topology.kubernetes.io/region", region));
-    rack.text("nodeName").ifPresent(node -> placement.put("kubernetes.io/hostname", node));
+    rack.text("nodeName").ifPresent(node -> placement.put(HOSTNAME_LABEL, node));
     rack.text("rackLabel").ifPresent(label -> placement.put(ObjectNames.RACK_LABEL, label));
     return new Rack(
-        rack.get("id").flatMap(id -> id.asInteger()).orElse(0),
-        placement.build(),
+        rack.integer("id").orElse(0),
+        placement,
         rack.map("aerospikeConfig"),
-        rack.get("storage").map(storage -> Storage.read(storage.asMap())),
-        rack.map("podSpec"));
+        rack.optionalMap("storage").map(Storage::read),
+        PodOverrides.read(rack.map("podSpec")));
   }
 }

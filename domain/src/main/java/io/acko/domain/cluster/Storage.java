@@ -1,7 +1,6 @@
 package io.acko.domain.cluster;
 
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +27,8 @@ public record Storage(List<Volume> volumes, int cleanupThreads, List<String> rel
         storage.list("volumes").maps().stream()
             .map(volume -> Volume.read(volume, storage))
             .toList(),
-        storage
-            .get("cleanupThreads")
-            .flatMap(Value::asInteger)
-            .filter(threads -> threads > 0)
-            .orElse(1),
-        storage.text("deleteLocalStorageOnRestart").equals(Optional.of("true"))
+        storage.integer("cleanupThreads").filter(threads -> threads > 0).orElse(1),
+        storage.isTrue("deleteLocalStorageOnRestart")
             ? storage.list("localStorageClasses").texts()
             : List.of());
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * One volume and where it is attached.
  *
  * @param aerospike how the server container mounts it, if it does
- * @param sidecars attachments to sidecars, each with {@code containerName}
- * @param initContainers attachments to init containers, each with {@code containerName}
+ * @param sidecars attachments to sidecars
+ * @param initContainers attachments to init containers
  * @param cascadeDelete whether its claims go when their pods have left for good
  * @param init what is done to a new claim before the first server has it
  * @param wipe what is done to a claim that an earlier pod left before another may have it
@@ -17,9 +17,9 @@ import java.util.Optional;
 public record Volume(
     String name,
     VolumeSource source,
-    Optional<MapValue> aerospike,
-    List<MapValue> sidecars,
-    List<MapValue> initContainers,
+    Optional<Mount> aerospike,
+    List<Mount> sidecars,
+    List<Mount> initContainers,
     boolean cascadeDelete,
     ClearingMethod init,
     ClearingMethod wipe) {
@@ -38,13 +38,11 @@ public record Volume(
     return new Volume(
         volume.text("name").orElse(""),
         source,
-        volume.get("aerospike").map(value -> value.asMap()),
-        volume.list("sidecars").maps(),
-        volume.list("initContainers").maps(),
-        volume
-            .text("cascadeDelete")
-            .or(() -> policy(source, storage).text("cascadeDelete"))
-            .equals(Optional.of("true")),
+        volume.optionalMap("aerospike").map(Mount::read),
+        volume.list("sidecars").maps().stream().map(Mount::read).toList(),
+        volume.list("initContainers").maps().stream().map(Mount::read).toList(),
+        (volume.text("cascadeDelete").isPresent() ? volume : policy(source, storage))
+            .isTrue("cascadeDelete"),
         method(volume, "initMethod", source, storage),
         method(volume, "wipeMethod", source, storage));
   }
@@ -55,8 +53,7 @@ public record Volume(
     return switch (source) {
       case VolumeSource.Claim claim ->
           volume
-              .text(field)
-              .filter(text -> !text.isEmpty())
+              .nonEmptyText(field)
               .or(() -> policy(source, storage).text(field))
               .map(text -> ClearingMethod.read(text, claim.isBlock()))
               .orElse(ClearingMethod.NONE);
@@ -85,7 +82,7 @@ public record Volume(
   /** Where the server sees it; empty if it does not. */
   public String mount() {
     return aerospike
-        .flatMap(how -> how.text("path"))
+        .map(Mount::path)
         .map(
             path ->
                 path.length() > 1 && path.endsWith("/")

@@ -15,8 +15,7 @@ public sealed interface VolumeSource {
       String size,
       ListValue accessModes,
       Optional<Value> selector,
-      MapValue labels,
-      MapValue annotations)
+      CustomMetadata metadata)
       implements VolumeSource {
     public boolean isBlock() {
       return mode.equals("Block");
@@ -40,13 +39,12 @@ public sealed interface VolumeSource {
   private static VolumeSource readClaim(MapValue claim) {
     ListValue modes = claim.list("accessModes");
     return new Claim(
-        claim.text("storageClass").filter(name -> !name.isEmpty()),
-        claim.text("volumeMode").filter(mode -> !mode.isEmpty()).orElse("Filesystem"),
+        claim.nonEmptyText("storageClass"),
+        claim.nonEmptyText("volumeMode").orElse("Filesystem"),
         claim.text("size").orElse(""),
         modes.isEmpty() ? ListValue.of(Value.of("ReadWriteOnce")) : modes,
         claim.get("selector"),
-        claim.map("metadata").map("labels"),
-        claim.map("metadata").map("annotations"));
+        CustomMetadata.read(claim.map("metadata")));
   }
 
   private static Optional<VolumeSource> firstOf(MapValue source, String... fields) {

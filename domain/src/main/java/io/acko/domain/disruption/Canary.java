@@ -2,7 +2,6 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.Digest;
 import io.acko.domain.formation.Formation;
@@ -44,7 +43,7 @@ public final class Canary {
     boolean rolls = scene.subjects().stream().anyMatch(pod -> !scene.revisions().isCurrent(pod));
     String target = target(scene.formation());
     boolean released = target.equals(resource.annotations().get(RELEASE));
-    return rolls && !released && Lifecycle.in(resource.written()).hasCanary()
+    return rolls && !released && resource.lifecycle().hasCanary()
         ? first(scene).map(pod -> told(pod, resource.key(), target)).stream().toList()
         : List.of();
   }

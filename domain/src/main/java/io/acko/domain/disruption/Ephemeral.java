@@ -1,6 +1,7 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.Mount;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.cluster.VolumeSource;
@@ -41,7 +42,7 @@ final class Ephemeral {
   }
 
   private static boolean mayHoldRecords(ClusterResource resource, Rack rack, Volume volume) {
-    String path = volume.aerospike().flatMap(how -> how.text("path")).orElse("/");
+    String path = volume.aerospike().map(Mount::path).orElse("/");
     return Stream.concat(
             Stream.of(resource.spec()),
             resource.status().appliedSpec().map(ClusterSpec::read).stream())

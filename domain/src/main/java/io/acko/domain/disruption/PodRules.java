@@ -90,7 +90,7 @@ final class PodRules {
     return scene
         .formation()
         .setOf(name)
-        .filter(set -> scene.spec().ignorablePods().of(set.replicas()) > 0)
+        .filter(set -> scene.spec().rackConfig().maxIgnorablePods().of(set.replicas()) > 0)
         .isPresent();
   }
 

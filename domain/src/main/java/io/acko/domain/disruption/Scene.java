@@ -12,6 +12,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.revision.Revisions;
+import io.acko.domain.server.ServerConfig;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,7 @@ record Scene(
     for (RackSet set : formation.sets()) {
       set.pods().stream()
           .filter(pod -> !subjects.contains(pod) && !own.contains(pod) && isWaiting(pod))
-          .limit(spec().ignorablePods().of(set.replicas()))
+          .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
     if (leaving) {
@@ -182,14 +183,7 @@ record Scene(
 
   /** Whether the user allows the loss of every namespace that is configured. */
   boolean isConsentedWhole() {
-    List<String> names =
-        spec()
-            .aerospikeConfig()
-            .map(config -> config.list("namespaces").maps())
-            .orElse(List.of())
-            .stream()
-            .map(namespace -> namespace.text("name").orElse(""))
-            .toList();
+    List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
     return !names.isEmpty() && names.stream().allMatch(consent()::covers);
   }
 

@@ -32,6 +32,11 @@ public final class MapBuilder {
     return this;
   }
 
+  /** Puts a string if it is present. */
+  public MapBuilder putText(String name, Optional<String> text) {
+    return put(name, text.map(Value::of));
+  }
+
   /** Puts a map or list unless it is empty, since the API server does not keep empty ones. */
   public MapBuilder putUnlessEmpty(String name, Value value) {
     return value.isEmpty() ? this : put(name, value);

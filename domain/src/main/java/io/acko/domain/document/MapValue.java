@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A map from names to values, sorted by name. */
@@ -20,6 +22,16 @@ public final class MapValue implements Value {
 
   public static MapValue of(Map<String, ? extends Value> entries) {
     return new MapValue(new TreeMap<>(entries));
+  }
+
+  /** A map with one entry. */
+  public static MapValue of(String name, Value value) {
+    return EMPTY.with(name, value);
+  }
+
+  /** A map with one string entry. */
+  public static MapValue of(String name, String text) {
+    return of(name, Value.of(text));
   }
 
   public Table<String, Value> entries() {
@@ -54,6 +66,33 @@ public final class MapValue implements Value {
   /** The text under a path of names, if there is a scalar. */
   public Optional<String> text(String... path) {
     return at(path).flatMap(Value::asText);
+  }
+
+  /** The text under a name, unless it is absent or empty. */
+  public Optional<String> nonEmptyText(String name) {
+    return text(name).filter(text -> !text.isEmpty());
+  }
+
+  /** The integer under a name, if there is one that fits 32 bits. */
+  public Optional<Integer> integer(String name) {
+    return get(name).flatMap(Value::asInteger);
+  }
+
+  /** Whether the value under a name is {@code true}; false if it is absent. */
+  public boolean isTrue(String name) {
+    return text(name).filter("true"::equals).isPresent();
+  }
+
+  /** The choice whose text is under a name, if there is one. */
+  public <T> Optional<T> choice(String name, T[] choices, Function<T, String> textOf) {
+    return text(name)
+        .flatMap(
+            text -> Stream.of(choices).filter(one -> textOf.apply(one).equals(text)).findAny());
+  }
+
+  /** The map under a name, for a section whose presence matters even when it is empty. */
+  public Optional<MapValue> optionalMap(String name) {
+    return get(name).map(Value::asMap);
   }
 
   /** The map under a name, or the empty map. */

@@ -2,10 +2,8 @@ package io.acko.domain.formation;
 
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Racks that are no longer listed and still have pods, as they were last brought about.
@@ -36,7 +34,6 @@ public final class FormerRacks {
     return before.stream()
         .filter(rack -> rack.id() == id)
         .findFirst()
-        .orElseGet(
-            () -> new Rack(id, MapValue.EMPTY, MapValue.EMPTY, Optional.empty(), MapValue.EMPTY));
+        .orElseGet(() -> Rack.withDefaults(id));
   }
 }

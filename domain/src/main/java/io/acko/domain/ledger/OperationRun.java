@@ -1,5 +1,6 @@
 package io.acko.domain.ledger;
 
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Table;
 import java.util.Collections;

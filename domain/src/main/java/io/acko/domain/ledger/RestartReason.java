@@ -1,5 +1,6 @@
 package io.acko.domain.ledger;
 
+import io.acko.domain.cluster.OperationKind;
 import java.util.Optional;
 
 /** Why a pod is made anew; the names are the peer's, but for what it does not do. */
@@ -30,5 +31,13 @@ public enum RestartReason {
       }
     }
     return Optional.empty();
+  }
+
+  /** The reason of the restarts that an on-demand operation causes. */
+  public static RestartReason of(OperationKind kind) {
+    return switch (kind) {
+      case POD_RESTART -> MANUAL_RESTART;
+      case WARM_RESTART -> WARM_RESTART;
+    };
   }
 }

@@ -31,7 +31,6 @@ import java.util.TreeMap;
  * @param targets by pod name; only pods whose servers serve
  */
 public record LivePlan(String wish, SortedMap<String, Target> targets) {
-  private static final String FLAG = "enableDynamicConfigUpdate";
 
   /**
    * What is wanted of one server.
@@ -107,8 +106,7 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
   private record Step(String from, String to, ConfigurationChange change) {
 
     SortedMap<String, Target> targets(ObservedCluster observed, Revisions revisions, RackSet set) {
-      boolean allowed =
-          observed.resource().spec().document().text(FLAG).equals(Optional.of("true"));
+      boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
       Optional<List<LiveSetting>> all = settings(change.commandsOf(change.changes()));
       Optional<List<LiveSetting>> shared =
           settings(change.commandsOf(change.changes().stream().filter(Change::together).toList()));

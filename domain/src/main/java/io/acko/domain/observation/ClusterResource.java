@@ -83,7 +83,7 @@ public record ClusterResource(
 
   /** What is asked for the cluster as a whole; no template has a say in it. */
   public Lifecycle lifecycle() {
-    return Lifecycle.in(written);
+    return spec.lifecycle();
   }
 
   /**

@@ -16,7 +16,6 @@ import java.util.TreeSet;
  * and never takes a pod from the only node that can reach its data.
  */
 public final class Refuge {
-  private static final String HOSTNAME = "kubernetes.io/hostname";
 
   private Refuge() {}
 
@@ -29,7 +28,8 @@ public final class Refuge {
       return Optional.of("nobody can tell what other nodes there are: " + why);
     }
     SortedSet<String> open = free(cluster, pod, machines.known().orElse(new TreeSet<>()));
-    rack.placement().text(HOSTNAME).ifPresent(only -> open.retainAll(Set.of(only)));
+    Optional.ofNullable(rack.placement().get(Rack.HOSTNAME_LABEL))
+        .ifPresent(only -> open.retainAll(Set.of(only)));
     if (open.isEmpty()) {
       return Optional.of("no other node is there that is ready and takes pods of it");
     }

@@ -2,11 +2,12 @@ package io.acko.domain.operation;
 
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.cluster.OnDemandOperation;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Value;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.OperationRun.Stage;
 import io.acko.domain.observation.ObservedCluster;
@@ -29,7 +30,7 @@ public final class OperationProgress {
   private static final String NO_WARM_RESTART =
       "the Community Edition has no warm restart, so each pod is stopped cleanly and made anew";
 
-  private final Operation wish;
+  private final OnDemandOperation wish;
   private final ObservedCluster observed;
   private final Ledger ledger;
   private final Instant now;
@@ -39,7 +40,11 @@ public final class OperationProgress {
   private final List<String> told = new ArrayList<>();
 
   private OperationProgress(
-      Operation wish, OperationRun run, ObservedCluster observed, Ledger ledger, Instant now) {
+      OnDemandOperation wish,
+      OperationRun run,
+      ObservedCluster observed,
+      Ledger ledger,
+      Instant now) {
     this.wish = wish;
     this.observed = observed;
     this.ledger = ledger;
@@ -56,7 +61,10 @@ public final class OperationProgress {
    */
   public static Ledger follow(Ledger ledger, ObservedCluster observed, Instant now) {
     return ledger.operating(
-        Operation.of(observed.resource().spec())
+        observed
+            .resource()
+            .spec()
+            .operation()
             .map(
                 wish -> {
                   OperationRun run =

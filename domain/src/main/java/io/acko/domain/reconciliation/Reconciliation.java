@@ -3,7 +3,6 @@ package io.acko.domain.reconciliation;
 import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
-import io.acko.domain.breaker.BreakerOverrides;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
@@ -215,7 +214,6 @@ public final class Reconciliation {
   }
 
   static BreakerPolicy policy(ClusterResource resource, BreakerPolicy operatorPolicy) {
-    return BreakerOverrides.read(resource.spec().document().map("circuitBreaker"))
-        .over(operatorPolicy);
+    return resource.spec().circuitBreaker().over(operatorPolicy);
   }
 }

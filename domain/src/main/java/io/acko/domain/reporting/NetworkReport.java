@@ -22,7 +22,8 @@ record NetworkReport(Truth truth, String reason, String message) {
     observed
         .resource()
         .spec()
-        .networkPolicyKind()
+        .networking()
+        .policyKind()
         .ifPresent(
             kind -> all.put(ConditionType.NETWORK_POLICY_APPLIED, isolation(observed, kind)));
     List<ObservedPod> told =

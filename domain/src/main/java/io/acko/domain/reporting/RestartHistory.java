@@ -3,6 +3,7 @@ package io.acko.domain.reporting;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Differences;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.NullValue;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
@@ -10,6 +11,7 @@ import io.acko.domain.ledger.Purpose;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.revision.PodInputs;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
@@ -114,14 +116,8 @@ final class RestartHistory {
               "its server had started again with earlier settings");
       case POD_SPEC_CHANGED ->
           changed(
-              Stream.of(
-                  "aerospikeNetworkPolicy",
-                  "bandwidthConfig",
-                  "monitoring",
-                  "podService",
-                  "podSpec",
-                  "rackConfig",
-                  "storage"),
+              // A new image has a restart reason of its own.
+              PodInputs.sections().stream().filter(section -> !section.equals("image")),
               reason.text());
       case MANUAL_RESTART, WARM_RESTART -> operation(before.ledger()).orElse(reason.text());
       case NODE_BLOCKED -> "k8sNodeBlockList";
@@ -149,7 +145,7 @@ final class RestartHistory {
   private static MapValue only(List<String> names, MapValue spec) {
     MapValue part = MapValue.EMPTY;
     for (String name : names) {
-      part = spec.get(name).isPresent() ? part.with(name, spec.map(name)) : part;
+      part = part.with(name, spec.get(name).orElse(NullValue.NULL));
     }
     return part;
   }

@@ -1,73 +1,163 @@
 package io.acko.domain.revision;
 
 import io.acko.domain.cluster.Advertised;
-import io.acko.domain.cluster.Channel;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.Monitoring;
+import io.acko.domain.cluster.Mount;
+import io.acko.domain.cluster.Networking;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.cluster.VolumeSource;
 import io.acko.domain.document.Digest;
 import io.acko.domain.document.ListValue;
+import io.acko.domain.document.MapBuilder;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
- * Everything a user writes that makes another pod, except the server's configuration, which has a
- * hash of its own.
+ * The pod spec hash, and the one list of the spec fields that restart pods through it. The restart
+ * history and the field reference both use this list. The server configuration has its own hash.
  *
- * <p>Frozen: a different digest of the same wish would restart every cluster at the operator's
- * upgrade. What a later version reads in addition may only be added where it is present.
+ * <p>The hash is frozen: a different hash of the same spec would restart every pod when the
+ * operator is upgraded. It is taken over the JSON as written, not over the parsed values. A new
+ * input must be empty for every spec that does not set the new field.
  */
 public final class PodInputs {
+
+  /**
+   * One entry of the hashed JSON object, which is left out when its value is empty.
+   *
+   * @param fields the paths below {@code spec} that the value is made of, each with all its
+   *     children
+   */
+  private record Input(
+      String key, BiFunction<ClusterSpec, Rack, Value> value, List<String> fields) {}
+
+  private static final String RACKS = "rackConfig.racks.";
+  private static final List<String> ACCESS_TYPES = List.of("accessType", "alternateAccessType");
+
+  private static final List<Input> INPUTS =
+      List.of(
+          new Input("rack", (_, rack) -> Value.of(rack.id()), List.of()),
+          new Input("image", (spec, _) -> Value.of(spec.image()), List.of("image")),
+          new Input(
+              "podSpec",
+              (spec, _) -> spec.document().map("podSpec").without("podManagementPolicy"),
+              List.of("podSpec")),
+          new Input(
+              "placement",
+              (_, rack) -> MapValue.ofTexts(rack.placement()),
+              below(RACKS, "zone", "region", "nodeName", "rackLabel")),
+          new Input(
+              "rackPodSpec", (_, rack) -> rack.podOverrides().document(), below(RACKS, "podSpec")),
+          new Input("volumes", PodInputs::volumes, inEachStorage("volumes")),
+          new Input(
+              "exporter",
+              (spec, _) -> exporter(spec.monitoring()),
+              below(
+                  "monitoring.",
+                  "enabled",
+                  "exporterImage",
+                  "port",
+                  "resources",
+                  "env",
+                  "metricLabels")),
+          new Input(
+              "bandwidth",
+              (spec, _) -> spec.document().map("bandwidthConfig"),
+              List.of("bandwidthConfig")),
+          new Input(
+              "addresses",
+              (spec, _) -> accessTypes(spec),
+              below("aerospikeNetworkPolicy.", "accessType", "alternateAccessType")),
+          new Input(
+              "addressesBy",
+              (spec, _) -> addressService(spec.networking()),
+              List.of("podService.serviceType")));
+
+  /** Children of the fields above that restart no pod: they are applied in place or immutable. */
+  private static final List<String> EXCEPTIONS =
+      Stream.concat(
+              Stream.of("podSpec.podManagementPolicy"),
+              Stream.of("source.persistentVolume", "initMethod", "wipeMethod", "cascadeDelete")
+                  .flatMap(field -> inEachStorage("volumes." + field).stream()))
+          .toList();
+
   private PodInputs() {}
 
-  /** The digest of a rack's pods' inputs. */
+  /** The pod spec hash of a rack. */
   public static String digest(ClusterSpec spec, Rack rack) {
-    return Digest.of(
-        MapValue.build()
-            .put("rack", rack.id())
-            .put("image", spec.image())
-            // Read only when a StatefulSet is created.
-            .putUnlessEmpty("podSpec", spec.pod().document().without("podManagementPolicy"))
-            .putUnlessEmpty("placement", rack.placement())
-            .putUnlessEmpty("rackPodSpec", rack.podOverrides())
-            .putUnlessEmpty("volumes", volumes(spec, rack))
-            .putUnlessEmpty("exporter", spec.monitoring().sidecarInputs())
-            .putUnlessEmpty("bandwidth", spec.document().map("bandwidthConfig"))
-            .putUnlessEmpty("addresses", addresses(spec.networkAccess().orElse(MapValue.EMPTY)))
-            .putUnlessEmpty("addressesBy", addressesBy(spec))
-            .build());
+    MapBuilder inputs = MapValue.build();
+    INPUTS.forEach(input -> inputs.putUnlessEmpty(input.key(), input.value().apply(spec, rack)));
+    return Digest.of(inputs.build());
   }
 
-  /** The kinds of addresses that servers tell clients; nothing reads the rest. */
-  private static MapValue addresses(MapValue access) {
-    MapValue read = MapValue.EMPTY;
-    for (String kind : List.of("accessType", "alternateAccessType")) {
-      Optional<Value> value = access.get(kind);
-      if (value.isPresent()) {
-        read = read.with(kind, value.get());
-      }
-    }
-    return read;
+  /**
+   * Whether a change of this field restarts pods through the hash.
+   *
+   * @param path below {@code spec} and without list indexes, such as {@code rackConfig.racks.zone}
+   */
+  public static boolean restartsPods(String path) {
+    return fields().anyMatch(field -> isWithin(path, field))
+        && EXCEPTIONS.stream().noneMatch(field -> isWithin(path, field));
   }
 
-  /** Of a Service that decides what servers tell clients. */
-  private static MapValue addressesBy(ClusterSpec spec) {
-    boolean decides =
-        Arrays.stream(Channel.values())
-            .flatMap(channel -> spec.advertised(channel).stream())
-            .anyMatch(one -> one.nodePort() || one.origin() == Advertised.Origin.BALANCER);
-    return decides
+  /** The top-level fields of the spec that are or contain an input of the hash. */
+  public static List<String> sections() {
+    return fields().map(field -> field.split("\\.", 2)[0]).distinct().toList();
+  }
+
+  private static Stream<String> fields() {
+    return INPUTS.stream().flatMap(input -> input.fields().stream());
+  }
+
+  private static boolean isWithin(String path, String field) {
+    return path.equals(field) || path.startsWith(field + ".");
+  }
+
+  private static List<String> below(String prefix, String... fields) {
+    return Stream.of(fields).map(prefix::concat).toList();
+  }
+
+  private static List<String> inEachStorage(String field) {
+    return List.of("storage." + field, RACKS + "storage." + field);
+  }
+
+  private static Value exporter(Monitoring monitoring) {
+    return monitoring.isEnabled()
         ? MapValue.build()
-            .put("service", spec.podService().flatMap(one -> one.get("serviceType")))
+            .put("image", monitoring.image())
+            .put("port", monitoring.port())
+            .putUnlessEmpty("resources", monitoring.resources())
+            .putUnlessEmpty("env", monitoring.env())
+            .putUnlessEmpty("metricLabels", monitoring.metricLabels())
             .build()
         : MapValue.EMPTY;
   }
 
-  private static ListValue volumes(ClusterSpec spec, Rack rack) {
+  private static Value accessTypes(ClusterSpec spec) {
+    MapValue policy = spec.document().map("aerospikeNetworkPolicy");
+    MapBuilder types = MapValue.build();
+    ACCESS_TYPES.forEach(field -> types.put(field, policy.get(field)));
+    return types.build();
+  }
+
+  /** The type of the per-pod Services, if it determines an advertised address or port. */
+  private static Value addressService(Networking networking) {
+    boolean matters =
+        networking.advertised().stream()
+            .anyMatch(one -> one.nodePort() || one.origin() == Advertised.Origin.BALANCER);
+    return networking
+        .podService()
+        .filter(_ -> matters)
+        .map(service -> MapValue.of("service", service.type().text()))
+        .orElse(MapValue.EMPTY);
+  }
+
+  private static Value volumes(ClusterSpec spec, Rack rack) {
     return ListValue.of(spec.storageOf(rack).volumes().stream().map(PodInputs::volume).toList());
   }
 
@@ -75,18 +165,21 @@ public final class PodInputs {
     return MapValue.build()
         .put("name", volume.name())
         .put("source", source(volume.source()))
-        .put("aerospike", volume.aerospike())
-        .putUnlessEmpty("sidecars", volume.sidecars())
-        .putUnlessEmpty("initContainers", volume.initContainers())
+        .put("aerospike", volume.aerospike().map(Mount::document))
+        .putUnlessEmpty("sidecars", documents(volume.sidecars()))
+        .putUnlessEmpty("initContainers", documents(volume.initContainers()))
         .build();
   }
 
-  /** What the pod sees of it: a larger claim, for one, needs no other pod. */
+  private static List<MapValue> documents(List<Mount> mounts) {
+    return mounts.stream().map(Mount::document).toList();
+  }
+
+  /** Only what the pod refers to: a larger PVC, for example, needs no restart. */
   private static Value source(VolumeSource source) {
     return switch (source) {
-      case VolumeSource.Claim claim -> MapValue.build().put("claim", claim.mode()).build();
-      case VolumeSource.PassedThrough(String field, Value body) ->
-          MapValue.build().put(field, body).build();
+      case VolumeSource.Claim claim -> MapValue.of("claim", claim.mode());
+      case VolumeSource.PassedThrough(String type, Value body) -> MapValue.of(type, body);
       case VolumeSource.Missing _ -> MapValue.EMPTY;
     };
   }

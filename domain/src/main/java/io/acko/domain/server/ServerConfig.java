@@ -21,7 +21,6 @@ import io.acko.domain.server.review.EffectiveConfig;
 import io.acko.domain.server.review.Review;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -64,13 +63,11 @@ public record ServerConfig(Optional<MapValue> document) {
     };
   }
 
-  /** A port as a container names it. */
-  public MapValue named(ServerPort port) {
-    return MapValue.build()
-        .put("name", port.text())
-        .put("containerPort", number(port))
-        .put("protocol", "TCP")
-        .build();
+  /** The names of the configured namespaces. */
+  public List<String> namespaceNames() {
+    return document.orElse(MapValue.EMPTY).list("namespaces").maps().stream()
+        .map(namespace -> namespace.text("name").orElse(""))
+        .toList();
   }
 
   /** The port clients use. */
@@ -203,8 +200,7 @@ public record ServerConfig(Optional<MapValue> document) {
 
   /** Whoever writes an address into the configuration keeps it. */
   private static Stream<Advertised> advertised(Optional<MapValue> service, ClusterSpec spec) {
-    return Arrays.stream(Channel.values())
-        .flatMap(channel -> spec.advertised(channel).stream())
+    return spec.networking().advertised().stream()
         .filter(
             one ->
                 service

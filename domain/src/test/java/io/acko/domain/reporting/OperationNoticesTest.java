@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.OperationRun.Stage;
 import io.acko.domain.status.ClusterStatus;

@@ -1,8 +1,8 @@
 package io.acko.adapters.crd;
 
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.OperationRun.Stage;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.breaker.BreakerOverrides;
+import io.acko.domain.cluster.BreakerOverrides;
 import io.acko.domain.document.MapValue;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.Open;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;

@@ -4,7 +4,7 @@ import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.breaker.BreakerOverrides;
+import io.acko.domain.cluster.BreakerOverrides;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

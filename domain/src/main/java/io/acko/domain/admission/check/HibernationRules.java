@@ -4,6 +4,7 @@ import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.PodSettings;
 import io.acko.domain.disruption.Consent;
 import io.acko.domain.sleep.Forgetful;
 import java.util.List;
@@ -51,7 +52,8 @@ final class HibernationRules {
   }
 
   private static boolean isInOrder(Subject subject) {
-    return subject.cluster().pod().podManagementPolicy().equals("OrderedReady")
+    return subject.cluster().pod().podManagementPolicy()
+            == PodSettings.ManagementPolicy.ORDERED_READY
         && subject.cluster().rackSizes().stream().anyMatch(size -> size > 1);
   }
 }

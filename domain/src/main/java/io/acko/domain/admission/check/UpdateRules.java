@@ -138,8 +138,8 @@ final class UpdateRules {
   }
 
   private static Stream<Spot> podManagement(Subject before, Subject after) {
-    String then = before.cluster().pod().podManagementPolicy();
-    String now = after.cluster().pod().podManagementPolicy();
+    String then = before.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
+    String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
     boolean ran = PodRules.MANAGEMENT.contains(then);
     return then.equals(now) || !ran || !before.isWhole() || !after.isWhole()
         ? Stream.empty()

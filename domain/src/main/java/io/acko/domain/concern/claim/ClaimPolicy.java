@@ -1,7 +1,6 @@
 package io.acko.domain.concern.claim;
 
 import io.acko.domain.claim.Claim;
-import io.acko.domain.claim.ClaimManifest;
 import io.acko.domain.claim.Claims;
 import io.acko.domain.claim.VolumeState;
 import io.acko.domain.cluster.ClusterSpec;
@@ -18,6 +17,7 @@ import io.acko.domain.disruption.GateState;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.growth.Reuse;
+import io.acko.domain.manifest.ClaimManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;

@@ -1,21 +1,18 @@
 package io.acko.domain.concern.configuration;
 
 import io.acko.domain.admission.JudgedSpec;
-import io.acko.domain.claim.ClaimMark;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
-import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Step;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.Violation;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
-import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.manifest.ConfigMapManifest;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.sleep.Quorum;
@@ -47,8 +44,9 @@ public final class ConfigurationPolicy implements Concern {
     List<Rack> racks = new ArrayList<>(spec.racks());
     racks.addAll(FormerRacks.of(situation.observed()));
     for (Rack rack : racks) {
-      String file = ServerConfig.of(spec, rack).render(situation.names(), spec, leaving, quorum);
-      steps.addAll(situation.apply(configMap(situation, rack, file)));
+      String conf = ServerConfig.of(spec, rack).render(situation.names(), spec, leaving, quorum);
+      Optional<ObservedObject> set = situation.owned(situation.names().statefulSet(rack.id()));
+      steps.addAll(situation.apply(ConfigMapManifest.of(situation.resource(), rack, conf, set)));
     }
     return Verdict.of(steps);
   }
@@ -72,34 +70,6 @@ public final class ConfigurationPolicy implements Concern {
   private static boolean isRunning(Situation situation) {
     return situation.spec().racks().stream()
         .anyMatch(rack -> situation.owned(situation.names().statefulSet(rack.id())).isPresent());
-  }
-
-  private static Manifest configMap(Situation situation, Rack rack, String file) {
-    MapValue data =
-        MapValue.build()
-            .put("aerospike.conf", file)
-            .put(
-                ConfigHash.KEY,
-                ConfigHash.seal(ServerConfig.of(situation.spec(), rack).hash(), file))
-            .put("aerospike-init.sh", InitScript.TEXT)
-            .put(
-                "aerospike-volumes.sh",
-                marksClaims(situation, rack)
-                    ? Optional.of(Value.of(VolumeScript.TEXT))
-                    : Optional.empty())
-            .build();
-    return Manifest.owned(
-        situation.resource(),
-        situation.names().configMap(rack.id()),
-        situation.names().rackLabels(rack.id()),
-        MapValue.EMPTY,
-        MapValue.build().put("data", data).build());
-  }
-
-  private static boolean marksClaims(Situation situation, Rack rack) {
-    return ClaimMark.of(
-            situation.resource(), rack, situation.owned(situation.names().statefulSet(rack.id())))
-        .isPresent();
   }
 
   /**

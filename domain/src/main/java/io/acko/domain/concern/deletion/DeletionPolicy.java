@@ -1,7 +1,6 @@
 package io.acko.domain.concern.deletion;
 
 import io.acko.domain.claim.Claim;
-import io.acko.domain.claim.ClaimManifest;
 import io.acko.domain.claim.Claims;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
@@ -15,6 +14,7 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
+import io.acko.domain.manifest.ClaimManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import java.util.List;

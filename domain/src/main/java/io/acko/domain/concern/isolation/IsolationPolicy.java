@@ -1,14 +1,12 @@
 package io.acko.domain.concern.isolation;
 
 import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
-import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.manifest.NetworkPolicyManifest;
 import io.acko.domain.observation.ObservedObject;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +18,14 @@ public final class IsolationPolicy implements Concern {
 
   @Override
   public Verdict examine(Situation situation) {
-    Optional<ObjectKind> wish = situation.spec().networkPolicyKind();
+    Optional<ObjectKind> wish = situation.spec().networking().policyKind();
     if (wish.isEmpty()) {
       return Verdict.of(withdrawn(situation, KINDS, "spec.networkPolicyConfig is off"));
     }
     if (situation.observed().unserved().contains(wish.get())) {
       return new Verdict.Satisfied(); // One of the other kind is better than none.
     }
-    List<Step> steps = situation.apply(manifest(situation, wish.get()));
+    List<Step> steps = situation.apply(NetworkPolicyManifest.of(situation.observed(), wish.get()));
     return Verdict.of(
         steps.isEmpty()
             ? withdrawn(
@@ -48,24 +46,5 @@ public final class IsolationPolicy implements Concern {
 
   private static Step remove(ObservedObject policy, String why) {
     return new Step.Remove(policy.ref(), new Precondition(policy.uid(), policy.version()), why);
-  }
-
-  private static Manifest manifest(Situation situation, ObjectKind kind) {
-    ObjectRef ref = situation.names().networkPolicy(kind);
-    OpenPorts ports = OpenPorts.of(situation.observed());
-    MapValue members =
-        MapValue.build().put("matchLabels", MapValue.ofTexts(situation.names().selector())).build();
-    return Manifest.owned(
-        situation.resource(),
-        ref,
-        situation.names().labels(),
-        MapValue.EMPTY,
-        MapValue.build()
-            .put(
-                "spec",
-                kind == ObjectKind.CILIUM_NETWORK_POLICY
-                    ? CiliumForm.of(members, ports)
-                    : KubernetesForm.of(members, ports))
-            .build());
   }
 }

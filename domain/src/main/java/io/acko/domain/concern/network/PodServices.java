@@ -1,17 +1,17 @@
 package io.acko.domain.concern.network;
 
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.Networking;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Situation;
-import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Step;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.growth.Growth;
+import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.server.ServerConfig;
@@ -32,7 +32,7 @@ final class PodServices {
   private PodServices() {}
 
   static List<Step> of(Situation situation) {
-    Optional<MapValue> wish = situation.spec().podService();
+    Optional<Networking.PodService> wish = situation.spec().networking().podService();
     SortedMap<String, Integer> ports =
         wish.isPresent() ? ports(situation) : new TreeMap<>(Map.of());
     List<Step> steps = new ArrayList<>();
@@ -40,7 +40,10 @@ final class PodServices {
         how ->
             ports.forEach(
                 (pod, port) ->
-                    steps.addAll(Services.keep(situation, manifest(situation, how, pod, port)))));
+                    steps.addAll(
+                        Services.keep(
+                            situation,
+                            ServiceManifests.forPod(situation.resource(), how, pod, port)))));
     situation.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
         .filter(object -> object.owner().equals(Optional.of(situation.resource().uid())))
@@ -84,24 +87,5 @@ final class PodServices {
       }
     }
     return ports;
-  }
-
-  private static Manifest manifest(Situation situation, MapValue wish, String pod, int port) {
-    MapValue metadata = wish.map("metadata");
-    SortedMap<String, String> labels = new TreeMap<>(metadata.map("labels").texts());
-    labels.putAll(situation.names().labels());
-    labels.put(ObjectNames.POD_SERVICE_LABEL, pod);
-    MapValue spec =
-        MapValue.build()
-            .put("type", wish.text("serviceType").orElse("ClusterIP"))
-            .put("selector", MapValue.ofTexts(Map.of(ObjectNames.POD_NAME_LABEL, pod)))
-            .put("ports", Services.clientPort(port, port))
-            .build();
-    return Manifest.owned(
-        situation.resource(),
-        ObjectNames.podService(pod),
-        labels,
-        metadata.map("annotations"),
-        MapValue.build().put("spec", spec).build());
   }
 }

@@ -4,8 +4,6 @@ import io.acko.domain.concern.Situation;
 import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ObservedObject;
 import java.util.List;
 import java.util.Optional;
@@ -15,21 +13,6 @@ final class Services {
   private static final Optional<String> NONE = Optional.of("None");
 
   private Services() {}
-
-  /**
-   * The only port that is opened: over the others anybody could become a node.
-   *
-   * @param target the port of the pods
-   */
-  static ListValue clientPort(int port, int target) {
-    return ListValue.of(
-        MapValue.build()
-            .put("name", "service")
-            .put("port", port)
-            .put("targetPort", target)
-            .put("protocol", "TCP")
-            .build());
-  }
 
   /**
    * The step that brings a Service about. Ports of nodes stay as long as its type has them: they

@@ -11,6 +11,7 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.Intent;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.ledger.OperationRun;
+import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ObservedPod;
 import java.util.List;
 import java.util.Optional;
@@ -53,21 +54,21 @@ public final class OperationPolicy implements Concern {
 
   private static Verdict restart(Situation situation, OperationRun run, ObservedPod pod) {
     return situation.disrupt(
-        new Intent.Restart(List.of(pod.name()), run.kind().reason()),
+        new Intent.Restart(List.of(pod.name()), RestartReason.of(run.kind())),
         "the restart of " + pod.name() + of(run),
-        List.of(situation.take(pod, run.kind().reason().text() + of(run))));
+        List.of(situation.take(pod, RestartReason.of(run.kind()).text() + of(run))));
   }
 
   /** A budget guards what serves; where most is down it would keep it so. */
   private static Verdict repair(Situation situation, OperationRun run, ObservedPod pod) {
     return situation.disrupt(
-        new Intent.Repair(pod.name(), run.kind().reason()),
+        new Intent.Repair(pod.name(), RestartReason.of(run.kind())),
         "the repair of " + pod.name() + of(run),
         List.of(
             new Step.Remove(
                 new ObjectRef(ObjectKind.POD, pod.name()),
                 new Precondition(pod.uid(), pod.version()),
-                "does not serve; " + run.kind().reason().text() + of(run))));
+                "does not serve; " + RestartReason.of(run.kind()).text() + of(run))));
   }
 
   private static Verdict awaitOthers(

@@ -1,7 +1,5 @@
 package io.acko.domain.concern.workload;
 
-import io.acko.domain.claim.ClaimMark;
-import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.Rack;
@@ -17,6 +15,7 @@ import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.growth.Growth;
+import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.revision.Adoption;
 import java.util.ArrayList;
@@ -48,9 +47,10 @@ public final class WorkloadPolicy implements Concern {
   private static List<Step> former(Situation situation, Rack rack) {
     ObjectRef ref = situation.names().statefulSet(rack.id());
     Optional<RackSet> set = Formation.of(situation.observed()).set(rack.id());
-    ListValue claims = ClaimTemplates.of(situation.resource(), rack, set.map(RackSet::object));
+    ListValue claims =
+        StatefulSetManifest.claimTemplates(situation.resource(), rack, set.map(RackSet::object));
     MapValue spec = MapValue.build().putUnlessEmpty("volumeClaimTemplates", claims).build();
-    Manifest known = new Manifest(ref, MapValue.EMPTY.with("spec", spec));
+    Manifest known = new Manifest(ref, MapValue.of("spec", spec));
     return set.filter(one -> known.isHeldBy(one.object()))
         .filter(one -> claims(one.object()) == claims.items().size())
         .map(
@@ -64,6 +64,15 @@ public final class WorkloadPolicy implements Concern {
     return set.body().map("spec").list("volumeClaimTemplates").items().size();
   }
 
+  private static Manifest statefulSet(Situation situation, Rack rack, int size) {
+    return StatefulSetManifest.of(
+        situation.resource(),
+        rack,
+        size,
+        annotations(situation, rack, size),
+        situation.owned(situation.names().statefulSet(rack.id())));
+  }
+
   /** How many pods it gets back is taken off in the very write that brings them back. */
   private static MapValue annotations(Situation situation, Rack rack, int size) {
     Optional<RackSet> set = Formation.of(situation.observed()).set(rack.id());
@@ -71,33 +80,5 @@ public final class WorkloadPolicy implements Concern {
     return set.filter(one -> size == 0 && one.asleep() > 0)
         .map(one -> adopted.with(ObjectNames.ASLEEP, Value.of(String.valueOf(one.asleep()))))
         .orElse(adopted);
-  }
-
-  private static Manifest statefulSet(Situation situation, Rack rack, int size) {
-    ClusterSpec spec = situation.spec();
-    ObjectRef ref = situation.names().statefulSet(rack.id());
-    Optional<ClaimMark> mark = ClaimMark.of(situation.resource(), rack, situation.owned(ref));
-    MapValue body =
-        MapValue.build()
-            .put("serviceName", situation.names().headlessService().name())
-            .put("replicas", size)
-            .put("podManagementPolicy", spec.pod().podManagementPolicy())
-            .put("updateStrategy", MapValue.build().put("type", "OnDelete").build())
-            .put(
-                "selector",
-                MapValue.build()
-                    .put("matchLabels", MapValue.ofTexts(situation.names().selector()))
-                    .build())
-            .put("template", new PodTemplate(situation.names(), spec, rack, mark).build())
-            .putUnlessEmpty(
-                "volumeClaimTemplates",
-                ClaimTemplates.of(situation.resource(), rack, situation.owned(ref)))
-            .build();
-    return Manifest.owned(
-        situation.resource(),
-        ref,
-        situation.names().labels(),
-        annotations(situation, rack, size),
-        MapValue.build().put("spec", body).build());
   }
 }

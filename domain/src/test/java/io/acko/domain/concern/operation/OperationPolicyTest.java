@@ -15,12 +15,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.OperationRun.Stage;
 import io.acko.domain.ledger.RestartReason;
@@ -71,7 +71,9 @@ class OperationPolicyTest {
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
     assertThat(world.status().pods().values())
         .allSatisfy(
-            pod -> assertThat(pod.lastRestart().map(LastRestart::reason)).contains(kind.reason()));
+            pod ->
+                assertThat(pod.lastRestart().map(LastRestart::reason))
+                    .contains(RestartReason.of(kind)));
   }
 
   /** A signal to the server is a crash in the Community Edition. */
@@ -83,7 +85,7 @@ class OperationPolicyTest {
     world.wanting(asking(world.spec(), OperationKind.WARM_RESTART, "one", "demo-0-1"));
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-1");
     assertThat(run(world).message()).contains("no warm restart");
-    assertThat(OperationKind.WARM_RESTART.reason()).isEqualTo(RestartReason.WARM_RESTART);
+    assertThat(RestartReason.of(OperationKind.WARM_RESTART)).isEqualTo(RestartReason.WARM_RESTART);
   }
 
   @Test

@@ -2,11 +2,11 @@ package io.acko.domain.concern.operation;
 
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.ledger.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import java.time.Duration;
 import java.util.List;

@@ -117,7 +117,7 @@ final class Wanted {
   /** The Services and network policies that the spec asks for, and none besides. */
   private Optional<String> network() {
     TreeSet<String> wanted = new TreeSet<>(Set.of(names.headlessService().toString()));
-    if (spec.podService().isPresent()) {
+    if (spec.networking().podService().isPresent()) {
       for (int i = 0; i < spec.racks().size(); i++) {
         for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
           String pod = names.pod(spec.racks().get(i).id(), ordinal);
@@ -128,8 +128,10 @@ final class Wanted {
     if (spec.monitoring().isEnabled()) {
       wanted.add(names.metricsService().toString());
     }
-    spec.seedBalancer().ifPresent(_ -> wanted.add(names.seedService().toString()));
-    spec.networkPolicyKind().ifPresent(kind -> wanted.add(names.networkPolicy(kind).toString()));
+    spec.networking().seedLoadBalancer().ifPresent(_ -> wanted.add(names.seedService().toString()));
+    spec.networking()
+        .policyKind()
+        .ifPresent(kind -> wanted.add(names.networkPolicy(kind).toString()));
     Set<String> there =
         NETWORK.stream()
             .flatMap(kind -> store.list(kind.kind()).stream())
@@ -190,7 +192,7 @@ final class Wanted {
         template.map("spec").list("containers").maps().stream()
             .anyMatch(one -> one.text("image").equals(Optional.of(spec.image())));
     boolean labels =
-        spec.pod().labels().texts().entrySet().stream()
+        spec.pod().metadata().labels().entrySet().stream()
             .allMatch(label -> has(template.map("metadata").map("labels"), label));
     boolean config =
         find(names.configMap(rack))

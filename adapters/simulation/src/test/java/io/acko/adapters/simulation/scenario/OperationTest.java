@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.world.Seed;
-import io.acko.domain.ledger.OperationKind;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;

@@ -1,11 +1,10 @@
-package io.acko.domain.concern.workload;
+package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.PodSettings;
 import io.acko.domain.document.MapValue;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +26,8 @@ class ContainerSecurityTest {
               + " {drop: [ALL]}}");
 
   private static MapValue context(String pod, String own) {
-    return ContainerSecurity.of(new PodSettings(Doc.of(pod)), Doc.of(own));
+    return ContainerSecurity.of(
+        ClusterSpec.read(MapValue.of("podSpec", Doc.of(pod))).pod(), Doc.of(own));
   }
 
   private static MapValue nonRoot(String more) {

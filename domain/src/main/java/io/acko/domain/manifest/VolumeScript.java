@@ -1,4 +1,4 @@
-package io.acko.domain.concern.configuration;
+package io.acko.domain.manifest;
 
 /** What the init containers run that empty volumes and let the server start. */
 final class VolumeScript {

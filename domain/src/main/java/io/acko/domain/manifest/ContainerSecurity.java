@@ -1,11 +1,10 @@
-package io.acko.domain.concern.workload;
+package io.acko.domain.manifest;
 
 import io.acko.domain.cluster.PodSettings;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,8 +22,7 @@ final class ContainerSecurity {
 
   private static final Set<String> POWERFUL = Set.of("SYS_ADMIN", "CAP_SYS_ADMIN", "ALL");
 
-  private static final Value RUNTIME_DEFAULT =
-      MapValue.build().put("type", "RuntimeDefault").build();
+  private static final Value RUNTIME_DEFAULT = MapValue.of("type", "RuntimeDefault");
 
   private ContainerSecurity() {}
 
@@ -37,7 +35,7 @@ final class ContainerSecurity {
     if (mayGainPrivileges(own)) {
       return own; // The API server refuses the two together.
     }
-    MapValue ofAll = pod.document().map("securityContext");
+    MapValue ofAll = pod.securityContext();
     boolean nonRoot = isNonRoot(own, ofAll);
     MapValue context = own;
     context = orElse(context, MapValue.EMPTY, "allowPrivilegeEscalation", Value.of(false));
@@ -53,7 +51,7 @@ final class ContainerSecurity {
   }
 
   private static boolean mayGainPrivileges(MapValue own) {
-    return own.text("privileged").equals(Optional.of("true"))
+    return own.isTrue("privileged")
         || own.map("capabilities").list("add").texts().stream().anyMatch(POWERFUL::contains);
   }
 

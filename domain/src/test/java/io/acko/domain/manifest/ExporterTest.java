@@ -1,10 +1,9 @@
-package io.acko.domain.concern.workload;
+package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
-import io.acko.domain.cluster.Monitoring;
-import io.acko.domain.cluster.PodSettings;
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;
@@ -16,8 +15,11 @@ import org.junit.jupiter.api.Test;
 class ExporterTest {
 
   private static MapValue container(String monitoring) {
-    return new Exporter(new PodSettings(MapValue.EMPTY), new Monitoring(Doc.of(monitoring)), 3010)
-        .container();
+    return container(Doc.of(monitoring));
+  }
+
+  private static MapValue container(MapValue monitoring) {
+    return ExporterSidecar.of(ClusterSpec.read(MapValue.of("monitoring", monitoring)), 3010);
   }
 
   private static String variable(MapValue container, String name) {
@@ -55,12 +57,7 @@ class ExporterTest {
   void noLabelBreaksOutOfItsLine() {
     MapValue labels =
         MapValue.ofTexts(Map.of("env", "prod", "odd", "a\"b\\c$(AS_PORT)", "zone", "eu 1"));
-    MapValue exporter =
-        new Exporter(
-                new PodSettings(MapValue.EMPTY),
-                new Monitoring(Doc.of("{enabled: true}").with("metricLabels", labels)),
-                3000)
-            .container();
+    MapValue exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
     assertThat(variable(exporter, "METRIC_LABELS"))
         .isEqualTo("env=\"prod\",odd=\"a\\\"b\\\\c$$(AS_PORT)\",zone=\"eu 1\"");
   }

@@ -1,4 +1,4 @@
-package io.acko.domain.concern.configuration;
+package io.acko.domain.manifest;
 
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.server.NodeIdentity;

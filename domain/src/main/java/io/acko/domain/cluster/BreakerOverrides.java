@@ -1,7 +1,8 @@
-package io.acko.domain.breaker;
+package io.acko.domain.cluster;
 
+import io.acko.domain.breaker.Backoff;
+import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ public record BreakerOverrides(
 
   public static BreakerOverrides read(MapValue breaker) {
     return new BreakerOverrides(
-        breaker.get("failureThreshold").flatMap(Value::asInteger).filter(count -> count > 0),
+        breaker.integer("failureThreshold").filter(count -> count > 0),
         breaker.text("initialBackoff").flatMap(BreakerOverrides::duration),
         breaker.text("maxBackoff").flatMap(BreakerOverrides::duration),
         breaker.text("openFor").flatMap(BreakerOverrides::duration),

@@ -1,7 +1,8 @@
-package io.acko.domain.breaker;
+package io.acko.domain.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

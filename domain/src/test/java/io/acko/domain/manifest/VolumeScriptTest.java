@@ -1,4 +1,4 @@
-package io.acko.domain.concern.configuration;
+package io.acko.domain.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

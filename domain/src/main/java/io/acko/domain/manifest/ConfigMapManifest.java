@@ -1,0 +1,42 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.claim.ClaimMark;
+import io.acko.domain.cluster.Rack;
+import io.acko.domain.decision.Manifest;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.server.ServerConfig;
+import java.util.Optional;
+
+/** Builds the ConfigMap of a rack: {@code aerospike.conf}, its hash and the init scripts. */
+public final class ConfigMapManifest {
+
+  private ConfigMapManifest() {}
+
+  /**
+   * The desired ConfigMap.
+   *
+   * @param conf the text of {@code aerospike.conf}
+   * @param statefulSet the rack's current StatefulSet, which decides if the volume script is needed
+   */
+  public static Manifest of(
+      ClusterResource owner, Rack rack, String conf, Optional<ObservedObject> statefulSet) {
+    MapValue data =
+        MapValue.build()
+            .put("aerospike.conf", conf)
+            .put(ConfigHash.KEY, ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(), conf))
+            .put("aerospike-init.sh", InitScript.TEXT)
+            .putText(
+                "aerospike-volumes.sh",
+                ClaimMark.of(owner, rack, statefulSet).map(_ -> VolumeScript.TEXT))
+            .build();
+    return Manifest.owned(
+        owner,
+        owner.names().configMap(rack.id()),
+        owner.names().rackLabels(rack.id()),
+        MapValue.EMPTY,
+        MapValue.of("data", data));
+  }
+}

@@ -1,0 +1,110 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.document.ListValue;
+import io.acko.domain.document.MapValue;
+import java.util.Map;
+
+/**
+ * The default Prometheus alerts of a cluster. They have ACKO's seven names.
+ *
+ * <p>The exporter (1.x) names its metrics {@code aerospike_<context>_<statistic>}, and each
+ * statistic used here exists in server 8.1. ACKO's usage alerts rely on statistics that {@code
+ * data_used_pct} replaced in 7.0.
+ */
+final class DefaultAlertRules {
+
+  /** Below the server's default stop-writes limit of 70 %. */
+  private static final int USED_PERCENT = 60;
+
+  private DefaultAlertRules() {}
+
+  /** The rule group of a cluster. */
+  static MapValue group(ObjectNames names) {
+    String cluster = names.cluster().name();
+    String job =
+        "job=\"%s\",namespace=\"%s\""
+            .formatted(names.metricsService().name(), names.cluster().namespace());
+    String size = "aerospike_node_stats_cluster_size{" + job + "}";
+    ListValue rules =
+        ListValue.of(
+            alert(
+                cluster,
+                "AerospikeNodeDown",
+                "up{%1$s} == 0 or aerospike_node_up{%1$s} == 0".formatted(job),
+                "1m",
+                "critical",
+                "{{ $labels.instance }} of " + cluster + " or its exporter does not answer."),
+            alert(
+                cluster,
+                "AerospikeNamespaceStopWrites",
+                "aerospike_namespace_stop_writes{" + job + "} == 1",
+                "0m",
+                "critical",
+                "Namespace {{ $labels.ns }} on {{ $labels.instance }} refuses writes."),
+            usageAlert(cluster, "AerospikeHighDiskUsage", job, "device"),
+            usageAlert(cluster, "AerospikeHighMemoryUsage", job, "memory"),
+            // Compares with the due time, so it stays silent for a paused or idle cluster.
+            alert(
+                cluster,
+                "AerospikeReconcileStale",
+                "time() - " + operatorMetric(names, "acko_next_pass_timestamp_seconds") + " > 300",
+                "5m",
+                "warning",
+                "The operator should have looked after " + cluster + " {{ $value }} seconds ago."),
+            // A range, because the node of an exporter that is down may still be a member.
+            alert(
+                cluster,
+                "AerospikeClusterSizeMismatch",
+                "%1$s < scalar(count(%1$s)) or %1$s > scalar(count(up{%2$s}))".formatted(size, job),
+                "5m",
+                "warning",
+                "{{ $labels.instance }} sees a cluster of {{ $value }}, which is not how many there"
+                    + " are."),
+            alert(
+                cluster,
+                "AerospikeOperatorCircuitBreakerActive",
+                operatorMetric(names, "acko_circuit_breaker_active") + " == 1",
+                "5m",
+                "critical",
+                "The operator has stopped trying; kubectl describe asc " + cluster + " says why."));
+    return MapValue.of("name", cluster + ".rules").with("rules", rules);
+  }
+
+  private static MapValue usageAlert(String cluster, String name, String job, String engine) {
+    return alert(
+        cluster,
+        name,
+        "aerospike_namespace_data_used_pct{%s,storage_engine=\"%s\"} > %s"
+            .formatted(job, engine, USED_PERCENT),
+        "5m",
+        "warning",
+        "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }} % full; at 70 %"
+            + " writes stop by default.");
+  }
+
+  /** Matches both label names: Prometheus renames {@code namespace} unless it honors labels. */
+  private static String operatorMetric(ObjectNames names, String metric) {
+    return """
+    (%1$s{name="%2$s",exported_namespace="%3$s"} or \
+    %1$s{name="%2$s",namespace="%3$s",exported_namespace=""})\
+    """
+        .formatted(metric, names.cluster().name(), names.cluster().namespace());
+  }
+
+  private static MapValue alert(
+      String cluster,
+      String name,
+      String expression,
+      String pendingFor,
+      String severity,
+      String description) {
+    return MapValue.build()
+        .put("alert", name)
+        .put("expr", expression)
+        .put("for", pendingFor)
+        .put("labels", MapValue.ofTexts(Map.of("severity", severity, "cluster", cluster)))
+        .put("annotations", MapValue.of("description", description))
+        .build();
+  }
+}
