@@ -26,7 +26,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <surefire.jvmArgs>-XX:+UseSerialGC -Xshare:auto -Xmx1g --enable-native-access=ALL-UNNAMED</surefire.jvmArgs>
+    <!-- Tests with one of these JUnit tags run in mvn verify, all others in mvn test.
+         control-plane: needs a Kubernetes API server. integration: needs another external program. slow: a long run. -->
+    <verify.tags>control-plane | integration | slow</verify.tags>
+    <test.forks>1</test.forks>
+    <verify.forks>1</verify.forks>
+    <!-- The optimizing JIT compiler (level 4) costs a short-lived JVM more CPU time than it saves. -->
+    <verify.jitLevel>1</verify.jitLevel>
+    <test.jvmArgs>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
     <control-plane.required>false</control-plane.required>
 
     <fabric8.version>8.0.0</fabric8.version>
@@ -216,6 +223,8 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.acko -XepOpt:NullAway:JSpecifyMode=true -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EmptyBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF -Xep:NonApiType:OFF</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -248,6 +257,8 @@
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-processing,-classfile,-path,-serial,-try</arg>
                   <arg>-Werror</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
                 <proc>none</proc>
@@ -259,7 +270,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvmArgs}</argLine>
+            <argLine>${test.jvmArgs} -XX:TieredStopAtLevel=1</argLine>
+            <excludedGroups>${verify.tags}</excludedGroups>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <control-plane.required>${control-plane.required}</control-plane.required>
@@ -270,11 +283,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvmArgs}</argLine>
+            <argLine>${test.jvmArgs} -XX:TieredStopAtLevel=${verify.jitLevel}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <control-plane.required>${control-plane.required}</control-plane.required>
-            </systemPropertyVariables>
             <systemPropertyVariables>
               <control-plane.required>${control-plane.required}</control-plane.required>
             </systemPropertyVariables>
@@ -340,6 +350,28 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tagged-tests</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*IT.java</include>
+              </includes>
+              <groups>${verify.tags}</groups>
+              <forkCount>${verify.forks}</forkCount>
+              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+              <summaryFile>${project.build.directory}/failsafe-reports/tagged-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
@@ -412,7 +444,7 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <phase>validate</phase>
+                <phase>pre-integration-test</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>

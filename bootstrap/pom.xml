@@ -11,6 +11,9 @@
   <description>Main, command line, profiles and life cycle</description>
 
   <properties>
+    <!-- These tests mostly wait. Each JVM has its own control plane. -->
+    <verify.forks>4</verify.forks>
+    <test.forks>2</test.forks>
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
     <image.base>eclipse-temurin:25-jre</image.base>
     <skipTests>false</skipTests>
@@ -136,14 +139,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <!-- These tests wait more than they compute: two runners, each with a control plane of its own. -->
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-          <reuseForks>true</reuseForks>
-        </configuration>
       </plugin>
       <plugin>
         <!-- The launcher's class path: every jar that runs, in one folder. -->
@@ -370,7 +365,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Tests of what was packaged, named …IT. -->
+        <!-- Tests of the archive and the image. They run after the tagged tests, whose API requests one of them checks. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
@@ -379,6 +374,9 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <excludedGroups>${verify.tags}</excludedGroups>
+            </configuration>
           </execution>
         </executions>
       </plugin>

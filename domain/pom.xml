@@ -10,6 +10,10 @@
   <name>acko domain</name>
   <description>Values in, values out: failure kinds, the circuit breaker, the reconcile policies</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

@@ -10,6 +10,11 @@
   <name>acko adapter kubernetes</name>
   <description>Informers, observer, writers, leader election</description>
 
+  <properties>
+    <!-- These tests mostly wait. Each JVM has its own control plane. -->
+    <verify.forks>3</verify.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>

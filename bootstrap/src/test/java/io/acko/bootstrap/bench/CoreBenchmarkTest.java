@@ -2,6 +2,7 @@ package io.acko.bootstrap.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.Collection;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.RunResult;
@@ -16,6 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * Runs the benchmarks of the core: every build once, so that they keep working, and with {@code
  * -Dbenchmark=true} long enough to believe the times that it prints.
  */
+@Tag("slow")
 class CoreBenchmarkTest {
   private static final int EACH_WITH_TWO_SIZES = 8;
 

@@ -3,6 +3,7 @@ package io.acko.bootstrap.board;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
 import io.acko.adapters.observability.ApiRequests;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a browser makes of the pages. With {@code -Dpictures=FOLDER} it leaves what it saw there, to
  * be looked at.
  */
+@Tag("integration")
 class PagesInABrowserTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

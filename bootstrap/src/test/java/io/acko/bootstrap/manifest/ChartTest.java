@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Helm makes of the chart that {@code acko chart} writes. */
+@Tag("integration")
 class ChartTest {
   private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
   private static final KubernetesSerialization YAML = new KubernetesSerialization();

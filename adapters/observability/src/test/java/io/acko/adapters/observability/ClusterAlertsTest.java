@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.observability.RuleEngine.Told;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What is written for Prometheus with each cluster warns where it should and keeps silent where it
  * should, on Prometheus' engine, of what Aerospike's exporter and the operator tell.
  */
+@Tag("integration")
 class ClusterAlertsTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
   private static final String RULES = rules();

@@ -32,6 +32,7 @@ class DashboardTest {
 
   @Test
   @Tag("F150")
+  @Tag("integration")
   void everyPanelShowsSomethingOfAHealthyCluster() throws IOException, InterruptedException {
     List<String> asked = expressions();
     assertThat(asked).hasSizeGreaterThan(20).anySatisfy(one -> assertThat(one).contains(WRONG));
@@ -47,6 +48,7 @@ class DashboardTest {
   }
 
   @Test
+  @Tag("integration")
   void theTableOfWhatIsWrongShowsIt() throws IOException, InterruptedException {
     String expression =
         expressions().stream().filter(one -> one.startsWith(WRONG)).findFirst().orElseThrow();

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every warning fires where it should and keeps silent where it should, on Prometheus' engine. */
+@Tag("integration")
 class OperatorAlertsTest {
   private static final String RULES = WatchFiles.alerts("acko", "acko-system");
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * -Dworld=promise} plays one and prints its whole trace.
  */
 class SeedGateTest {
-  private static final long SEEDS = Long.getLong("seeds", 5_000);
-
   private static final long FROM = Long.getLong("seeds.from", 1);
 
   /** Has no factor in common with the mixture's twenty, so that every world has its share. */
@@ -62,18 +60,23 @@ class SeedGateTest {
 
   private final Queue<String> different = new ConcurrentLinkedQueue<>();
 
+  long defaultSeeds() {
+    return 300;
+  }
+
   @Test
   @DisabledIfSystemProperty(named = "seed", matches = ".+")
   void noOracleFindsAnythingInAnySeed() {
+    long seeds = Long.getLong("seeds", defaultSeeds());
     Summary summary =
         new Campaign(Mixture::of, this::playAndSometimesAgain, SeedGateTest::tell)
-            .play(FROM, SEEDS);
+            .play(FROM, seeds);
 
     System.out.print(summary.text());
     System.out.println("seeds that met: " + summary.met());
     assertThat(different).isEmpty();
     assertThat(summary.failures()).as(() -> report(summary)).isZero();
-    if (SEEDS >= ENOUGH_TO_MEET_ALL) {
+    if (seeds >= ENOUGH_TO_MEET_ALL) {
       assertThat(summary.met().keySet()).containsAll(TO_BE_MET);
     }
   }

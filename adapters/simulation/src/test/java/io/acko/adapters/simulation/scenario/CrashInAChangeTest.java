@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * or be told that one failed which did not; it begins anew with nothing in its memory, and whatever
  * it promises holds.
  */
+@Tag("slow")
 class CrashInAChangeTest {
   private static final long SEED = 1;
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator may die at any write of the basic course, and nothing comes of it. */
+@Tag("slow")
 class CrashPlanTest {
 
   @Test

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  *
  * <p>{@code -Ddrives=5000} plays more; {@code -Ddrive=7} plays one again with its whole trace.
  */
+@Tag("slow")
 class DriverTest {
   private static final int SEEDS = Integer.getInteger("drives", 200);
   private static final int FIRST = Integer.getInteger("drives.from", 1);

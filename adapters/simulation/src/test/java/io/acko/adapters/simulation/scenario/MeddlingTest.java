@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * <p>{@code -Dmeddlings=1000} plays more; {@code -Dmeddling=7} plays one again with its whole
  * trace.
  */
+@Tag("slow")
 class MeddlingTest {
   private static final int SEEDS = Integer.getInteger("meddlings", 40);
   private static final int FIRST = Integer.getInteger("meddlings.from", 1);

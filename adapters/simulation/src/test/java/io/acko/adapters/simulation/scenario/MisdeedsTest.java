@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>One that takes a pod by its name only is not: its view has to be old and the server that it
  * asked a moment ago has to be of another pod, which the second look makes too rare to meet.
  */
+@Tag("slow")
 class MisdeedsTest {
   private static final int SEEDS = Integer.getInteger("misdeeds", 100);
 

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.oracle.Finding;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The canary of the whole simulation: whichever of the twelve faults the operator has, chance and
  * the oracles find it, and without one they find nothing.
  */
+@Tag("slow")
 class PlantedFaultsTest {
   private static final int MOST_SEEDS = 2_000;
   private static final int SEEDS_WITHOUT = Integer.getInteger("unplanted", 200);

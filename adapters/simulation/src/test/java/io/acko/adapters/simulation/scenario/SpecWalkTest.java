@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * <p>{@code -Dleaf=podSpec} walks only leaves with that in their names.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class SpecWalkTest {
   private static final String ONLY = System.getProperty("leaf", "");
 

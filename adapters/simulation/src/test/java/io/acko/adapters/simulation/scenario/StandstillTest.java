@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * first one still, as is one that finds a pod just taken, and only a few of them may follow one
  * another.
  */
+@Tag("slow")
 class StandstillTest {
   private static final Duration FIRST = Duration.ofMillis(100);
   private static final Duration APART = Duration.ofMillis(7_001);
