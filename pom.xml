@@ -366,6 +366,7 @@
               </includes>
               <groups>${verify.tags}</groups>
               <forkCount>${verify.forks}</forkCount>
+              <runOrder>alphabetical</runOrder>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <summaryFile>${project.build.directory}/failsafe-reports/tagged-summary.xml</summaryFile>
             </configuration>

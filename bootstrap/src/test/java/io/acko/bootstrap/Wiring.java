@@ -16,21 +16,6 @@ import picocli.CommandLine;
 public final class Wiring {
   private Wiring() {}
 
-  public static Operator operator(Path kubeconfig, String namespace, Timekeeper clock) {
-    return operator(kubeconfig, namespace, namespace, clock);
-  }
-
-  /** For several namespaces, with commas between them, and the lease in one. */
-  public static Operator operator(
-      Path kubeconfig, String namespaces, String lease, Timekeeper clock) {
-    Map<Setting, String> given = new EnumMap<>(Setting.class);
-    given.put(Setting.KUBECONFIG, kubeconfig.toString());
-    given.put(Setting.NAMESPACE, namespaces);
-    given.put(Setting.LEASE_NAMESPACE, lease);
-    given.put(Setting.TELEMETRY_PORT, "0");
-    return operator(given, clock);
-  }
-
   /** With whatever settings. */
   public static Operator operator(Map<Setting, String> given, Timekeeper clock) {
     return Main.wire(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.simulation.wire.server.ServerBehaviour;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
 import io.acko.adapters.kubernetes.controlplane.ControlPlane;
@@ -34,7 +35,7 @@ class FirstClusterTest {
   @Tag("F146")
   void becomesReadyWithFewWritesAndThenCostsNone(ControlPlane controlPlane)
       throws IOException, InterruptedException {
-    try (Rig rig = new Rig(controlPlane)) {
+    try (Rig rig = Rig.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
       Thread.sleep(2000); // the lists at the start are over
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       rig.apply(Path.of("samples/memory-3.yaml"));
@@ -59,10 +60,7 @@ class FirstClusterTest {
           .isEmpty();
 
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
-      for (int minute = 0; minute < 10; minute++) {
-        rig.clock.forward(Duration.ofMinutes(1)); // the servers are asked again each minute
-        Thread.sleep(1500);
-      }
+      IdleMinutes.pass(rig, 10);
       assertThat(rig.writes(quiet)).isEmpty();
     }
   }

@@ -26,7 +26,7 @@ class ManyClustersTest {
             .replace("size: 3", "size: 1")
             .replace("replication-factor: 2", "replication-factor: 1");
     try (Rig rig =
-        new Rig(
+        Rig.withDefaultDelays(
             controlPlane,
             pod ->
                 pod.getMetadata().getName().startsWith("many-0-")

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 class OperationOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
 
-  /** Long enough for the gate to open twice, if it did. */
-  private static final long A_WHILE_MILLIS = 15_000;
 
   @Test
   void everyPodIsMadeAnewOnceAndTheEndIsToldAndCostsNothing(ControlPlane controlPlane)
@@ -42,10 +40,8 @@ class OperationOnTheApiServerTest {
           .isEqualTo("WarmRestart");
       cluster.assertServedThroughout(written);
 
-      Thread.sleep(A_WHILE_MILLIS);
-      AuditLog.Mark settled = controlPlane.auditLog().mark();
-      Thread.sleep(A_WHILE_MILLIS);
-      assertThat(rig.writes(settled)).isEmpty();
+      IdleMinutes.costNoWrite(rig);
+      assertThat(taken(rig, begin)).hasSize(3);
     }
   }
 
@@ -62,7 +58,7 @@ class OperationOnTheApiServerTest {
           .until(() -> cluster.pods.madeAnew().get("memory-3-0-2") == 1);
       rig.applyText(asking(""));
       cluster.awaitSettled();
-      Thread.sleep(A_WHILE_MILLIS);
+      IdleMinutes.pass(rig, 5);
 
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));

@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashMap;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
@@ -45,37 +46,48 @@ import java.util.function.Predicate;
 final class Rig implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(90);
 
+  /** For simulated servers that notice every change at once. */
+  private static final Map<Setting, String> SHORT_DELAYS =
+      Map.of(
+          Setting.STABILITY_WINDOW, "500ms",
+          Setting.SCALE_DOWN_DELAY, "1s",
+          Setting.POLL_INTERVAL, "250ms");
+
+  /** Servers with measured timing need the default stability window. */
+  private static final Map<Setting, String> SAFE_DELAYS = Map.of(Setting.SCALE_DOWN_DELAY, "6s");
+
   final ControlPlane controlPlane;
   final KubernetesClient client;
   final ScratchNamespace namespace;
   final PrintedRole role;
   final WireSimulation machines;
   final MovableClock clock = new MovableClock();
+  private final Map<Setting, String> delays;
   private Optional<Operator> operator = Optional.empty();
 
   Rig(ControlPlane controlPlane) {
-    this(controlPlane, _ -> new ServerBehaviour.Normal());
+    this(controlPlane, PodHooks.none(), FabricTiming.immediate(), SHORT_DELAYS);
   }
 
-  Rig(ControlPlane controlPlane, Function<Pod, ServerBehaviour> behaviour) {
-    this(
-        controlPlane,
-        new PodHooks(behaviour, _ -> Optional.empty(), _ -> true),
-        FabricTiming.immediate());
+  /** For tests whose assertions depend on how often the operator reconciles. */
+  static Rig withDefaultDelays(ControlPlane controlPlane, Function<Pod, ServerBehaviour> behaviour) {
+    PodHooks hooks = new PodHooks(behaviour, _ -> Optional.empty(), _ -> true);
+    return new Rig(controlPlane, hooks, FabricTiming.immediate(), Map.of());
   }
 
   /** With servers that take their time to notice and to move what has to move. */
   static Rig measured(ControlPlane controlPlane, PodHooks hooks) {
-    return new Rig(controlPlane, hooks, FabricTiming.measured());
+    return new Rig(controlPlane, hooks, FabricTiming.measured(), SAFE_DELAYS);
   }
 
   /** With servers that take so long to move records that their pods are ready long before. */
   static Rig slow(ControlPlane controlPlane) {
     MeshSettings slow = new MeshSettings(16, new Tempo(true), new Pace(8_000_000, 0));
-    return new Rig(controlPlane, PodHooks.none(), new FabricTiming(slow));
+    return new Rig(controlPlane, PodHooks.none(), new FabricTiming(slow), SAFE_DELAYS);
   }
 
-  private Rig(ControlPlane controlPlane, PodHooks hooks, FabricTiming timing) {
+  private Rig(ControlPlane controlPlane, PodHooks hooks, FabricTiming timing, Map<Setting, String> delays) {
+    this.delays = delays;
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
     for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
@@ -100,25 +112,30 @@ final class Rig implements AutoCloseable {
 
   /** With these settings. */
   void startOperator(Map<Setting, String> given) {
-    Operator fresh = Wiring.operator(given, clock);
+    Map<Setting, String> settings = new HashMap<>(delays);
+    settings.putAll(given);
+    Operator fresh = Wiring.operator(settings, clock);
     fresh.start(() -> {});
     operator = Optional.of(fresh);
   }
 
   /** With these credentials. */
   void startOperator(Path kubeconfig) {
-    Operator fresh = Wiring.operator(kubeconfig, namespace.name(), clock);
-    fresh.start(() -> {});
-    operator = Optional.of(fresh);
+    startOperator(kubeconfig, namespace.name());
   }
 
   /** For this namespace and another one. */
   void startOperatorAlsoFor(ScratchNamespace other) {
-    Operator fresh =
-        Wiring.operator(
-            role.kubeconfig(), namespace.name() + "," + other.name(), namespace.name(), clock);
-    fresh.start(() -> {});
-    operator = Optional.of(fresh);
+    startOperator(role.kubeconfig(), namespace.name() + "," + other.name());
+  }
+
+  private void startOperator(Path kubeconfig, String namespaces) {
+    startOperator(
+        Map.of(
+            Setting.KUBECONFIG, kubeconfig.toString(),
+            Setting.NAMESPACE, namespaces,
+            Setting.LEASE_NAMESPACE, namespace.name(),
+            Setting.TELEMETRY_PORT, "0"));
   }
 
   void stopOperator() {

@@ -107,10 +107,7 @@ class TemplateOnTheApiServerTest {
         .until(() -> rig.mayBeEvicted(NAME));
     Thread.sleep(3000);
     AuditLog.Mark quiet = controlPlane.auditLog().mark();
-    for (int minute = 0; minute < 4; minute++) {
-      rig.clock.forward(Duration.ofMinutes(1));
-      Thread.sleep(1500);
-    }
+    IdleMinutes.pass(rig, 4);
     assertThat(rig.writes(quiet)).isEqualTo(List.of());
   }
 }

@@ -12,12 +12,9 @@ package io.acko.adapters.simulation.wire.kubelet;
 public record KubeletSettings(
     int nodes, int zones, int addressBlock, String storageClass, PodTiming timing, PodHooks hooks) {
 
-  private static final int FIRST_BLOCK = 100;
-  private static final int BLOCKS = 150;
-
   /** Three nodes in three zones that do everything right. */
   public static KubeletSettings standard() {
-    int block = FIRST_BLOCK + (int) (ProcessHandle.current().pid() % BLOCKS);
+    int block = AddressBlock.ofThisProcess();
     return new KubeletSettings(3, 3, block, "simulated", PodTiming.quick(), PodHooks.none());
   }
 
