@@ -433,6 +433,47 @@
 
   <profiles>
     <profile>
+      <!-- What bootstrap/bin/acko builds: only the jars that it runs, with the JDK that runs Maven.
+           The output has its own directory, so that a full build never reuses classes that Error Prone has not checked. -->
+      <id>launcher</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
+        <enforcer.skip>true</enforcer.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/launcher</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <proc>none</proc>
+              <compilerArgs combine.self="override"/>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <!-- Maven resolves test dependencies even without tests, so the empty test jars must exist. -->
+              <skip>false</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The formatter reads Java 25 syntax only when Maven itself runs on it. -->
       <id>format</id>
       <activation>
