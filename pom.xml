@@ -29,11 +29,11 @@
     <!-- Tests with one of these JUnit tags run in mvn verify, all others in mvn test.
          control-plane: needs a Kubernetes API server. integration: needs another external program. slow: a long run. -->
     <verify.tags>control-plane | integration | slow</verify.tags>
+    <test.excludedTags>${verify.tags}</test.excludedTags>
     <test.forks>1</test.forks>
     <verify.forks>1</verify.forks>
-    <!-- The optimizing JIT compiler (level 4) costs a short-lived JVM more CPU time than it saves. -->
-    <verify.jitLevel>1</verify.jitLevel>
-    <test.jvmArgs>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
+    <!-- The optimizing JIT compiler costs a short-lived JVM more CPU time than it saves. -->
+    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
     <control-plane.required>false</control-plane.required>
 
     <fabric8.version>8.0.0</fabric8.version>
@@ -270,8 +270,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvmArgs} -XX:TieredStopAtLevel=1</argLine>
-            <excludedGroups>${verify.tags}</excludedGroups>
+            <argLine>${test.jvmArgs}</argLine>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -283,7 +283,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvmArgs} -XX:TieredStopAtLevel=${verify.jitLevel}</argLine>
+            <argLine>${test.jvmArgs}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <control-plane.required>${control-plane.required}</control-plane.required>
@@ -432,6 +432,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A test that is named with -Dtest runs whatever its tags. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedTags/>
+      </properties>
+    </profile>
     <profile>
       <!-- What bootstrap/bin/acko builds: only the jars that it runs, with the JDK that runs Maven.
            The output has its own directory, so that a full build never reuses classes that Error Prone has not checked. -->

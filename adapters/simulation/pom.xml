@@ -11,9 +11,6 @@
   <description>A deterministic world at the ports, and on the wire a kubelet and servers for a bare control plane</description>
 
   <properties>
-    <!-- The long runs compute for minutes. -->
-    <verify.jitLevel>4</verify.jitLevel>
-    <test.forks>2</test.forks>
     <!-- Worlds make megabytes that live for a moment: with room for them the collector rarely runs.
          Large pages, which only Linux knows, make that room faster. -->
     <test.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvmArgs>

@@ -32,13 +32,13 @@ class PluginTest {
     Files.createDirectories(launcher.getParent());
     Files.copy(Path.of("bin/acko"), launcher);
     Files.copy(Path.of("bin/jvm.options"), launcher.resolveSibling("jvm.options"));
-    Path libs = Files.createDirectories(root.resolve("bootstrap/target/lib"));
+    Path libs = Files.createDirectories(root.resolve("bootstrap/target/launcher/lib"));
     Files.createFile(libs.resolve(".built"));
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath());
     try (OutputStream out =
-        Files.newOutputStream(root.resolve("bootstrap/target/acko-bootstrap.jar"))) {
+        Files.newOutputStream(root.resolve("bootstrap/target/launcher/acko-bootstrap.jar"))) {
       new JarOutputStream(out, manifest).close();
     }
     plugin = root.resolve("kubectl-acko");
@@ -65,7 +65,7 @@ class PluginTest {
     assertThat(run(completion, 0, "val")).isEqualTo("validate\n:4\n");
     assertThat(run(completion, 0, "status", "--na")).startsWith("--namespace\n");
 
-    Files.delete(root.resolve("bootstrap/target/lib/.built"));
+    Files.delete(root.resolve("bootstrap/target/launcher/lib/.built"));
     assertThat(run(completion, 1, "val")).as("it builds nothing on a key press").isEmpty();
   }
 

@@ -7,8 +7,6 @@ import io.acko.bootstrap.settings.OperatorSettings;
 import io.acko.bootstrap.settings.Setting;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.Map;
 import picocli.CommandLine;
 

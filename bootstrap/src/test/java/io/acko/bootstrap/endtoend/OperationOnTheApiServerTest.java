@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class OperationOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
 
-
   @Test
   void everyPodIsMadeAnewOnceAndTheEndIsToldAndCostsNothing(ControlPlane controlPlane)
       throws InterruptedException {

@@ -3,7 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.HashMap;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.controlplane.AuditEntry;
 import io.acko.adapters.kubernetes.controlplane.AuditLog;
@@ -35,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +70,8 @@ final class Rig implements AutoCloseable {
   }
 
   /** For tests whose assertions depend on how often the operator reconciles. */
-  static Rig withDefaultDelays(ControlPlane controlPlane, Function<Pod, ServerBehaviour> behaviour) {
+  static Rig withDefaultDelays(
+      ControlPlane controlPlane, Function<Pod, ServerBehaviour> behaviour) {
     PodHooks hooks = new PodHooks(behaviour, _ -> Optional.empty(), _ -> true);
     return new Rig(controlPlane, hooks, FabricTiming.immediate(), Map.of());
   }
@@ -86,7 +87,8 @@ final class Rig implements AutoCloseable {
     return new Rig(controlPlane, PodHooks.none(), new FabricTiming(slow), SAFE_DELAYS);
   }
 
-  private Rig(ControlPlane controlPlane, PodHooks hooks, FabricTiming timing, Map<Setting, String> delays) {
+  private Rig(
+      ControlPlane controlPlane, PodHooks hooks, FabricTiming timing, Map<Setting, String> delays) {
     this.delays = delays;
     this.controlPlane = controlPlane;
     client = controlPlane.newClient();
@@ -132,10 +134,14 @@ final class Rig implements AutoCloseable {
   private void startOperator(Path kubeconfig, String namespaces) {
     startOperator(
         Map.of(
-            Setting.KUBECONFIG, kubeconfig.toString(),
-            Setting.NAMESPACE, namespaces,
-            Setting.LEASE_NAMESPACE, namespace.name(),
-            Setting.TELEMETRY_PORT, "0"));
+            Setting.KUBECONFIG,
+            kubeconfig.toString(),
+            Setting.NAMESPACE,
+            namespaces,
+            Setting.LEASE_NAMESPACE,
+            namespace.name(),
+            Setting.TELEMETRY_PORT,
+            "0"));
   }
 
   void stopOperator() {

@@ -1,6 +1,7 @@
 package io.acko.adapters.aerospike;
 
 import org.junit.jupiter.api.Tag;
+
 /** Containers of the official image are commanded by the contract of the port. */
 @Tag("integration")
 class ContainerServersControlTest extends TrioControlContract {

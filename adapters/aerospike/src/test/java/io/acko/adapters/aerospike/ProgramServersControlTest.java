@@ -1,6 +1,7 @@
 package io.acko.adapters.aerospike;
 
 import org.junit.jupiter.api.Tag;
+
 /** Processes of a real server are commanded by the contract of the port. */
 @Tag("integration")
 class ProgramServersControlTest extends TrioControlContract {

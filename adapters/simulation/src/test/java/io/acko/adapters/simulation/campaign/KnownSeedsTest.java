@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The seeds of {@code seeds.txt}, which found something once, find nothing any more. */
+@Tag("slow")
 class KnownSeedsTest {
   private static final Path FILE = Path.of("src/test/resources/seeds.txt");
 

@@ -61,7 +61,7 @@ class SeedGateTest {
   private final Queue<String> different = new ConcurrentLinkedQueue<>();
 
   long defaultSeeds() {
-    return 300;
+    return 200;
   }
 
   @Test

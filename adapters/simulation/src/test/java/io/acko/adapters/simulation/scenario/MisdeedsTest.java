@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import org.junit.jupiter.api.Tag;
 import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
@@ -13,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
