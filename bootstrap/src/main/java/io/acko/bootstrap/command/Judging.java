@@ -12,7 +12,7 @@ import io.acko.bootstrap.page.Judged.Remark;
 import io.acko.domain.admission.Admission;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;

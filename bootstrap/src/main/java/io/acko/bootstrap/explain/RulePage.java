@@ -33,8 +33,8 @@ final class RulePage {
     paper.line("  a rule of admission");
     paper.blank();
     paper.entry("  ", "judges", COLUMN, rule.path());
-    paper.entry("  ", "says", COLUMN, readable(rule.wording().message()));
-    paper.entry("  ", "fix", COLUMN, readable(rule.wording().fix()));
+    paper.entry("  ", "says", COLUMN, readable(rule.text().message()));
+    paper.entry("  ", "fix", COLUMN, readable(rule.text().fix()));
     paper.entry(
         "  ",
         "follows",

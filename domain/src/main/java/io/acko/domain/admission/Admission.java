@@ -1,7 +1,7 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rule.Finding;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import java.util.List;
 
 /** Whether a change may be stored; findings are in the order of the rules, then of the document. */

@@ -1,9 +1,9 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.admission.rule.Subjects;
 import io.acko.domain.cluster.Lifecycle;

@@ -1,11 +1,10 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Finding;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.admission.rule.Subjects;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.observation.ClusterResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ public record JudgedSpec(List<Finding> findings) {
    * @param running whether anything of the cluster runs, so that what only may break later is no
    *     reason to leave it alone
    */
-  public List<Violation> violations(boolean running) {
+  public List<Finding> violations(boolean running) {
     return findings.stream()
         .filter(
             one ->
@@ -46,7 +45,7 @@ public record JudgedSpec(List<Finding> findings) {
                   case REFUSE_NEW -> !running;
                   case WARN -> false;
                 })
-        .map(Finding::violation)
+        
         .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ record Ratchet(Set<Key> stored) {
   /** The finding, as a warning if the stored object has it, too. */
   Finding judge(Finding finding, MapValue object) {
     return finding.severity().refuses() && stored.contains(Key.of(finding, object))
-        ? finding.tolerated()
+        ? finding.withSeverity(Severity.WARN).withNote("not refused, it was there before")
         : finding;
   }
 }

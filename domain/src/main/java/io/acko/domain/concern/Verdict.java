@@ -1,9 +1,9 @@
 package io.acko.domain.concern;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.ledger.Ledger;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public sealed interface Verdict {
     return steps.isEmpty() ? new Satisfied() : new Act(steps);
   }
 
-  static Verdict reject(List<Violation> violations) {
+  static Verdict reject(List<Finding> violations) {
     return new Reject(new Failure.InvalidSpec(violations));
   }
 }

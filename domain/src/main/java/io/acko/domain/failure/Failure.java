@@ -23,7 +23,7 @@ public sealed interface Failure {
   }
 
   /** The desired state contradicts itself, the server's limits or its edition. */
-  record InvalidSpec(List<Violation> violations) implements Failure {
+  record InvalidSpec(List<Finding> violations) implements Failure {
     private static final int TOLD = 20;
 
     public InvalidSpec {
@@ -39,7 +39,7 @@ public sealed interface Failure {
     @Override
     public String message() {
       int more = violations.size() - TOLD;
-      return violations.stream().limit(TOLD).map(Violation::text).collect(Collectors.joining(" | "))
+      return violations.stream().limit(TOLD).map(Finding::text).collect(Collectors.joining(" | "))
           + (more > 0 ? " | and " + more + " more" : "");
     }
   }

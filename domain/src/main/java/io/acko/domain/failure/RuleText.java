@@ -1,31 +1,47 @@
 package io.acko.domain.failure;
 
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
- * What a rule says, for rules that collect what they find by themselves.
+ * The id, severity and message templates of a validation rule.
  *
  * @param id in kebab case, never changed
- * @param refuses whether a spec that breaks it is refused; else its author is told
- * @param path where it looks, with {@code *} for what varies
+ * @param path the fields that the rule checks, with {@code *} for an index or a name
+ * @param message what is wrong, with {@code {}} for each argument
+ * @param fix what to write instead; takes the arguments that the message leaves over
  */
-public record RuleText(String id, boolean refuses, String path, Wording wording) {
+public record RuleText(String id, Severity severity, String path, String message, String fix) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{}");
+  private static final int MAX_ARGUMENT_LENGTH = 200;
 
   public static RuleText refusing(String id, String path, String message, String fix) {
-    return new RuleText(id, true, path, new Wording(message, fix));
+    return new RuleText(id, Severity.REFUSE, path, message, fix);
   }
 
   public static RuleText telling(String id, String path, String message, String fix) {
-    return new RuleText(id, false, path, new Wording(message, fix));
+    return new RuleText(id, Severity.WARN, path, message, fix);
   }
 
-  /** It as a reason of a permanent failure, with these words in its sentences. */
-  public Violation violation(String at, Object... words) {
-    Wording told = wording.with(words);
-    return new Violation(id, at, told.message(), told.fix());
+  /** Creates a finding at a path. A placeholder without an argument is left empty. */
+  public Finding finding(String at, Object... arguments) {
+    Iterator<String> next = Arrays.stream(arguments).map(RuleText::abbreviate).iterator();
+    return new Finding(id, severity, at, "", format(message, next), format(fix, next));
   }
 
-  /** It as something to tell, with these words in its sentences. */
-  public Warning warning(String at, Object... words) {
-    Wording told = wording.with(words);
-    return new Warning(id, at, told.message(), told.fix());
+  private static String format(String template, Iterator<String> arguments) {
+    return PLACEHOLDER
+        .matcher(template)
+        .replaceAll(_ -> arguments.hasNext() ? Matcher.quoteReplacement(arguments.next()) : "");
+  }
+
+  /** An argument can be a whole document, but the message must fit into a status. */
+  private static String abbreviate(Object argument) {
+    String line = String.valueOf(argument).replaceAll("\\p{Cntrl}", " ");
+    return line.codePointCount(0, line.length()) <= MAX_ARGUMENT_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_ARGUMENT_LENGTH)) + "...";
   }
 }

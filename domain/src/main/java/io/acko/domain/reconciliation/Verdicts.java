@@ -1,12 +1,12 @@
 package io.acko.domain.reconciliation;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -109,11 +109,11 @@ record Verdicts(List<Verdict> all) {
    * kind.
    */
   Optional<Failure> rejection() {
-    Set<Violation> violations = new LinkedHashSet<>();
+    Set<Finding> violations = new LinkedHashSet<>();
     Optional<Failure> other = Optional.empty();
     for (Verdict verdict : all) {
       if (verdict instanceof Verdict.Reject(Failure failure)) {
-        if (failure instanceof Failure.InvalidSpec(List<Violation> more)) {
+        if (failure instanceof Failure.InvalidSpec(List<Finding> more)) {
           violations.addAll(more);
         } else if (other.isEmpty()) {
           other = Optional.of(failure);

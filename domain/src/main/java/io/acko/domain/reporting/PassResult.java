@@ -1,6 +1,6 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.decision.Course;
 import io.acko.domain.ledger.Ledger;

@@ -1,5 +1,6 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.cluster.ClusterSpec;
@@ -29,7 +30,7 @@ class AcceptedSpecsTest extends AcceptedSpecsContract {
     ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
     EffectiveConfig config =
         EffectiveConfig.of(Optional.of(ConfDocument.of(read.conf())), "demo", table);
-    assertThat(Review.of(config, 0, table).findings().violations())
+    assertThat(Finding.errors(Review.of(config, 0, table).findings()))
         .as("%s%n%s", accepted, conf)
         .isEmpty();
   }

@@ -2,7 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;

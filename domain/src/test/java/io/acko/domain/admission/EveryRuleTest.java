@@ -3,9 +3,9 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Rule;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Severity;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,8 +59,8 @@ class EveryRuleTest {
             one -> {
               assertThat(one.severity()).isEqualTo(rule.severity());
               assertThat(one.path()).matches(path(rule.path()));
-              assertThat(one.message()).matches(shape(rule.wording().message()));
-              assertThat(one.fix()).matches(shape(rule.wording().fix()));
+              assertThat(one.message()).matches(shape(rule.text().message()));
+              assertThat(one.fix()).matches(shape(rule.text().fix()));
               assertThat(one.message() + one.fix()).doesNotContain("{}");
               assertThat(one.text()).doesNotContain("\n");
             });
@@ -102,8 +102,8 @@ class EveryRuleTest {
     assertThat(Rules.ALL)
         .allSatisfy(
             rule -> {
-              assertThat(rule.wording().fix()).isNotBlank();
-              assertThat(rule.wording().message()).doesNotEndWith(".");
+              assertThat(rule.text().fix()).isNotBlank();
+              assertThat(rule.text().message()).doesNotEndWith(".");
             });
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
@@ -14,7 +14,6 @@ import io.acko.domain.decision.Course;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.TemplateChoice;
@@ -50,11 +49,11 @@ class ReconcileAgreesTest {
         new AdmissionRequest(
             Operation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object, templates(example));
     Admission admission = AdmissionPolicy.judge(create);
-    List<Violation> refused =
+    List<Finding> refused =
         switch (admission) {
           case Admission.Allowed _ -> List.of();
           case Admission.Denied(var findings, _) ->
-              findings.stream().map(Finding::violation).toList();
+              findings;
         };
     ClusterResource resource = templated(example);
     assertThat(JudgedSpec.of(resource).findings())
@@ -110,7 +109,7 @@ class ReconcileAgreesTest {
   void withTheSameFindingsOnAChangeOfWhatRuns(Example example) {
     MapValue before = example.request().before().orElseThrow();
     MapValue after = example.request().after();
-    List<Violation> refused =
+    List<Finding> refused =
         switch (AdmissionPolicy.judge(
             new AdmissionRequest(
                 Operation.UPDATE,
@@ -120,12 +119,12 @@ class ReconcileAgreesTest {
                 example.request().templates()))) {
           case Admission.Allowed _ -> List.of();
           case Admission.Denied(var findings, _) ->
-              findings.stream().map(Finding::violation).toList();
+              findings;
         };
     // What both specs have broken is admission's to tolerate, and a pass's to refuse.
     ClusterResource reached = resource(after, Optional.of(before.map("spec")));
 
-    List<Violation> told =
+    List<Finding> told =
         JudgedSpec.of(reached).violations(true).stream()
             .filter(one -> one.rule().equals(example.rule()))
             .toList();

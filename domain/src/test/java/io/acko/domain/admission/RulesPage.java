@@ -58,8 +58,8 @@ final class RulesPage {
             kinds,
             rule.path(),
             severity,
-            cell(rule.wording().message()),
-            cell(rule.wording().fix()));
+            cell(rule.text().message()),
+            cell(rule.text().fix()));
   }
 
   private static String cell(String text) {

@@ -1,15 +1,14 @@
 package io.acko.domain.server;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.failure.Warning;
 import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
-import io.acko.domain.server.review.Findings;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class CompatibilityTest {
     return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of(), 0);
   }
 
-  private static Findings findings(ClusterSpec spec) {
+  private static List<Finding> findings(ClusterSpec spec) {
     return ConfigurationRules.findings(spec, NAMES);
   }
 
@@ -55,7 +54,7 @@ class CompatibilityTest {
                 storage-engine: {type: memory, data-size: 1073741824}}]}}
             """
                 .formatted(SERVICE, NETWORK, LOGGING));
-    assertThat(findings(spec)).isEqualTo(Findings.NONE);
+    assertThat(findings(spec)).isEqualTo(List.of());
     assertThat(conf(spec))
         .isEqualTo(
             """
@@ -102,9 +101,9 @@ class CompatibilityTest {
               aerospikeConfig: {%s, %s, %s, %s, security: {enable-quotas: false}}}
             """
                 .formatted(SERVICE, NETWORK, ON_DISK, LOGGING));
-    assertThat(findings(spec).violations()).isEmpty();
-    assertThat(findings(spec).warnings())
-        .extracting(Warning::path)
+    assertThat(Finding.errors(findings(spec))).isEmpty();
+    assertThat(Finding.warnings(findings(spec)))
+        .extracting(Finding::path)
         .containsExactly("spec.aerospikeConfig.security");
     assertThat(conf(spec))
         .doesNotContain("security")
@@ -131,7 +130,7 @@ class CompatibilityTest {
               aerospikeConfig: {%s, %s, %s}}
             """
                 .formatted(SERVICE, NETWORK, ON_DISK));
-    assertThat(findings(spec)).isEqualTo(Findings.NONE);
+    assertThat(findings(spec)).isEqualTo(List.of());
     assertThat(conf(spec).lines().filter(line -> line.contains("mesh-seed")))
         .containsExactly(
             "\t\tmesh-seed-address-port demo-1-0.demo.data.svc 3002",
@@ -155,7 +154,7 @@ class CompatibilityTest {
       })
   void whatSamplesLeaveOutOrPutElsewhere(String text) {
     ClusterSpec spec = spec(text);
-    assertThat(findings(spec).violations()).isEmpty();
+    assertThat(Finding.errors(findings(spec))).isEmpty();
     assertThat(ConfParser.parse(conf(spec))).isInstanceOf(ParsedConf.Read.class);
     assertThat(conf(spec)).contains("cluster-name demo", "mode mesh", "port 3000", "port 3001");
   }

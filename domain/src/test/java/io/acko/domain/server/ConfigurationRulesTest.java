@@ -1,5 +1,6 @@
 package io.acko.domain.server;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
@@ -9,7 +10,6 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.failure.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +33,8 @@ class ConfigurationRulesTest {
                     .put("racks", ListValue.of(List.of(racks).stream().map(Doc::of).toList()))
                     .build())
             .build();
-    return ConfigurationRules.findings(ClusterSpec.read(spec), NAMES).violations().stream()
-        .map(Violation::path)
+    return Finding.errors(ConfigurationRules.findings(ClusterSpec.read(spec), NAMES)).stream()
+        .map(Finding::path)
         .toList();
   }
 
@@ -87,7 +87,7 @@ class ConfigurationRulesTest {
   void racksBeyondWhatAClusterCanHaveAreNotRead() {
     ConfigurationRules rules = ConfigurationRules.of(faulty(5000), NAMES);
     assertThat(rules.reviews()).hasSize(ConfigurationRules.MOST_RACKS);
-    assertThat(rules.findings().violations()).hasSize(ConfigurationRules.MOST_RACKS);
+    assertThat(Finding.errors(rules.findings())).hasSize(ConfigurationRules.MOST_RACKS);
   }
 
   private static ClusterSpec faulty(int racks) {

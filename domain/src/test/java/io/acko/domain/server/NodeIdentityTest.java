@@ -1,5 +1,6 @@
 package io.acko.domain.server;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -45,7 +46,7 @@ class NodeIdentityTest {
                     namespaces: [{name: a, storage-engine: {type: memory}}]}}
                   """
                       .formatted(own)));
-      assertThat(ConfigurationRules.findings(spec, names).violations()).isEmpty();
+      assertThat(Finding.errors(ConfigurationRules.findings(spec, names))).isEmpty();
       assertThat(ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of(), 0))
           .contains(own.replace(":", ""))
           .doesNotContain(NodeIdentity.PLACEHOLDER);

@@ -1,5 +1,6 @@
 package io.acko.domain.server;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
@@ -8,14 +9,11 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.failure.Violation;
-import io.acko.domain.failure.Warning;
 import io.acko.domain.server.parameter.Parameter;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.ServerVersion;
 import io.acko.domain.server.parameter.Trait;
 import io.acko.domain.server.review.EffectiveConfig;
-import io.acko.domain.server.review.Findings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +33,7 @@ class TranslationTest {
     return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of(), 0);
   }
 
-  private static Findings findings(ClusterSpec spec) {
+  private static List<Finding> findings(ClusterSpec spec) {
     return ConfigurationRules.findings(spec, NAMES);
   }
 
@@ -45,8 +43,8 @@ class TranslationTest {
         spec(
             "{size: 3, aerospikeConfig: {namespaces: [{name: a, data-size: 1073741824, storage-engine: {type: memory}}]}}");
     assertThat(conf(spec)).contains("\tstorage-engine memory {\n\t\tdata-size 1073741824\n\t}");
-    assertThat(findings(spec).warnings())
-        .extracting(Warning::path)
+    assertThat(Finding.warnings(findings(spec)))
+        .extracting(Finding::path)
         .containsExactly("spec.aerospikeConfig.namespaces[0].data-size");
   }
 
@@ -56,7 +54,7 @@ class TranslationTest {
         "{size: 3, image: \"%s\", aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory}}]}}";
     assertThat(conf(spec(text.formatted("aerospike:ce-8.1.1.1")))).contains("data-size 536870912");
     assertThat(conf(spec(text.formatted("aerospike:ce-8.0.0.1")))).contains("data-size 268435456");
-    assertThat(findings(spec(text.formatted("aerospike:ce-8.1.1.1"))).warnings())
+    assertThat(Finding.warnings(findings(spec(text.formatted("aerospike:ce-8.1.1.1")))))
         .singleElement()
         .satisfies(warning -> assertThat(warning.message()).contains("smallest"));
   }
@@ -69,7 +67,7 @@ class TranslationTest {
         .contains("\tstorage-engine memory {\n\t\tfile /d/a\n\t\tfilesize 1G\n\t}");
     assertThat(conf(spec(text.formatted(false))))
         .contains("\tstorage-engine device {\n\t\tfile /d/a\n\t\tfilesize 1G\n\t}");
-    assertThat(findings(spec(text.formatted(true))).violations()).isEmpty();
+    assertThat(Finding.errors(findings(spec(text.formatted(true))))).isEmpty();
   }
 
   // What has no plain translation is refused, with the replacement.
@@ -82,7 +80,7 @@ class TranslationTest {
             {size: 3, aerospikeConfig: {namespaces: [{name: t, memory-size: 4294967296, storage-engine:
               {type: device, file: /d/t.dat, filesize: 4294967296, data-in-memory: true}}]}}
             """);
-    assertThat(findings(spec).violations())
+    assertThat(Finding.errors(findings(spec)))
         .singleElement()
         .satisfies(
             found -> {
@@ -101,8 +99,8 @@ class TranslationTest {
             {size: 3, aerospikeConfig: {service: {proto-fd-max: 1000}, logging: [{name: console, any: info}],
               namespaces: [{name: test, storage-engine: {type: memory, data-size: 1G}}]}}
             """);
-    assertThat(findings(spec).violations())
-        .extracting(Violation::text)
+    assertThat(Finding.errors(findings(spec)))
+        .extracting(Finding::text)
         .containsExactly(
             "spec.aerospikeConfig.logging[0].any: unknown config parameter name 'any' in logging > console;"
                 + " write context: any LEVEL, such as context: any info [config-unknown-name]",
@@ -121,8 +119,8 @@ class TranslationTest {
     ClusterSpec spec =
         ClusterSpec.read(MapValue.build().put("size", 2).put("aerospikeConfig", config).build());
     assertThat(conf(spec)).doesNotContain("a.b 3002").doesNotContain("info");
-    assertThat(findings(spec).warnings())
-        .extracting(Warning::path)
+    assertThat(Finding.warnings(findings(spec)))
+        .extracting(Finding::path)
         .containsExactly(
             "spec.aerospikeConfig.network.info",
             "spec.aerospikeConfig.network.heartbeat.mesh-seed-address-port");
@@ -142,7 +140,7 @@ class TranslationTest {
             """
                 .formatted(written, written.equals("3K") ? "4K" : "3K"));
     ServerConfig config = ServerConfig.of(spec, spec.racks().getFirst());
-    assertThat(findings(spec).violations()).isEmpty();
+    assertThat(Finding.errors(findings(spec))).isEmpty();
     assertThat(config.heartbeatPort()).isEqualTo(port);
     assertThat(config.servicePort()).isEqualTo(written.equals("3K") ? 4096 : 3072);
     assertThat(conf(spec)).contains("demo-0-1.demo.data.svc " + port + "\n");
@@ -180,8 +178,8 @@ class TranslationTest {
   @Test
   void withoutAConfigurationOnlyTheNamespaceIsMissing() {
     ClusterSpec spec = spec("{size: 1, image: \"aerospike:ce-8.1.1.1\"}");
-    assertThat(findings(spec).violations())
-        .extracting(Violation::path)
+    assertThat(Finding.errors(findings(spec)))
+        .extracting(Finding::path)
         .containsExactly("spec.aerospikeConfig.namespaces");
   }
 

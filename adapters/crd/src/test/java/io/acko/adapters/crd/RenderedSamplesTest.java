@@ -1,5 +1,6 @@
 package io.acko.adapters.crd;
 
+import io.acko.domain.failure.Finding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -89,7 +90,7 @@ class RenderedSamplesTest {
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
             ClusterSpec spec = whole(cluster, sample.toAbsolutePath().getParent());
-            assertThat(ConfigurationRules.findings(spec, cluster.names()).violations()).isEmpty();
+            assertThat(Finding.errors(ConfigurationRules.findings(spec, cluster.names()))).isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
               assertThat(ConfParser.parse(text))

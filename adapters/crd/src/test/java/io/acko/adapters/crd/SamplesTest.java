@@ -11,7 +11,7 @@ import io.acko.domain.admission.AdmissionPolicy;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Defaulting;
 import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;

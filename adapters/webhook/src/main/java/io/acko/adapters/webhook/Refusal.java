@@ -1,6 +1,6 @@
 package io.acko.adapters.webhook;
 
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.acko.application.admission.AdmitResource;
 import io.acko.domain.admission.Admission;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.JsonPatch;

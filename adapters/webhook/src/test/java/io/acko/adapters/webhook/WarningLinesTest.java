@@ -2,8 +2,8 @@ package io.acko.adapters.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.rule.Finding;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.acko.domain.admission.check;
 
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.admission.rule.Rule;
-import io.acko.domain.admission.rule.Severity;
+import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.document.DocumentPath;
@@ -33,28 +33,8 @@ final class ConfigurationChecks {
   private ConfigurationChecks() {}
 
   private static Rule rule(RuleText rule) {
-    return new Rule(
-        rule.id(),
-        Set.of(ResourceKind.values()),
-        rule.refuses() ? Severity.REFUSE : Severity.WARN,
-        CONFIG + "." + rule.path(),
-        rule.wording(),
-        subject -> spots(rule.id(), subject));
-  }
-
-  private static Stream<Spot> spots(String rule, Subject subject) {
-    return Stream.concat(
-        subject.said().violations().stream()
-            .filter(one -> one.rule().equals(rule))
-            .map(one -> spot(subject, one.path(), one.message(), one.fix())),
-        subject.said().warnings().stream()
-            .filter(one -> one.rule().equals(rule))
-            .map(one -> spot(subject, one.path(), one.message(), one.fix())));
-  }
-
-  private static Spot spot(Subject subject, String path, String message, String fix) {
-    Value value = DocumentPath.parse(path).in(subject.effective()).orElse(NullValue.NULL);
-    return Spot.told(path, value, message, fix);
+    RuleText text = new RuleText(rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
+return Rule.selecting(text, Subject::said).ofBothKinds();
   }
 
   private static Stream<Spot> notAMap(Subject subject) {

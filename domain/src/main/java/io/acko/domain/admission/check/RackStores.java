@@ -1,5 +1,6 @@
 package io.acko.domain.admission.check;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.cluster.VolumeSource;
@@ -78,7 +79,7 @@ record RackStores(Subject subject, int rack, Stanza root, List<Volume> volumes) 
 
   /** Whether a server could ever run with a value: one that was always wrong may be mended. */
   boolean couldRun(Entry entry) {
-    return subject.said().violations().stream()
+    return Finding.errors(subject.said()).stream()
         .noneMatch(one -> one.path().equals(path(entry.path())));
   }
 

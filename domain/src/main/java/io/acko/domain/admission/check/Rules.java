@@ -1,6 +1,6 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Subject;
 import java.util.List;

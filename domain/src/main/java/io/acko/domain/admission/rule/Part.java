@@ -77,7 +77,7 @@ public record Part(String path, Value value) {
 
   /** Reports this value as invalid, with only the given message arguments. */
   public Spot spotWith(Object... arguments) {
-    return new Spot(path, spot().value(), missing(arguments).words(), Optional.empty());
+    return new Spot(path, spot().value(), missing(arguments).words());
   }
 
   /** A rule is broken because something is missing here; its sentences have only these words. */

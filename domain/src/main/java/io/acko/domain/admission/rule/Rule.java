@@ -1,6 +1,10 @@
 package io.acko.domain.admission.rule;
 
-import io.acko.domain.failure.Wording;
+import io.acko.domain.failure.RuleText;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.document.DocumentPath;
+import io.acko.domain.document.NullValue;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -8,75 +12,88 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One thing that must hold.
+ * A validation rule.
  *
- * @param id in kebab case, never changed: people search for it
- * @param kinds the kinds of resource that it judges
- * @param path where it looks, with {@code *} for what varies
- * @param wording what is wrong and what to write instead
- * @param check total: it answers for any document, and with nothing where the shape is another
- *     rule's to judge
+ * @param kinds the kinds of resource that it applies to
+ * @param check accepts any document; reports nothing for a malformed one that another rule rejects
  */
 public record Rule(
-    String id,
-    Set<ResourceKind> kinds,
-    Severity severity,
-    String path,
-    Wording wording,
-    Function<Subject, Stream<Spot>> check) {
+    RuleText text, Set<ResourceKind> kinds, Function<Subject, Stream<Finding>> check) {
 
   public Rule {
     kinds = Set.copyOf(kinds);
   }
 
-  /** A rule of clusters that refuses. */
+  /** Creates a rule for clusters with severity {@link Severity#REFUSE}. */
   public static Rule refusing(
       String id, String path, String message, String fix, Function<Subject, Stream<Spot>> check) {
-    return ofClusters(id, Severity.REFUSE, path, message, fix, check);
+    return ofClusters(RuleText.refusing(id, path, message, fix), check);
   }
 
-  /** A rule of clusters that refuses what is new, and tells of what is there already. */
+  /** Creates a rule for clusters with severity {@link Severity#REFUSE_NEW}. */
   public static Rule refusingNew(
       String id, String path, String message, String fix, Function<Subject, Stream<Spot>> check) {
-    return ofClusters(id, Severity.REFUSE_NEW, path, message, fix, check);
+    return ofClusters(new RuleText(id, Severity.REFUSE_NEW, path, message, fix), check);
   }
 
-  /** A rule of clusters that tells. */
+  /** Creates a rule for clusters with severity {@link Severity#WARN}. */
   public static Rule telling(
       String id, String path, String message, String fix, Function<Subject, Stream<Spot>> check) {
-    return ofClusters(id, Severity.WARN, path, message, fix, check);
+    return ofClusters(RuleText.telling(id, path, message, fix), check);
   }
 
-  private static Rule ofClusters(
-      String id,
-      Severity severity,
-      String path,
-      String message,
-      String fix,
-      Function<Subject, Stream<Spot>> check) {
+  /** Creates a rule for clusters that selects its findings, by id, from another validator's. */
+  public static Rule selecting(RuleText text, Function<Subject, List<Finding>> validator) {
     return new Rule(
-        id, EnumSet.of(ResourceKind.CLUSTER), severity, path, new Wording(message, fix), check);
+        text,
+        Set.of(ResourceKind.CLUSTER),
+        subject ->
+            validator.apply(subject).stream()
+                .filter(finding -> finding.rule().equals(text.id()))
+                .map(finding -> finding.withValue(valueAt(finding.path(), subject))));
   }
 
-  /** The same rule for templates and for the overrides of clusters. */
+  private static String valueAt(String path, Subject subject) {
+    return Spot.of(path, DocumentPath.parse(path).in(subject.effective()).orElse(NullValue.NULL))
+        .value();
+  }
+
+  private static Rule ofClusters(RuleText text, Function<Subject, Stream<Spot>> check) {
+    return new Rule(
+        text,
+        Set.of(ResourceKind.CLUSTER),
+        subject ->
+            check
+                .apply(subject)
+                .map(spot -> text.finding(spot.path(), spot.words().toArray()).withValue(spot.value())));
+  }
+
+  /** Returns this rule for both clusters and templates. */
   public Rule ofBothKinds() {
-    return new Rule(id, EnumSet.allOf(ResourceKind.class), severity, path, wording, check);
+    return new Rule(text, EnumSet.allOf(ResourceKind.class), check);
   }
 
-  /** The same rule for templates only. */
+  /** Returns this rule for templates only. */
   public Rule ofTemplates() {
-    return new Rule(id, EnumSet.of(ResourceKind.TEMPLATE), severity, path, wording, check);
+    return new Rule(text, Set.of(ResourceKind.TEMPLATE), check);
   }
 
-  /** What it says of a subject, in the order of the document. */
+  public String id() {
+    return text.id();
+  }
+
+  public Severity severity() {
+    return text.severity();
+  }
+
+  public String path() {
+    return text.path();
+  }
+
+  /** Validates a subject and returns the findings in document order. */
   public List<Finding> findings(Subject subject) {
     return kinds.contains(subject.kind())
-        ? check.apply(subject).map(spot -> subject.attributed(finding(spot))).toList()
+        ? check.apply(subject).map(subject::attributed).toList()
         : List.of();
-  }
-
-  private Finding finding(Spot spot) {
-    Wording told = spot.told().orElseGet(() -> wording.with(spot.words()));
-    return new Finding(id, severity, spot.path(), spot.value(), told.message(), told.fix());
   }
 }

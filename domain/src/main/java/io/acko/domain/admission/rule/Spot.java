@@ -2,7 +2,6 @@ package io.acko.domain.admission.rule;
 
 import io.acko.domain.document.Json;
 import io.acko.domain.document.Value;
-import io.acko.domain.failure.Wording;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,9 +12,8 @@ import java.util.Optional;
  *
  * @param value the offending value as a person would write it; empty if something is missing
  * @param words what goes into the rule's sentences, in their order
- * @param told the sentences, if another list has filled them already
  */
-public record Spot(String path, String value, List<String> words, Optional<Wording> told) {
+public record Spot(String path, String value, List<String> words) {
   public Spot {
     words = List.copyOf(words);
   }
@@ -25,18 +23,15 @@ public record Spot(String path, String value, List<String> words, Optional<Wordi
     String text = value.asText().orElseGet(() -> Json.print(value));
     List<String> words = new ArrayList<>(List.of(text));
     words.addAll(texts(more));
-    return new Spot(path, text, words, Optional.empty());
+    return new Spot(path, text, words);
   }
 
   /** Nothing where something must be. */
   public static Spot missing(String path, Object... words) {
-    return new Spot(path, "", texts(words), Optional.empty());
+    return new Spot(path, "", texts(words));
   }
 
-  /** What another list of rules says. */
-  public static Spot told(String path, Value value, String message, String fix) {
-    return new Spot(path, of(path, value).value, List.of(), Optional.of(new Wording(message, fix)));
-  }
+  
 
   private static List<String> texts(Object... words) {
     return Arrays.stream(words).map(String::valueOf).toList();

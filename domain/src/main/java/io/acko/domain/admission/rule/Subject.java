@@ -1,12 +1,13 @@
 package io.acko.domain.admission.rule;
 
+import java.util.List;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.server.ConfigurationRules;
-import io.acko.domain.server.review.Findings;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ public record Subject(
     ObjectNames names,
     Reading<Optional<MapValue>> template,
     ConfigurationRules configuration,
-    Findings said,
+    List<Finding> said,
     Optional<Subject> before) {
 
   /** The same as what replaces another state. */
@@ -88,7 +89,7 @@ public record Subject(
   Finding attributed(Finding finding) {
     DocumentPath path = DocumentPath.parse(finding.path());
     boolean foreign = path.in(object).isEmpty() && path.in(effective).isPresent();
-    return foreign ? finding.from(origin()) : finding;
+    return foreign ? finding.withNote("the value comes from " + origin()) : finding;
   }
 
   private String origin() {

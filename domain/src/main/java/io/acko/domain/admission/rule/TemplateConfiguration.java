@@ -1,5 +1,7 @@
 package io.acko.domain.admission.rule;
 
+import java.util.List;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
@@ -7,7 +9,6 @@ import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.server.ConfigurationRules;
-import io.acko.domain.server.review.Findings;
 
 /**
  * What is to be said of a template's piece of server configuration: what would be said of a cluster
@@ -20,21 +21,18 @@ final class TemplateConfiguration {
 
   private TemplateConfiguration() {}
 
-  static Findings findings(MapValue template) {
+  static List<Finding> findings(MapValue template) {
     MapValue config = template.map("aerospikeConfig");
     if (config.isEmpty()) {
-      return Findings.NONE;
+      return List.of();
     }
     MapValue spec =
         MapValue.build()
             .put("image", template.text("image").orElse(""))
             .put("aerospikeConfig", cluster(config))
             .build();
-    Findings all = ConfigurationRules.findings(ClusterSpec.read(spec), NAMES);
-    return new Findings(
-            all.violations().stream().filter(one -> isTemplates(one.path(), config)).toList(),
-            all.warnings().stream().filter(one -> isTemplates(one.path(), config)).toList())
-        .at(TemplateConfiguration::own);
+    return ConfigurationRules.findings(ClusterSpec.read(spec), NAMES).stream()
+.filter(finding -> isTemplates(finding.path(), config)).map(finding -> finding.withPath(own(finding.path()))).toList();
   }
 
   private static MapValue cluster(MapValue config) {

@@ -1,5 +1,6 @@
 package io.acko.domain.concern.configuration;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
@@ -8,7 +9,6 @@ import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
 import io.acko.domain.manifest.ConfigMapManifest;
@@ -30,7 +30,7 @@ public final class ConfigurationPolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
     JudgedSpec judged = situation.judged();
-    List<Violation> violations = judged.violations(isRunning(situation));
+    List<Finding> violations = judged.violations(isRunning(situation));
     if (!violations.isEmpty()) {
       return Verdict.reject(violations);
     }

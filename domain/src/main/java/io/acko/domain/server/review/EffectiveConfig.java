@@ -1,5 +1,7 @@
 package io.acko.domain.server.review;
 
+import java.util.ArrayList;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.Value;
@@ -17,22 +19,26 @@ import java.util.function.UnaryOperator;
  *
  * @param findings what was translated or left out, as warnings
  */
-public record EffectiveConfig(MapValue document, Findings findings) {
+public record EffectiveConfig(MapValue document, List<Finding> findings) {
   private static final List<String> ENDPOINTS = List.of("service", "fabric", "heartbeat");
   private static final List<Integer> PORTS = List.of(3000, 3001, 3002);
   private static final List<String> SEEDS =
       List.of("mesh-seed-address-port", "tls-mesh-seed-address-port");
 
-  /** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
+  public EffectiveConfig {
+findings = List.copyOf(findings);
+}
+
+/** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
   public static EffectiveConfig of(
       Optional<MapValue> written, String clusterName, ParameterTable table) {
-    FindingsDraft findings = new FindingsDraft();
+    List<Finding> findings = new ArrayList<>();
     MapValue document = written.orElseGet(EffectiveConfig::minimum);
     document = withoutSecurity(document, findings);
     document = withService(document, clusterName);
     document = withNetwork(document, findings);
     document = new NamespaceTranslation(table, findings).translate(document);
-    return new EffectiveConfig(document, findings.done());
+    return new EffectiveConfig(document, findings);
   }
 
   private static MapValue minimum() {
@@ -42,11 +48,11 @@ public record EffectiveConfig(MapValue document, Findings findings) {
         .build();
   }
 
-  private static MapValue withoutSecurity(MapValue document, FindingsDraft findings) {
+  private static MapValue withoutSecurity(MapValue document, List<Finding> findings) {
     if (document.get("security").isEmpty()) {
       return document;
     }
-    findings.tell(TranslationRules.SECURITY, "security");
+    findings.add(TranslationRules.SECURITY.finding( "security"));
     return document.without("security");
   }
 
@@ -55,14 +61,14 @@ public record EffectiveConfig(MapValue document, Findings findings) {
         document, "service", section -> or(section, "cluster-name", Value.of(clusterName)));
   }
 
-  private static MapValue withNetwork(MapValue document, FindingsDraft findings) {
+  private static MapValue withNetwork(MapValue document, List<Finding> findings) {
     return defaulted(document, "network", network -> network(network, findings));
   }
 
-  private static MapValue network(MapValue given, FindingsDraft findings) {
+  private static MapValue network(MapValue given, List<Finding> findings) {
     MapValue network = given;
     if (network.get("info").isPresent()) {
-      findings.tell(TranslationRules.INFO, "network.info");
+      findings.add(TranslationRules.INFO.finding( "network.info"));
       network = network.without("info");
     }
     for (int i = 0; i < ENDPOINTS.size(); i++) {
@@ -75,11 +81,11 @@ public record EffectiveConfig(MapValue document, Findings findings) {
         heartbeat -> withoutSeeds(or(heartbeat, "mode", Value.of("mesh")), findings));
   }
 
-  private static MapValue withoutSeeds(MapValue given, FindingsDraft findings) {
+  private static MapValue withoutSeeds(MapValue given, List<Finding> findings) {
     MapValue heartbeat = given;
     for (String seeds : SEEDS) {
       if (heartbeat.get(seeds).isPresent()) {
-        findings.tell(TranslationRules.SEEDS, "network.heartbeat." + seeds);
+        findings.add(TranslationRules.SEEDS.finding( "network.heartbeat." + seeds));
         heartbeat = heartbeat.without(seeds);
       }
     }

@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -21,9 +22,9 @@ final class EntryReader {
   private static final int SHOWN = 100;
 
   private final ParameterTable table;
-  private final FindingsDraft findings;
+  private final List<Finding> findings;
 
-  EntryReader(ParameterTable table, FindingsDraft findings) {
+  EntryReader(ParameterTable table, List<Finding> findings) {
     this.table = table;
     this.findings = findings;
   }
@@ -31,20 +32,19 @@ final class EntryReader {
   /** The entries that can stand in the file; what can not is left out and told. */
   List<Entry> read(Place place, String path, Parameter parameter, Value value) {
     if (parameter.isEnterpriseOnly()) {
-      findings.tell(FormRules.ENTERPRISE_PARAMETER, path, parameter.name());
+      findings.add(FormRules.ENTERPRISE_PARAMETER.finding( path, parameter.name()));
       return List.of();
     }
     if (!table.knows(parameter.since())) {
-      findings.tell(
-          FormRules.NOT_YET_KNOWN,
+      findings.add(FormRules.NOT_YET_KNOWN.finding(
           path,
           parameter.name(),
           table.version().text(),
-          parameter.since().orElseThrow().text());
+          parameter.since().orElseThrow().text()));
       return List.of();
     }
     if (parameter.is(Trait.DEPRECATED)) {
-      findings.tell(FormRules.DEPRECATED, path, parameter.name());
+      findings.add(FormRules.DEPRECATED.finding( path, parameter.name()));
     }
     return values(place, path, parameter, value);
   }
@@ -54,11 +54,10 @@ final class EntryReader {
       return one(place, path, parameter, value);
     }
     if (!parameter.isRepeatable() && items.size() > 1) {
-      findings.tell(FormRules.REPEATED_VALUE, path, items.size(), parameter.name());
+      findings.add(FormRules.REPEATED_VALUE.finding( path, items.size(), parameter.name()));
     }
     if (items.size() > parameter.most() && parameter.isRepeatable()) {
-      findings.tell(
-          FormRules.TOO_MANY_VALUES, path, items.size(), parameter.most(), parameter.most());
+      findings.add(FormRules.TOO_MANY_VALUES.finding( path, items.size(), parameter.most(), parameter.most()));
     }
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
@@ -76,7 +75,7 @@ final class EntryReader {
         yield unquoted ? List.of() : text(place, path, parameter, String.valueOf(flag));
       }
       case MapValue _, ListValue _ -> {
-        findings.tell(FormRules.NO_SINGLE_VALUE, path, parameter.name(), parameter.form().advice());
+        findings.add(FormRules.NO_SINGLE_VALUE.finding( path, parameter.name(), parameter.form().advice()));
         yield List.of();
       }
       case NullValue _ -> List.of();
@@ -87,14 +86,14 @@ final class EntryReader {
   private boolean unquoted(String path, Parameter parameter, boolean flag) {
     boolean off = !flag && parameter.form() instanceof Choice(var values) && values.contains("off");
     if (off) {
-      findings.tell(FormRules.BARE_OFF, path, parameter.name());
+      findings.add(FormRules.BARE_OFF.finding( path, parameter.name()));
     }
     return off;
   }
 
   private List<Entry> text(Place place, String path, Parameter parameter, String text) {
     if (!Words.staysInLine(text)) {
-      findings.tell(FormRules.VALUE_BREAKS_LINE, path, printable(text));
+      findings.add(FormRules.VALUE_BREAKS_LINE.finding( path, printable(text)));
       return List.of();
     }
     List<String> words = Words.of(text);
@@ -104,15 +103,14 @@ final class EntryReader {
         .or(() -> any(parameter, words))
         .ifPresent(
             fault ->
-                findings.tell(
-                    FormRules.VALUE_REFUSED,
+                findings.add(FormRules.VALUE_REFUSED.finding(
                     path,
                     parameter.name(),
                     shortened(fault),
-                    parameter.form().advice(words)));
+                    parameter.form().advice(words))));
     int length = Words.length(place.depth(), parameter.name(), words);
     if (length > Words.LONGEST_LINE) {
-      findings.tell(FormRules.LINE_TOO_LONG, path, length, Words.LONGEST_LINE);
+      findings.add(FormRules.LINE_TOO_LONG.finding( path, length, Words.LONGEST_LINE));
       return List.of();
     }
     return words.size() > Words.MOST_VALUES

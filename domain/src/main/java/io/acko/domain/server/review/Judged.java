@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.server.parameter.ParameterTable;
 import java.util.ArrayList;
@@ -7,7 +8,7 @@ import java.util.List;
 
 /** What the rules about several values at once look at, and where they say what they find. */
 record Judged(
-    MapValue document, Stanza root, int size, ParameterTable table, FindingsDraft findings) {
+    MapValue document, Stanza root, int size, ParameterTable table, List<Finding> findings) {
 
   List<Stanza> namespaces() {
     return root.stanzas("namespace");

@@ -1,5 +1,7 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.RuleText;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -22,9 +24,9 @@ final class NamespaceTranslation {
   private static final String IN_MEMORY = "data-in-memory";
 
   private final ParameterTable table;
-  private final FindingsDraft findings;
+  private final List<Finding> findings;
 
-  NamespaceTranslation(ParameterTable table, FindingsDraft findings) {
+  NamespaceTranslation(ParameterTable table, List<Finding> findings) {
     this.table = table;
     this.findings = findings;
   }
@@ -65,7 +67,7 @@ final class NamespaceTranslation {
     if (devices.isEmpty() || engine.get(StorageEngine.DEVICE).isPresent()) {
       return engine;
     }
-    findings.tell(TranslationRules.DEVICES, here + ".devices");
+    findings.add(TranslationRules.DEVICES.finding( here + ".devices"));
     return engine.without("devices").with(StorageEngine.DEVICE, devices.get());
   }
 
@@ -74,9 +76,8 @@ final class NamespaceTranslation {
     if (asked.isEmpty() || !(asked.get() instanceof BooleanValue(boolean inMemory))) {
       return engine;
     }
-    findings.tell(
-        inMemory ? TranslationRules.IN_MEMORY : TranslationRules.NOT_IN_MEMORY,
-        here + "." + IN_MEMORY);
+    RuleText rule = inMemory ? TranslationRules.IN_MEMORY : TranslationRules.NOT_IN_MEMORY;
+findings.add(rule.finding(here + "." + IN_MEMORY));
     MapValue rest = engine.without(IN_MEMORY);
     return inMemory ? rest.with("type", Value.of(StorageEngine.MEMORY)) : rest;
   }
@@ -90,15 +91,14 @@ final class NamespaceTranslation {
             && engine.get(DATA_SIZE).isEmpty();
     String moved = path + "." + StorageEngine.SECTION + "." + DATA_SIZE;
     if (misplaced.isPresent()) {
-      findings.tell(
-          needs ? TranslationRules.DATA_SIZE_MOVED : TranslationRules.DATA_SIZE_LEFT_OUT,
-          path + "." + DATA_SIZE);
+      RuleText rule = needs ? TranslationRules.DATA_SIZE_MOVED : TranslationRules.DATA_SIZE_LEFT_OUT;
+findings.add(rule.finding(path + "." + DATA_SIZE));
     }
     if (!needs) {
       return engine;
     }
     if (misplaced.isEmpty()) {
-      findings.tell(TranslationRules.DATA_SIZE_SMALLEST, moved, smallest());
+      findings.add(TranslationRules.DATA_SIZE_SMALLEST.finding( moved, smallest()));
     }
     return engine.with(DATA_SIZE, misplaced.orElseGet(() -> Value.of(smallest())));
   }

@@ -1,5 +1,7 @@
 package io.acko.domain.server.review;
 
+import java.util.ArrayList;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.RuleText;
 import io.acko.domain.server.conf.Conf;
 import io.acko.domain.server.parameter.ParameterTable;
@@ -11,7 +13,11 @@ import java.util.stream.Stream;
  *
  * @param stanza the whole file as the table knows it; what could not stand in it is left out
  */
-public record Review(Stanza stanza, Findings findings) {
+public record Review(Stanza stanza, List<Finding> findings) {
+public Review {
+findings = List.copyOf(findings);
+}
+
 
   /** Everything that may be said of a configuration. */
   public static final List<RuleText> RULES =
@@ -25,17 +31,17 @@ public record Review(Stanza stanza, Findings findings) {
    * @param size the pods of the cluster, 0 if it is not known
    */
   public static Review of(EffectiveConfig config, int size, ParameterTable table) {
-    FindingsDraft draft = new FindingsDraft();
+    List<Finding> draft = new ArrayList<>();
     Stanza root = new StanzaReader(table, draft).read(config.document());
     Judged judged = new Judged(config.document(), root, size, table, draft);
     new NodeRules(judged).judge();
     new NamespaceRules(judged).judge();
-    return new Review(root, config.findings().and(draft.done()));
+    return new Review(root, Stream.concat(config.findings().stream(), draft.stream()).distinct().toList());
   }
 
   /** The tree of the file that a configuration makes, judged or not. */
   public static Conf conf(EffectiveConfig config, ParameterTable table) {
-    return new StanzaReader(table, new FindingsDraft()).read(config.document()).conf();
+    return new StanzaReader(table, new ArrayList<>()).read(config.document()).conf();
   }
 
   /** The tree of the file, without what only the operator adds. */

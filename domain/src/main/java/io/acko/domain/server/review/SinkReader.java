@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -15,9 +16,9 @@ final class SinkReader {
 
   private final StanzaReader reader;
   private final ParameterTable table;
-  private final FindingsDraft findings;
+  private final List<Finding> findings;
 
-  SinkReader(StanzaReader reader, ParameterTable table, FindingsDraft findings) {
+  SinkReader(StanzaReader reader, ParameterTable table, List<Finding> findings) {
     this.reader = reader;
     this.table = table;
     this.findings = findings;
@@ -25,7 +26,7 @@ final class SinkReader {
 
   List<Stanza> read(Place place, String path, Section logging, Value value) {
     if (!(value instanceof ListValue(List<Value> items))) {
-      findings.tell(FormRules.NO_SINKS, path);
+      findings.add(FormRules.NO_SINKS.finding( path));
       return List.of();
     }
     Place inside = place.inside(logging.inside(), path);
@@ -39,12 +40,11 @@ final class SinkReader {
   private List<Stanza> sink(Place place, String path, MapValue sink) {
     String name = sink.text("name").orElse("");
     if (!Words.isWord(name) || Words.bytes(name) > LONGEST_PATH) {
-      findings.tell(
-          FormRules.SINK_NAME,
+      findings.add(FormRules.SINK_NAME.finding(
           path + ".name",
           name.isEmpty()
               ? "the sink has no name"
-              : "'" + EntryReader.printable(name) + "' is no name of a sink");
+              : "'" + EntryReader.printable(name) + "' is no name of a sink"));
       return List.of();
     }
     String kind =

@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.Value;
@@ -20,12 +21,12 @@ import java.util.Optional;
  */
 final class StanzaReader {
   private final ParameterTable table;
-  private final FindingsDraft findings;
+  private final List<Finding> findings;
   private final EntryReader entries;
   private final SectionReader sections;
   private final UnknownNames unknown;
 
-  StanzaReader(ParameterTable table, FindingsDraft findings) {
+  StanzaReader(ParameterTable table, List<Finding> findings) {
     this.table = table;
     this.findings = findings;
     this.entries = new EntryReader(table, findings);
@@ -48,7 +49,7 @@ final class StanzaReader {
     List<String> words = Words.of(key);
     if (!Words.staysInLine(key) || words.isEmpty()) {
       String printable = EntryReader.printable(key);
-      findings.tell(FormRules.NAME_BREAKS_LINE, place.path(printable), printable);
+      findings.add(FormRules.NAME_BREAKS_LINE.finding( place.path(printable), printable));
       return List.of();
     }
     if (value instanceof NullValue) {
@@ -64,13 +65,12 @@ final class StanzaReader {
       case Lookup.Found(var parameter) when label.isEmpty() ->
           entries.read(place, path, parameter, value);
       case Lookup.Found(var parameter) -> {
-        findings.tell(
-            FormRules.UNKNOWN_NAME, path, key, place.words(), "write " + parameter.name());
+        findings.add(FormRules.UNKNOWN_NAME.finding( path, key, place.words(), "write " + parameter.name()));
         yield List.of();
       }
       case Lookup.Block(Section section) -> sections.read(place, path, section, label, value);
       case Lookup.Removed(var obsolete) -> {
-        findings.tell(FormRules.OBSOLETE_NAME, path, key, obsolete.hint());
+        findings.add(FormRules.OBSOLETE_NAME.finding( path, key, obsolete.hint()));
         yield List.of();
       }
       case Lookup.Unknown(var similar, var elsewhere) -> {

@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.parameter.LogLevel;
 import io.acko.domain.server.parameter.ParameterTable;
 import java.util.List;
@@ -11,9 +12,9 @@ final class UnknownNames {
   private static final Pattern CAMEL_CASE = Pattern.compile("[a-z][A-Za-z]+");
 
   private final ParameterTable table;
-  private final FindingsDraft findings;
+  private final List<Finding> findings;
 
-  UnknownNames(ParameterTable table, FindingsDraft findings) {
+  UnknownNames(ParameterTable table, List<Finding> findings) {
     this.table = table;
     this.findings = findings;
   }
@@ -31,7 +32,7 @@ final class UnknownNames {
     } else if (place.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
       fix = "remove it, or move it beside aerospikeConfig if it is a field of the cluster";
     }
-    findings.tell(FormRules.UNKNOWN_NAME, place.path(key), key, place.words(), fix);
+    findings.add(FormRules.UNKNOWN_NAME.finding( place.path(key), key, place.words(), fix));
   }
 
   private boolean isLoggingContext(Place place, String key) {

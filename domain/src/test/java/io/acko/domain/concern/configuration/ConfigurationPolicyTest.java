@@ -1,5 +1,6 @@
 package io.acko.domain.concern.configuration;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -102,10 +103,9 @@ class ConfigurationPolicyTest {
     }
     String message =
         new io.acko.domain.failure.Failure.InvalidSpec(
-                ConfigurationRules.findings(
+                Finding.errors(ConfigurationRules.findings(
                         withConfig(Clusters.config().with("service", service.build())),
-                        new ObjectNames(Clusters.KEY))
-                    .violations())
+                        new ObjectNames(Clusters.KEY))))
             .message();
     assertThat(message).hasSizeLessThan(10_000).endsWith("and 5980 more");
   }

@@ -1,10 +1,10 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.parameter.ServerVersion;
 import java.util.List;
@@ -19,10 +19,10 @@ class CommunityLimitsTest {
   void twoNamespacesAreFineAThirdOrATwinIsNot() {
     assertThat(Reviews.violations(namespaces("a", "b"))).isEmpty();
     assertThat(Reviews.violations(namespaces("a", "b", "c")))
-        .extracting(Violation::message)
+        .extracting(Finding::message)
         .containsExactly("has 3 namespaces, Community Edition allows 2");
     assertThat(Reviews.violations(namespaces("a", "a")))
-        .extracting(Violation::message)
+        .extracting(Finding::message)
         .containsExactly("{a} duplicate namespace");
   }
 
@@ -43,7 +43,7 @@ class CommunityLimitsTest {
         Placed.BASE.overlaidBy(
             Doc.of("{namespaces: [{name: a, %s}, {name: b, %s}]}".formatted(engine, engine)));
     assertThat(Reviews.violations(config))
-        .extracting(Violation::path)
+        .extracting(Finding::path)
         .containsExactly("namespaces[1].storage-engine.file");
   }
 
@@ -63,7 +63,7 @@ class CommunityLimitsTest {
     String engine = "storage-engine: {type: memory, data-size: " + size + "}";
     String one = "{name: n%d, replication-factor: " + factor + ", " + engine + "}";
     String all = one.formatted(0) + (namespaces == 2 ? ", " + one.formatted(1) : "");
-    List<Violation> found =
+    List<Finding> found =
         Reviews.violations(Placed.BASE.overlaidBy(Doc.of("{namespaces: [" + all + "]}")));
     assertThat(found.isEmpty()).as("%s", found).isEqualTo(fits);
   }
@@ -81,14 +81,14 @@ class CommunityLimitsTest {
   @Test
   void aSizeThatIsNotKnownContradictsNothing() {
     MapValue config = Placed.BASE.overlaidBy(Doc.of("{service: {min-cluster-size: 4}}"));
-    assertThat(Reviews.of(config, 0, ServerVersion.NEWEST).findings().violations()).isEmpty();
+    assertThat(Finding.errors(Reviews.of(config, 0, ServerVersion.NEWEST).findings())).isEmpty();
   }
 
   @Test
   void whatCameWithALaterPatchIsRefusedForAnOlderServer() {
     MapValue config = Placed.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
     ServerVersion older = ServerVersion.ofImage("aerospike:ce-8.1.1.1");
-    assertThat(Reviews.of(config, 3, older).findings().violations())
+    assertThat(Finding.errors(Reviews.of(config, 3, older).findings()))
         .singleElement()
         .satisfies(
             found -> {
@@ -117,7 +117,7 @@ class CommunityLimitsTest {
   void aValueOrNameThatWouldLeaveItsLineIsRefusedAndNotWritten(String hostile) {
     MapValue value = Doc.of("{service: {cluster-name: \"" + hostile + "\"}}");
     Review review = Reviews.of(Placed.BASE.overlaidBy(value));
-    assertThat(review.findings().violations())
+    assertThat(Finding.errors(review.findings()))
         .first()
         .satisfies(
             found -> {

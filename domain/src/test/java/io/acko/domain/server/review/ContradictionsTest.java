@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +123,7 @@ class ContradictionsTest {
   }
 
   private static void told(MapValue config, String path, String message) {
-    List<Violation> found = Reviews.violations(config);
+    List<Finding> found = Reviews.violations(config);
     assertThat(found)
         .as("%s", found)
         .anyMatch(one -> one.path().equals(path) && one.message().contains(message));

@@ -1,9 +1,9 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.document.Value;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
@@ -39,7 +39,7 @@ class EveryRowReviewTest {
     for (String value : row.accepted()) {
       Placed placed = Placed.of(row.context(), row.name(), Value.of(value));
       Review review = Reviews.of(placed.config());
-      assertThat(review.findings().violations())
+      assertThat(Finding.errors(review.findings()))
           .as(value)
           .noneMatch(found -> isOfTheValue(found, placed, row));
       assertThat(review.conf().text()).contains("\t" + row.name() + " " + value + "\n");
@@ -53,7 +53,7 @@ class EveryRowReviewTest {
   void refusedValuesAreToldWithValueAndFix(RawRow row) {
     for (String value : row.refused()) {
       Placed placed = Placed.of(row.context(), row.name(), Value.of(value));
-      List<Violation> violations = Reviews.violations(placed.config());
+      List<Finding> violations = Reviews.violations(placed.config());
       assertThat(violations).as(value).anyMatch(found -> isOfTheValue(found, placed, row));
       assertThat(violations)
           .filteredOn(found -> isOfTheValue(found, placed, row))
@@ -92,7 +92,7 @@ class EveryRowReviewTest {
                     && found.fix().contains(row.cells().get(1)));
   }
 
-  private static boolean isOfTheValue(Violation found, Placed placed, RawRow row) {
+  private static boolean isOfTheValue(Finding found, Placed placed, RawRow row) {
     return found.path().equals(placed.path())
         && (found.message().startsWith(row.name() + " ")
             || found.message().contains("config parameter"));

@@ -1,5 +1,6 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
@@ -75,7 +76,7 @@ class GrammarTest {
 
   private static void contains(MapValue config, String lines) {
     Review review = Reviews.of(config);
-    assertThat(review.findings().violations()).isEmpty();
+    assertThat(Finding.errors(review.findings())).isEmpty();
     assertThat(review.conf().text()).contains(lines.replace("\\n", "\n").replace("\\t", "\t"));
   }
 
@@ -93,7 +94,7 @@ class GrammarTest {
         Doc.of(
             "{namespaces: [{name: a, index-type: {type: flash, mount: [/m, /n]}, storage-engine: memory}]}");
     Review review = Review.of(EffectiveConfig.of(Optional.of(config), "demo", table), 1, table);
-    assertThat(review.findings().violations()).isEmpty();
+    assertThat(Finding.errors(review.findings())).isEmpty();
     assertThat(review.conf().text())
         .contains("\tindex-type flash {\n\t\tmount /m\n\t\tmount /n\n\t}\n");
   }
@@ -154,7 +155,7 @@ class GrammarTest {
     String other = String.join(", ", logging, namespaces, service.formatted(threads, many));
     for (String written : List.of(one + ", mod-lua: {}", "mod-lua: {}, " + other)) {
       Review review = Reviews.of(Doc.of("{" + written + "}"));
-      assertThat(review.findings().violations()).isEmpty();
+      assertThat(Finding.errors(review.findings())).isEmpty();
       assertThat(review.conf().text()).isEqualTo(text);
     }
   }

@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.parameter.ServerVersion;
 import java.util.List;
@@ -55,7 +55,7 @@ class OddNamesTest {
         "{set/default-ttl: 0} | set/default-ttl | remove it",
       })
   void aNamespaceHasOneStorageEngineUnderItsOwnName(String change, String path, String fix) {
-    List<Violation> found = Reviews.violations(namespace(change));
+    List<Finding> found = Reviews.violations(namespace(change));
     assertThat(found)
         .singleElement()
         .satisfies(one -> assertThat(one.path()).isEqualTo("namespaces[0]." + path))
@@ -72,7 +72,7 @@ class OddNamesTest {
                 Doc.of("{name: a, storage-engine memory: {file: /d/a, filesize: 1G}}"),
                 Doc.of("{name: b, storage-engine device: {device: /dev/b}}")));
     Review review = Reviews.of(config);
-    assertThat(review.findings().violations()).isEmpty();
+    assertThat(Finding.errors(review.findings())).isEmpty();
     assertThat(review.conf().text())
         .contains("\tstorage-engine memory {\n\t\tfile /d/a\n\t\tfilesize 1G\n\t}\n")
         .contains("\tstorage-engine device {\n\t\tdevice /dev/b\n\t}\n");
@@ -104,11 +104,10 @@ class OddNamesTest {
   }
 
   private static List<String> fixes(MapValue config, String version) {
-    return Reviews.of(config, 3, ServerVersion.parse(version).orElseThrow())
-        .findings()
-        .violations()
+    return Finding.errors(Reviews.of(config, 3, ServerVersion.parse(version).orElseThrow())
+        .findings())
         .stream()
-        .map(Violation::fix)
+        .map(Finding::fix)
         .toList();
   }
 

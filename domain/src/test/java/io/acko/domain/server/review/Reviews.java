@@ -1,7 +1,7 @@
 package io.acko.domain.server.review;
 
+import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.failure.Violation;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.ServerVersion;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class Reviews {
     return Review.of(EffectiveConfig.of(Optional.of(config), "demo", table), size, table);
   }
 
-  static List<Violation> violations(MapValue config) {
-    return of(config).findings().violations();
+  static List<Finding> violations(MapValue config) {
+    return Finding.errors(of(config).findings());
   }
 }

@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.driver.Scene;
 import io.acko.adapters.simulation.driver.Variation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.world.Seed;
-import io.acko.domain.admission.rule.Finding;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.observation.TemplateChoice;

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.server.conf;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.document.ListValue;
@@ -83,7 +84,7 @@ class ReviewedFilesStartTest {
     int admitted = 0;
     for (Value value : values(row)) {
       Review review = Reviews.of(Placed.of(row.context(), row.name(), value).config());
-      if (review.findings().violations().isEmpty()) {
+      if (Finding.errors(review.findings()).isEmpty()) {
         admitted++;
         starts(review, value.toString());
       }
@@ -125,7 +126,7 @@ class ReviewedFilesStartTest {
         config = Placed.joined(config, Placed.of(row.context(), row.name(), value).config());
       }
       Review review = Reviews.of(config);
-      if (review.findings().violations().isEmpty()) {
+      if (Finding.errors(review.findings()).isEmpty()) {
         admitted++;
         starts(review, "-Dreviewed.seed=%d, configuration %d".formatted(SEED, i));
       }

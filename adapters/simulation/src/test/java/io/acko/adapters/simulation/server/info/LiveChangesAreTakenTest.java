@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.server.info;
 
+import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.server.Lab;
@@ -52,7 +53,7 @@ class LiveChangesAreTakenTest {
           ConfigurationDiff.between(
               before.conf(), after.conf(), ParameterTable.of(ServerVersion.NEWEST));
       boolean isGood =
-          before.findings().violations().isEmpty() && after.findings().violations().isEmpty();
+          Finding.errors(before.findings()).isEmpty() && Finding.errors(after.findings()).isEmpty();
       if (isGood && change.kind() == ChangeClass.LIVE) {
         live++;
         taken(before, after, change, "-Dlive.seed=%d, change %d".formatted(SEED, i));
