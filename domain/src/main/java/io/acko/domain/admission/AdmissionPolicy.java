@@ -1,13 +1,13 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.admission.rule.Subjects;
 import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Map;

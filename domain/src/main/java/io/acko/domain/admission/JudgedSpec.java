@@ -1,10 +1,10 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.failure.Finding;
-import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.admission.rule.Subjects;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import io.acko.domain.observation.ClusterResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,6 @@ public record JudgedSpec(List<Finding> findings) {
                   case REFUSE_NEW -> !running;
                   case WARN -> false;
                 })
-        
         .toList();
   }
 }

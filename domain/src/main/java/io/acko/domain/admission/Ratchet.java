@@ -1,9 +1,9 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

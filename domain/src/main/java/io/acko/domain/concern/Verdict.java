@@ -1,9 +1,9 @@
 package io.acko.domain.concern;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.acko.domain.decision;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;

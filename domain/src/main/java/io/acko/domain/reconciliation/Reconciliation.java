@@ -1,6 +1,5 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -18,6 +17,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.disruption.Bookkeeping;
 import io.acko.domain.disruption.Delays;
 import io.acko.domain.document.Digest;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.live.SettingsInquiry;
 import io.acko.domain.observation.ClusterResource;

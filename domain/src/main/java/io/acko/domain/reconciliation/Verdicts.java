@@ -1,12 +1,12 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

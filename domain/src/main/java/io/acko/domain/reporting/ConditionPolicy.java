@@ -1,12 +1,12 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Course;
 import io.acko.domain.disruption.Copies;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.LiveTrial;
 import io.acko.domain.live.Drift;
 import io.acko.domain.observation.ClusterResource;

@@ -1,8 +1,8 @@
 package io.acko.domain.reporting;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.decision.Course;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;

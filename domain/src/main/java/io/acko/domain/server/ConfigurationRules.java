@@ -1,11 +1,11 @@
 package io.acko.domain.server;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.review.Review;
 import java.util.HashMap;
 import java.util.List;
@@ -51,8 +51,14 @@ public record ConfigurationRules(ClusterSpec spec, List<Review> reviews) {
 
   /** The findings of all racks, each once, with the path of what the user wrote. */
   public List<Finding> findings() {
-    return IntStream.range(0, reviews.size()).boxed()
-.flatMap(rack -> reviews.get(rack).findings().stream().map(finding -> finding.withPath(path(rack, finding.path())))).distinct().toList();
+    return IntStream.range(0, reviews.size())
+        .boxed()
+        .flatMap(
+            rack ->
+                reviews.get(rack).findings().stream()
+                    .map(finding -> finding.withPath(path(rack, finding.path()))))
+        .distinct()
+        .toList();
   }
 
   /** Where the user wrote what is at a path of a rack's configuration. */

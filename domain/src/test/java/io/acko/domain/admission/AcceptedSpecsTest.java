@@ -1,9 +1,9 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
 import io.acko.domain.server.parameter.ParameterTable;

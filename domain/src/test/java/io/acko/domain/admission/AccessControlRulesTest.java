@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Finding;
 import io.acko.domain.admission.rule.Subjects;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Optional;

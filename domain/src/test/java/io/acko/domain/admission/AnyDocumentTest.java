@@ -2,10 +2,10 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Map;

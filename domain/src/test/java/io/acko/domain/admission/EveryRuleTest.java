@@ -3,8 +3,8 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.admission.check.Rules;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Rule;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.Severity;
 import java.util.List;
 import java.util.regex.Pattern;

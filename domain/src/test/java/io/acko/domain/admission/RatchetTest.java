@@ -3,11 +3,11 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

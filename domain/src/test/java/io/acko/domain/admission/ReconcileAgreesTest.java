@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
@@ -14,6 +13,7 @@ import io.acko.domain.decision.Course;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.TemplateChoice;
@@ -52,8 +52,7 @@ class ReconcileAgreesTest {
     List<Finding> refused =
         switch (admission) {
           case Admission.Allowed _ -> List.of();
-          case Admission.Denied(var findings, _) ->
-              findings;
+          case Admission.Denied(var findings, _) -> findings;
         };
     ClusterResource resource = templated(example);
     assertThat(JudgedSpec.of(resource).findings())
@@ -118,8 +117,7 @@ class ReconcileAgreesTest {
                 after,
                 example.request().templates()))) {
           case Admission.Allowed _ -> List.of();
-          case Admission.Denied(var findings, _) ->
-              findings;
+          case Admission.Denied(var findings, _) -> findings;
         };
     // What both specs have broken is admission's to tolerate, and a pass's to refuse.
     ClusterResource reached = resource(after, Optional.of(before.map("spec")));

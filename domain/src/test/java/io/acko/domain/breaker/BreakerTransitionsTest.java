@@ -1,7 +1,5 @@
 package io.acko.domain.breaker;
 
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -12,6 +10,8 @@ import io.acko.domain.breaker.BreakerEvent.Probing;
 import io.acko.domain.breaker.BreakerEvent.Recovered;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,8 @@ class BreakerTransitionsTest {
   private static final InputFingerprint OTHER = new InputFingerprint("other");
   private static final RetryToken FORCE = new RetryToken(RetryToken.ANNOTATION, "true");
   private static final Failure PERMANENT =
-      new Failure.InvalidSpec(List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "write 8")));
+      new Failure.InvalidSpec(
+          List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "write 8")));
   private static final Failure TRANSIENT =
       new Failure.Refused(FailureReason.API_SERVER_ERROR, "500");
 

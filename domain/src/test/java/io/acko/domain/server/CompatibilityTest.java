@@ -1,12 +1,12 @@
 package io.acko.domain.server;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.ConfParser;
 import io.acko.domain.server.conf.ParsedConf;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.acko.domain.server;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
@@ -10,6 +9,7 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

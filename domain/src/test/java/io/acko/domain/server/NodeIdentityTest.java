@@ -1,12 +1,12 @@
 package io.acko.domain.server;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.failure.Finding;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.acko.domain.server;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
@@ -9,6 +8,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.parameter.Parameter;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.ServerVersion;

@@ -26,16 +26,16 @@ public final class ClusterMapping {
   public static ClusterResource read(AerospikeCluster cluster) {
     return read(
         cluster.getMetadata(),
-        WireJson.document(cluster.getSpec()),
-        WireJson.document(cluster.getStatus()));
+        JsonConverter.fromModel(cluster.getSpec()),
+        JsonConverter.fromModel(cluster.getStatus()));
   }
 
   /** What the resource tells, from its generic form. */
   public static ClusterResource read(GenericKubernetesResource cluster) {
     return read(
         cluster.getMetadata(),
-        PlainValues.read(cluster.getAdditionalProperties().get("spec")).asMap(),
-        PlainValues.read(cluster.getAdditionalProperties().get("status")).asMap());
+        JsonConverter.read(cluster.getAdditionalProperties().get("spec")).asMap(),
+        JsonConverter.read(cluster.getAdditionalProperties().get("status")).asMap());
   }
 
   private static ClusterResource read(@Nullable ObjectMeta stored, MapValue spec, MapValue status) {

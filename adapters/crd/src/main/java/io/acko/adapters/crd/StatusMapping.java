@@ -52,7 +52,7 @@ public final class StatusMapping {
 
   /** The status in the form it is stored, as the wire type. */
   public static AerospikeClusterStatus toWire(ClusterStatus status) {
-    return WireJson.status(write(status));
+    return JsonConverter.toModel(write(status), AerospikeClusterStatus.class);
   }
 
   /** What a stored status tells. */
@@ -85,7 +85,7 @@ public final class StatusMapping {
 
   /** What a stored status tells. */
   public static ClusterStatus read(AerospikeClusterStatus status) {
-    return read(WireJson.document(status));
+    return read(JsonConverter.fromModel(status));
   }
 
   private static SortedMap<ConditionType, Condition> conditions(ListValue list) {

@@ -115,8 +115,8 @@ class ClusterMappingTest {
     for (int seed = 0; seed < 300; seed++) {
       GenericKubernetesResource resource = new GenericKubernetesResource();
       MapValue spec = new Chance(seed).mapOf(names, 2);
-      resource.setAdditionalProperty("spec", PlainValues.write(spec));
-      resource.setAdditionalProperty("status", PlainValues.write(new Chance(seed).value(3)));
+      resource.setAdditionalProperty("spec", JsonConverter.toJava(spec));
+      resource.setAdditionalProperty("status", JsonConverter.toJava(new Chance(seed).value(3)));
       assertThat(ClusterMapping.read(resource).spec().document())
           .as("seed %d", seed)
           .isEqualTo(spec);

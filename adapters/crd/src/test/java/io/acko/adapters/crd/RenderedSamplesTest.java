@@ -1,6 +1,5 @@
 package io.acko.adapters.crd;
 
-import io.acko.domain.failure.Finding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -12,6 +11,7 @@ import io.acko.domain.Surroundings;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.revision.PodInputs;
 import io.acko.domain.server.ConfigurationRules;
@@ -90,7 +90,8 @@ class RenderedSamplesTest {
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
             ClusterSpec spec = whole(cluster, sample.toAbsolutePath().getParent());
-            assertThat(Finding.errors(ConfigurationRules.findings(spec, cluster.names()))).isEmpty();
+            assertThat(Finding.errors(ConfigurationRules.findings(spec, cluster.names())))
+                .isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
               assertThat(ConfParser.parse(text))

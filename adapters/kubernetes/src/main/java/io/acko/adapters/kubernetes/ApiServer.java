@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.document.Json;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -25,19 +26,17 @@ final class ApiServer {
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final KubernetesClient client;
-  private final Documents documents;
   private final String address;
   private final Duration timeout;
   private final RequestLimit limit;
 
-  ApiServer(KubernetesClient client, Documents documents, Duration timeout) {
-    this(client, documents, timeout, RequestLimit.none());
+  ApiServer(KubernetesClient client, Duration timeout) {
+    this(client, timeout, RequestLimit.none());
   }
 
-  ApiServer(KubernetesClient client, Documents documents, Duration timeout, RequestLimit limit) {
+  ApiServer(KubernetesClient client, Duration timeout, RequestLimit limit) {
     this.limit = limit;
     this.client = client;
-    this.documents = documents;
     this.timeout = timeout;
     String master = client.getMasterUrl().toString();
     this.address = master.endsWith("/") ? master.substring(0, master.length() - 1) : master;
@@ -61,7 +60,7 @@ final class ApiServer {
 
   /** The same, but it sends nothing unless this process leads at that moment. */
   ApiServer forLeader() {
-    return new ApiServer(client, documents, timeout, limit.forLeader());
+    return new ApiServer(client, timeout, limit.forLeader());
   }
 
   ApiAnswer get(ApiPath path) {
@@ -120,7 +119,7 @@ final class ApiServer {
   }
 
   private ApiAnswer answer(HttpResponse<String> response) {
-    MapValue body = documents.read(response.body());
+    MapValue body = JsonConverter.parseObject(response.body());
     return response.isSuccessful()
         ? new ApiAnswer.Accepted(body)
         : new ApiAnswer.Rejected(response.code(), retryAfter(response), body);

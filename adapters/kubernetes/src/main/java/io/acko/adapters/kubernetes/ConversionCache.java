@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.crd.ClusterMapping;
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
@@ -20,14 +21,9 @@ import java.util.function.Supplier;
 
 /** Turns cached objects into observed ones, each version of an object once. */
 final class ConversionCache {
-  private final Documents documents;
   private final Map<String, Converted> latest = new ConcurrentHashMap<>();
 
   private record Converted(String version, Object value) {}
-
-  ConversionCache(Documents documents) {
-    this.documents = documents;
-  }
 
   ObservedObject read(ObjectKind kind, HasMetadata object) {
     return once(object, ObservedObject.class, () -> convert(kind, object));
@@ -70,6 +66,6 @@ final class ConversionCache {
         new ResourceVersion(meta.getResourceVersion()),
         ControllingOwner.of(object).map(OwnerReference::getUid).map(Uid::new),
         meta.getDeletionTimestamp() != null,
-        documents.of(object));
+        JsonConverter.fromModel(object));
   }
 }

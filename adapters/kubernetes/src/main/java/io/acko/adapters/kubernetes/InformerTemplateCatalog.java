@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;
@@ -17,11 +18,9 @@ final class InformerTemplateCatalog implements TemplateCatalog {
   private static final long PAGE = 500;
   private static final long NO_RESYNC = 0;
 
-  private final Documents documents;
   private final SharedIndexInformer<GenericKubernetesResource> informer;
 
-  InformerTemplateCatalog(KubernetesClient client, Documents documents) {
-    this.documents = documents;
+  InformerTemplateCatalog(KubernetesClient client) {
     this.informer =
         client
             .genericKubernetesResources(
@@ -88,6 +87,6 @@ final class InformerTemplateCatalog implements TemplateCatalog {
       return new Reading.Unknown<>("the templates have not been listed yet");
     }
     return new Reading.Known<>(
-        Optional.ofNullable(informer.getIndexer().getByKey(name)).map(documents::of));
+        Optional.ofNullable(informer.getIndexer().getByKey(name)).map(JsonConverter::fromModel));
   }
 }

@@ -62,19 +62,10 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static Documents documents(KubernetesSession session) {
-    return new Documents(session.client().getKubernetesSerialization());
-  }
-
-  @Provides
-  @Singleton
   static ApiServer api(
-      KubernetesSession session,
-      Documents documents,
-      KubernetesSettings settings,
-      Leadership leadership) {
+      KubernetesSession session, KubernetesSettings settings, Leadership leadership) {
     RequestLimit limit = new RequestLimit(settings.requestsInFlight(), leadership);
-    return new ApiServer(session.client(), documents, settings.requestTimeout(), limit);
+    return new ApiServer(session.client(), settings.requestTimeout(), limit);
   }
 
   @Provides
@@ -85,8 +76,8 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ConversionCache conversions(Documents documents) {
-    return new ConversionCache(documents);
+  static ConversionCache conversions() {
+    return new ConversionCache();
   }
 
   @Provides
@@ -102,8 +93,8 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static InformerTemplateCatalog templates(KubernetesSession session, Documents documents) {
-    return new InformerTemplateCatalog(session.client(), documents);
+  static InformerTemplateCatalog templates(KubernetesSession session) {
+    return new InformerTemplateCatalog(session.client());
   }
 
   @Provides
@@ -162,8 +153,8 @@ public final class KubernetesModule extends AbstractModule {
   @Provides
   @Singleton
   @Named(UNCACHED)
-  static ClusterObserver uncachedObserver(OneShot reader, KubernetesSession session) {
-    return new ListingClusterObserver(reader, session.client().getKubernetesSerialization());
+  static ClusterObserver uncachedObserver(OneShot reader) {
+    return new ListingClusterObserver(reader);
   }
 
   @Provides
@@ -207,12 +198,9 @@ public final class KubernetesModule extends AbstractModule {
   @Provides
   @Singleton
   static LeaseLeadership leadership(
-      KubernetesSession session,
-      Documents documents,
-      KubernetesSettings settings,
-      Timekeeper time) {
+      KubernetesSession session, KubernetesSettings settings, Timekeeper time) {
     KubernetesSettings.LeaseSettings lease = settings.lease();
-    ApiServer api = new ApiServer(session.leaseClient(), documents, LEASE_REQUEST);
+    ApiServer api = new ApiServer(session.leaseClient(), LEASE_REQUEST);
     LeaseStore store = new ApiLeaseStore(api, lease.namespace(), lease.name());
     return new LeaseLeadership(
         new LeaseElector(store, lease, System::nanoTime, time), lease.retryPeriod());

@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.crd.ClusterMapping;
-import io.acko.adapters.crd.PlainValues;
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.application.port.ClusterObserver;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;
@@ -18,7 +18,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,11 +36,9 @@ import java.util.stream.Collectors;
  */
 final class ListingClusterObserver implements ClusterObserver {
   private final OneShot reader;
-  private final KubernetesSerialization serialization;
 
-  ListingClusterObserver(OneShot reader, KubernetesSerialization serialization) {
+  ListingClusterObserver(OneShot reader) {
     this.reader = reader;
-    this.serialization = serialization;
   }
 
   @Override
@@ -76,8 +73,7 @@ final class ListingClusterObserver implements ClusterObserver {
   }
 
   private ClusterResource resource(MapValue cluster) {
-    return ClusterMapping.read(
-        serialization.convertValue(PlainValues.write(cluster), GenericKubernetesResource.class));
+    return ClusterMapping.read(JsonConverter.toModel(cluster, GenericKubernetesResource.class));
   }
 
   private ObservedCluster view(ClusterResource resource, Map<ObjectKind, MapValue> lists) {
@@ -117,7 +113,7 @@ final class ListingClusterObserver implements ClusterObserver {
             .toList();
     return items(lists, ObjectKind.POD).stream()
         .filter(pod -> sets.contains(ControllingOwner.uid(pod)))
-        .map(pod -> serialization.convertValue(PlainValues.write(pod), Pod.class))
+        .map(pod -> JsonConverter.toModel(pod, Pod.class))
         .map(PodReading::of)
         .sorted(Comparator.comparing(ObservedPod::name))
         .toList();

@@ -60,7 +60,7 @@ final class ApiContractWorld implements ContractWorld, AutoCloseable {
   /** A world whose API server knows clusters already. */
   ApiContractWorld(KubernetesClient client) {
     this.client = client;
-    api = new ApiServer(client, new Documents(client.getKubernetesSerialization()), PATIENCE);
+    api = new ApiServer(client, PATIENCE);
     namespace = ScratchNamespace.create(client, "contract");
   }
 

@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.document.Json;
 import io.acko.domain.document.MapValue;
@@ -14,21 +15,19 @@ import org.junit.jupiter.api.Test;
 class DocumentsTest {
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-  private final Documents documents = new Documents(SERIALIZATION);
-
   @Test
   void everyFormOfJsonIsReadAsItIs() {
     String json = "{\"a\":[1,2.5,true,null,\"x\",{\"b\":[]}],\"big\":12345678901234567890}";
 
-    assertThat(Json.print(documents.read(json))).isEqualTo(json);
+    assertThat(Json.print(JsonConverter.parseObject(json))).isEqualTo(json);
   }
 
   @Test
   void whatIsNoJsonObjectIsEmpty() {
-    assertThat(documents.read("<html>")).isEqualTo(MapValue.EMPTY);
-    assertThat(documents.read("")).isEqualTo(MapValue.EMPTY);
-    assertThat(documents.read("[1]")).isEqualTo(MapValue.EMPTY);
-    assertThat(documents.read(null)).isEqualTo(MapValue.EMPTY);
+    assertThat(JsonConverter.parseObject("<html>")).isEqualTo(MapValue.EMPTY);
+    assertThat(JsonConverter.parseObject("")).isEqualTo(MapValue.EMPTY);
+    assertThat(JsonConverter.parseObject("[1]")).isEqualTo(MapValue.EMPTY);
+    assertThat(JsonConverter.parseObject(null)).isEqualTo(MapValue.EMPTY);
   }
 
   @Test
@@ -39,8 +38,8 @@ class DocumentsTest {
         "resourceVersion":"5","uid":"u"},"spec":{"clusterIP":"None","ports":[{"name":"service",\
         "port":3000,"targetPort":"service"}],"publishNotReadyAddresses":false}}""";
 
-    assertThat(documents.of(SERIALIZATION.unmarshal(json, Service.class)))
-        .isEqualTo(documents.read(json));
+    assertThat(JsonConverter.fromModel(SERIALIZATION.unmarshal(json, Service.class)))
+        .isEqualTo(JsonConverter.parseObject(json));
   }
 
   @Test
@@ -51,13 +50,13 @@ class DocumentsTest {
         "resourceVersion":"5"},"spec":{"notKnownYet":{"a":1},"replicas":0,"template":{"spec":\
         {"containers":[{"name":"c","resources":{"limits":{"cpu":"500m","memory":"1Gi"}}}]}}}}""";
 
-    assertThat(documents.of(SERIALIZATION.unmarshal(json, StatefulSet.class)))
-        .isEqualTo(documents.read(json));
+    assertThat(JsonConverter.fromModel(SERIALIZATION.unmarshal(json, StatefulSet.class)))
+        .isEqualTo(JsonConverter.parseObject(json));
   }
 
   @Test
   void oneVersionOfAnObjectIsConvertedOnce() {
-    ConversionCache cache = new ConversionCache(documents);
+    ConversionCache cache = new ConversionCache();
     Service service =
         SERIALIZATION.unmarshal(
             "{\"metadata\":{\"name\":\"a\",\"uid\":\"u\",\"resourceVersion\":\"5\"}}",

@@ -58,7 +58,7 @@ class ForbiddenNamespaceTest {
   }
 
   private ClusterWatch watching(String... namespaces) {
-    var conversions = new ConversionCache(new Documents(client.getKubernetesSerialization()));
+    var conversions = new ConversionCache();
     ClusterWatch watch =
         new InformerClusterWatch(
             client, Set.of(namespaces), ClusterSelector.ALL, conversions, Instant::now);

@@ -60,8 +60,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             "test",
             Duration.ofSeconds(10),
             new RequestTally());
-    ConversionCache conversions =
-        new ConversionCache(new Documents(client.getKubernetesSerialization()));
+    ConversionCache conversions = new ConversionCache();
     watch = new InformerClusterWatch(client, namespaces, selector, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
@@ -69,11 +68,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             conversions,
             new WaitingPods(
                 new OneShot(
-                    new ApiServer(
-                        client,
-                        new Documents(client.getKubernetesSerialization()),
-                        Duration.ofSeconds(10)),
-                    new KubernetesFailureMapper())));
+                    new ApiServer(client, Duration.ofSeconds(10)), new KubernetesFailureMapper())));
   }
 
   @AfterEach

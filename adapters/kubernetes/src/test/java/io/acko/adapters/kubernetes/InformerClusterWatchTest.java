@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 class InformerClusterWatchTest {
   private final KubernetesClient client =
       new KubernetesClientBuilder().withConfig(Config.empty()).build();
-  private final ConversionCache conversions =
-      new ConversionCache(new Documents(client.getKubernetesSerialization()));
+  private final ConversionCache conversions = new ConversionCache();
   private final InformerClusterWatch watch =
       new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, Instant::now);
   private final Service service =

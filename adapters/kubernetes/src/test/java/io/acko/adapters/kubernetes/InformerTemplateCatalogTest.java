@@ -30,8 +30,7 @@ class InformerTemplateCatalogTest {
   void aTemplateIsThereOnceItIsCreatedAndGoneOnceItIsDeleted() {
     try (KubernetesClient client = controlPlane.newClient()) {
       client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply();
-      InformerTemplateCatalog catalog =
-          new InformerTemplateCatalog(client, new Documents(client.getKubernetesSerialization()));
+      InformerTemplateCatalog catalog = new InformerTemplateCatalog(client);
       assertThat(catalog.template("small")).isInstanceOf(Reading.Unknown.class);
       List<String> changed = new CopyOnWriteArrayList<>();
       catalog.start(changed::add);

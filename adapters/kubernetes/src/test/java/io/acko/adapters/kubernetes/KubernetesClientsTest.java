@@ -51,8 +51,7 @@ class KubernetesClientsTest {
         Config.KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN_FILE_SYSTEM_PROPERTY, token.toString());
     try (KubernetesClient client =
         KubernetesClients.create(Optional.empty(), "test", TIMEOUT, new RequestTally())) {
-      ApiServer api =
-          new ApiServer(client, new Documents(client.getKubernetesSerialization()), TIMEOUT);
+      ApiServer api = new ApiServer(client, TIMEOUT);
       assertThat(api.get(NAMESPACE))
           .isInstanceOfSatisfying(
               ApiAnswer.Rejected.class, no -> assertThat(no.code()).isEqualTo(401));

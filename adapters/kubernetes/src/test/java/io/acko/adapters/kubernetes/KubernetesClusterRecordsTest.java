@@ -71,11 +71,7 @@ class KubernetesClusterRecordsTest extends ClusterRecordsContract {
       KubernetesClusterRecords records =
           new KubernetesClusterRecords(
               new OneShot(
-                  new ApiServer(
-                      client,
-                      new Documents(client.getKubernetesSerialization()),
-                      Duration.ofMillis(200)),
-                  new KubernetesFailureMapper()));
+                  new ApiServer(client, Duration.ofMillis(200)), new KubernetesFailureMapper()));
 
       assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(

@@ -208,8 +208,7 @@ class KubernetesClusterWriterTest extends ClusterWriterContract {
   }
 
   private ApiServer api() {
-    Documents documents = new Documents(client.getKubernetesSerialization());
-    return new ApiServer(client, documents, Duration.ofSeconds(10));
+    return new ApiServer(client, Duration.ofSeconds(10));
   }
 
   private static Step.Apply service(ClusterResource owner, String field, Value value) {

@@ -3,13 +3,13 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.decision.StepOutcome.Superseded;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -304,7 +304,7 @@ class KubernetesFailureMapperTest {
   }
 
   private static MapValue parsed(String body) {
-    return new Documents(new KubernetesSerialization()).read(body);
+    return JsonConverter.parseObject(body);
   }
 
   private static String status(String reason, String message, String... causes) {

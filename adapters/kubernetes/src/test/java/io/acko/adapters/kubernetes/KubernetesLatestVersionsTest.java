@@ -56,9 +56,7 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
     var set = world.create(cluster.key(), StatefulSets.of(cluster));
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     ListingClusterObserver observer =
-        new ListingClusterObserver(
-            new OneShot(api(world.client()), new KubernetesFailureMapper()),
-            world.client().getKubernetesSerialization());
+        new ListingClusterObserver(new OneShot(api(world.client()), new KubernetesFailureMapper()));
 
     Versions latest =
         ((LatestVersions.Stored) latest().of(cluster.key(), Versions.NONE)).versions();
@@ -137,6 +135,6 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
   }
 
   private static ApiServer api(KubernetesClient client) {
-    return new ApiServer(client, new Documents(client.getKubernetesSerialization()), TIMEOUT);
+    return new ApiServer(client, TIMEOUT);
   }
 }

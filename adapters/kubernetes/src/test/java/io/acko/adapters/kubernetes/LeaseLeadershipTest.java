@@ -142,8 +142,7 @@ class LeaseLeadershipTest {
               Duration.ofSeconds(6),
               Duration.ofSeconds(4),
               Duration.ofMillis(500));
-      ApiServer api =
-          new ApiServer(client, new Documents(client.getKubernetesSerialization()), REQUEST);
+      ApiServer api = new ApiServer(client, REQUEST);
       wire = new Wire(new ApiLeaseStore(api, settings.namespace(), settings.name()));
       leadership =
           new LeaseLeadership(

@@ -56,8 +56,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     try (KubernetesClient client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestTally())) {
-      ConversionCache conversions =
-          new ConversionCache(new Documents(client.getKubernetesSerialization()));
+      ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(
               client, Set.of(world.namespace()), ClusterSelector.ALL, conversions, Instant::now);
@@ -67,10 +66,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
               watch,
               conversions,
               new WaitingPods(
-                  new OneShot(
-                      new ApiServer(
-                          client, new Documents(client.getKubernetesSerialization()), TIMEOUT),
-                      new KubernetesFailureMapper())));
+                  new OneShot(new ApiServer(client, TIMEOUT), new KubernetesFailureMapper())));
 
       await()
           .atMost(Duration.ofSeconds(30))
@@ -116,9 +112,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   }
 
   private static ClusterObserver observer(KubernetesClient client) {
-    ApiServer api =
-        new ApiServer(client, new Documents(client.getKubernetesSerialization()), TIMEOUT);
-    return new ListingClusterObserver(
-        new OneShot(api, new KubernetesFailureMapper()), client.getKubernetesSerialization());
+    ApiServer api = new ApiServer(client, TIMEOUT);
+    return new ListingClusterObserver(new OneShot(api, new KubernetesFailureMapper()));
   }
 }

@@ -109,8 +109,7 @@ class RequestLimitTest {
 
   @Test
   void aLeaseThatEndsWhileAStepReadsLetsNoWriteFollowThoughAFollowerMayKeepKeys() {
-    Documents documents = new Documents(client.getKubernetesSerialization());
-    ApiServer api = new ApiServer(client, documents, LONG, new RequestLimit(1, leads::get));
+    ApiServer api = new ApiServer(client, LONG, new RequestLimit(1, leads::get));
     var settings =
         KubernetesSettings.usual(
             Optional.empty(), KubernetesSettings.LeaseSettings.usual("ops", "one"), "1");
@@ -124,7 +123,7 @@ class RequestLimitTest {
 
     KubernetesModule.writer(api, new KubernetesFailureMapper(), settings)
         .write(
-            new ConversionCache(documents).cluster(owner),
+            new ConversionCache().cluster(owner),
             new Step.Apply(manifest, Optional.of(new Uid("u"))));
 
     assertThat(arrived).hasSize(1);
@@ -160,8 +159,7 @@ class RequestLimitTest {
   }
 
   private ApiAnswer get(RequestLimit limit, String path, Duration timeout) {
-    Documents documents = new Documents(client.getKubernetesSerialization());
-    return new ApiServer(client, documents, timeout, limit).get(new ApiPath(path));
+    return new ApiServer(client, timeout, limit).get(new ApiPath(path));
   }
 
   private void serve(HttpExchange exchange) throws IOException {

@@ -60,8 +60,7 @@ class SetTraceTest {
                 new WatchStreams(virtual, kubernetes.store()),
                 new Strand())
             .client();
-    ApiServer api =
-        new ApiServer(client, new Documents(client.getKubernetesSerialization()), PATIENCE);
+    ApiServer api = new ApiServer(client, PATIENCE);
     return new SetTrace(api, world.namespace(), virtual::run).play(story);
   }
 }

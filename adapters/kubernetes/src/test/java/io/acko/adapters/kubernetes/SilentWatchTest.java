@@ -41,8 +41,7 @@ class SilentWatchTest {
             Duration.ofSeconds(10),
             new RequestTally());
     caches = new Caches(new InformerSource(client, Optional.of(world.namespace())), now);
-    ConversionCache conversions =
-        new ConversionCache(new Documents(client.getKubernetesSerialization()));
+    ConversionCache conversions = new ConversionCache();
     caches.start(new DirtyMarker(caches, conversions, _ -> {}));
     await().atMost(PATIENCE).until(() -> caches.unsynced().isEmpty());
   }

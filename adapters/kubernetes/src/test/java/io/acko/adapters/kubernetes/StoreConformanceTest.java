@@ -84,8 +84,7 @@ class StoreConformanceTest {
                 new WatchStreams(world, kubernetes.store()),
                 new Strand())
             .client();
-    ApiServer api =
-        new ApiServer(client, new Documents(client.getKubernetesSerialization()), PATIENCE);
+    ApiServer api = new ApiServer(client, PATIENCE);
     return new Site(api, namespace);
   }
 }

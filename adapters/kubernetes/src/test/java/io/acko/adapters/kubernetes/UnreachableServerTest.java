@@ -60,9 +60,8 @@ class UnreachableServerTest {
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestTally());
-    Documents documents = new Documents(client.getKubernetesSerialization());
-    api = new ApiServer(client, documents, TIMEOUT);
-    ConversionCache conversions = new ConversionCache(documents);
+    api = new ApiServer(client, TIMEOUT);
+    ConversionCache conversions = new ConversionCache();
     watch =
         new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, Instant::now);
     observer =

@@ -34,12 +34,11 @@ final class WirePorts implements KubernetesPorts {
     this.way = way;
     this.time = time;
     client = way.client();
-    Documents documents = new Documents(client.getKubernetesSerialization());
-    api = new ApiServer(client, documents, TIMEOUT);
-    ConversionCache conversions = new ConversionCache(documents);
+    api = new ApiServer(client, TIMEOUT);
+    ConversionCache conversions = new ConversionCache();
     InformerClusterWatch clusters =
         new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, time);
-    templates = new InformerTemplateCatalog(client, documents);
+    templates = new InformerTemplateCatalog(client);
     observer =
         new InformerClusterObserver(
             clusters, conversions, new WaitingPods(new OneShot(api, mapper)));

@@ -1,8 +1,8 @@
 package io.acko.adapters.webhook;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.acko.adapters.webhook;
 
-import io.acko.adapters.crd.JsonValues;
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.document.MapValue;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -29,7 +29,7 @@ final class ReviewJson {
   /** The object that the bytes are, if they are one. */
   static Optional<MapValue> read(byte[] bytes) {
     try {
-      return JsonValues.read(READER.readTree(bytes)) instanceof MapValue map
+      return JsonConverter.read(READER.readTree(bytes)) instanceof MapValue map
           ? Optional.of(map)
           : Optional.empty();
     } catch (JacksonException noJson) {

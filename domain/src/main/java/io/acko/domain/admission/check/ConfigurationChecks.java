@@ -1,17 +1,11 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.admission.rule.Rule;
-import io.acko.domain.failure.Severity;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.document.DocumentPath;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.RuleText;
 import io.acko.domain.server.review.Review;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** What the table of the server's version says of the configuration, as rules of admission. */
@@ -33,8 +27,10 @@ final class ConfigurationChecks {
   private ConfigurationChecks() {}
 
   private static Rule rule(RuleText rule) {
-    RuleText text = new RuleText(rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
-return Rule.selecting(text, Subject::said).ofBothKinds();
+    RuleText text =
+        new RuleText(
+            rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
+    return Rule.selecting(text, Subject::said).ofBothKinds();
   }
 
   private static Stream<Spot> notAMap(Subject subject) {

@@ -1,9 +1,9 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.cluster.VolumeSource;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.review.Entry;
 import io.acko.domain.server.review.Stanza;
 import java.math.BigInteger;

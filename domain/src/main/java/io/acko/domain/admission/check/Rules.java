@@ -1,8 +1,8 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.acko.domain.admission.rule;
 
-import io.acko.domain.failure.RuleText;
-import io.acko.domain.failure.Severity;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.NullValue;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.RuleText;
+import io.acko.domain.failure.Severity;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +65,9 @@ public record Rule(
         subject ->
             check
                 .apply(subject)
-                .map(spot -> text.finding(spot.path(), spot.words().toArray()).withValue(spot.value())));
+                .map(
+                    spot ->
+                        text.finding(spot.path(), spot.words().toArray()).withValue(spot.value())));
   }
 
   /** Returns this rule for both clusters and templates. */

@@ -5,7 +5,6 @@ import io.acko.domain.document.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Where a check found something.
@@ -30,8 +29,6 @@ public record Spot(String path, String value, List<String> words) {
   public static Spot missing(String path, Object... words) {
     return new Spot(path, "", texts(words));
   }
-
-  
 
   private static List<String> texts(Object... words) {
     return Arrays.stream(words).map(String::valueOf).toList();

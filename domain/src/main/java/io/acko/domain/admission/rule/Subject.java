@@ -1,13 +1,13 @@
 package io.acko.domain.admission.rule;
 
-import java.util.List;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.server.ConfigurationRules;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 

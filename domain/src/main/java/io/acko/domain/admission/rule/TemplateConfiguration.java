@@ -1,14 +1,14 @@
 package io.acko.domain.admission.rule;
 
-import java.util.List;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.ConfigurationRules;
+import java.util.List;
 
 /**
  * What is to be said of a template's piece of server configuration: what would be said of a cluster
@@ -32,7 +32,9 @@ final class TemplateConfiguration {
             .put("aerospikeConfig", cluster(config))
             .build();
     return ConfigurationRules.findings(ClusterSpec.read(spec), NAMES).stream()
-.filter(finding -> isTemplates(finding.path(), config)).map(finding -> finding.withPath(own(finding.path()))).toList();
+        .filter(finding -> isTemplates(finding.path(), config))
+        .map(finding -> finding.withPath(own(finding.path())))
+        .toList();
   }
 
   private static MapValue cluster(MapValue config) {

@@ -1,6 +1,5 @@
 package io.acko.domain.concern.configuration;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
@@ -9,6 +8,7 @@ import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
 import io.acko.domain.manifest.ConfigMapManifest;

@@ -33,7 +33,7 @@ final class DataLimit {
     }
     BigInteger data = shares.divide(BigInteger.valueOf(2L * SHARES));
     if (shares.compareTo(DATA_LIMIT.multiply(BigInteger.valueOf(2L * SHARES))) > 0) {
-      judged.findings().add(RelationRules.DATA_LIMIT.finding( "namespaces", data.shiftRight(30)));
+      judged.findings().add(RelationRules.DATA_LIMIT.finding("namespaces", data.shiftRight(30)));
     }
   }
 

@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
-import java.util.ArrayList;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.parameter.ParameterTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,10 +26,10 @@ public record EffectiveConfig(MapValue document, List<Finding> findings) {
       List.of("mesh-seed-address-port", "tls-mesh-seed-address-port");
 
   public EffectiveConfig {
-findings = List.copyOf(findings);
-}
+    findings = List.copyOf(findings);
+  }
 
-/** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
+  /** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
   public static EffectiveConfig of(
       Optional<MapValue> written, String clusterName, ParameterTable table) {
     List<Finding> findings = new ArrayList<>();
@@ -52,7 +52,7 @@ findings = List.copyOf(findings);
     if (document.get("security").isEmpty()) {
       return document;
     }
-    findings.add(TranslationRules.SECURITY.finding( "security"));
+    findings.add(TranslationRules.SECURITY.finding("security"));
     return document.without("security");
   }
 
@@ -68,7 +68,7 @@ findings = List.copyOf(findings);
   private static MapValue network(MapValue given, List<Finding> findings) {
     MapValue network = given;
     if (network.get("info").isPresent()) {
-      findings.add(TranslationRules.INFO.finding( "network.info"));
+      findings.add(TranslationRules.INFO.finding("network.info"));
       network = network.without("info");
     }
     for (int i = 0; i < ENDPOINTS.size(); i++) {
@@ -85,7 +85,7 @@ findings = List.copyOf(findings);
     MapValue heartbeat = given;
     for (String seeds : SEEDS) {
       if (heartbeat.get(seeds).isPresent()) {
-        findings.add(TranslationRules.SEEDS.finding( "network.heartbeat." + seeds));
+        findings.add(TranslationRules.SEEDS.finding("network.heartbeat." + seeds));
         heartbeat = heartbeat.without(seeds);
       }
     }

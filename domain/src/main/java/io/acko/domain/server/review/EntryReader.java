@@ -1,6 +1,5 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -8,6 +7,7 @@ import io.acko.domain.document.NullValue;
 import io.acko.domain.document.NumberValue;
 import io.acko.domain.document.TextValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.Words;
 import io.acko.domain.server.parameter.Choice;
 import io.acko.domain.server.parameter.Parameter;
@@ -32,19 +32,20 @@ final class EntryReader {
   /** The entries that can stand in the file; what can not is left out and told. */
   List<Entry> read(Place place, String path, Parameter parameter, Value value) {
     if (parameter.isEnterpriseOnly()) {
-      findings.add(FormRules.ENTERPRISE_PARAMETER.finding( path, parameter.name()));
+      findings.add(FormRules.ENTERPRISE_PARAMETER.finding(path, parameter.name()));
       return List.of();
     }
     if (!table.knows(parameter.since())) {
-      findings.add(FormRules.NOT_YET_KNOWN.finding(
-          path,
-          parameter.name(),
-          table.version().text(),
-          parameter.since().orElseThrow().text()));
+      findings.add(
+          FormRules.NOT_YET_KNOWN.finding(
+              path,
+              parameter.name(),
+              table.version().text(),
+              parameter.since().orElseThrow().text()));
       return List.of();
     }
     if (parameter.is(Trait.DEPRECATED)) {
-      findings.add(FormRules.DEPRECATED.finding( path, parameter.name()));
+      findings.add(FormRules.DEPRECATED.finding(path, parameter.name()));
     }
     return values(place, path, parameter, value);
   }
@@ -54,10 +55,12 @@ final class EntryReader {
       return one(place, path, parameter, value);
     }
     if (!parameter.isRepeatable() && items.size() > 1) {
-      findings.add(FormRules.REPEATED_VALUE.finding( path, items.size(), parameter.name()));
+      findings.add(FormRules.REPEATED_VALUE.finding(path, items.size(), parameter.name()));
     }
     if (items.size() > parameter.most() && parameter.isRepeatable()) {
-      findings.add(FormRules.TOO_MANY_VALUES.finding( path, items.size(), parameter.most(), parameter.most()));
+      findings.add(
+          FormRules.TOO_MANY_VALUES.finding(
+              path, items.size(), parameter.most(), parameter.most()));
     }
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
@@ -75,7 +78,8 @@ final class EntryReader {
         yield unquoted ? List.of() : text(place, path, parameter, String.valueOf(flag));
       }
       case MapValue _, ListValue _ -> {
-        findings.add(FormRules.NO_SINGLE_VALUE.finding( path, parameter.name(), parameter.form().advice()));
+        findings.add(
+            FormRules.NO_SINGLE_VALUE.finding(path, parameter.name(), parameter.form().advice()));
         yield List.of();
       }
       case NullValue _ -> List.of();
@@ -86,14 +90,14 @@ final class EntryReader {
   private boolean unquoted(String path, Parameter parameter, boolean flag) {
     boolean off = !flag && parameter.form() instanceof Choice(var values) && values.contains("off");
     if (off) {
-      findings.add(FormRules.BARE_OFF.finding( path, parameter.name()));
+      findings.add(FormRules.BARE_OFF.finding(path, parameter.name()));
     }
     return off;
   }
 
   private List<Entry> text(Place place, String path, Parameter parameter, String text) {
     if (!Words.staysInLine(text)) {
-      findings.add(FormRules.VALUE_BREAKS_LINE.finding( path, printable(text)));
+      findings.add(FormRules.VALUE_BREAKS_LINE.finding(path, printable(text)));
       return List.of();
     }
     List<String> words = Words.of(text);
@@ -103,14 +107,12 @@ final class EntryReader {
         .or(() -> any(parameter, words))
         .ifPresent(
             fault ->
-                findings.add(FormRules.VALUE_REFUSED.finding(
-                    path,
-                    parameter.name(),
-                    shortened(fault),
-                    parameter.form().advice(words))));
+                findings.add(
+                    FormRules.VALUE_REFUSED.finding(
+                        path, parameter.name(), shortened(fault), parameter.form().advice(words))));
     int length = Words.length(place.depth(), parameter.name(), words);
     if (length > Words.LONGEST_LINE) {
-      findings.add(FormRules.LINE_TOO_LONG.finding( path, length, Words.LONGEST_LINE));
+      findings.add(FormRules.LINE_TOO_LONG.finding(path, length, Words.LONGEST_LINE));
       return List.of();
     }
     return words.size() > Words.MOST_VALUES

@@ -1,7 +1,7 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.parameter.ParameterTable;
 import java.util.ArrayList;
 import java.util.List;

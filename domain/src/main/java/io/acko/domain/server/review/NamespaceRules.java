@@ -132,6 +132,6 @@ final class NamespaceRules {
   }
 
   private void told(RuleText rule, String path, Object... words) {
-    judged.findings().add(rule.finding( path, words));
+    judged.findings().add(rule.finding(path, words));
   }
 }

@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.RuleText;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.RuleText;
 import io.acko.domain.server.parameter.Parameter;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.ValueForm;
@@ -67,7 +67,7 @@ final class NamespaceTranslation {
     if (devices.isEmpty() || engine.get(StorageEngine.DEVICE).isPresent()) {
       return engine;
     }
-    findings.add(TranslationRules.DEVICES.finding( here + ".devices"));
+    findings.add(TranslationRules.DEVICES.finding(here + ".devices"));
     return engine.without("devices").with(StorageEngine.DEVICE, devices.get());
   }
 
@@ -77,7 +77,7 @@ final class NamespaceTranslation {
       return engine;
     }
     RuleText rule = inMemory ? TranslationRules.IN_MEMORY : TranslationRules.NOT_IN_MEMORY;
-findings.add(rule.finding(here + "." + IN_MEMORY));
+    findings.add(rule.finding(here + "." + IN_MEMORY));
     MapValue rest = engine.without(IN_MEMORY);
     return inMemory ? rest.with("type", Value.of(StorageEngine.MEMORY)) : rest;
   }
@@ -91,14 +91,15 @@ findings.add(rule.finding(here + "." + IN_MEMORY));
             && engine.get(DATA_SIZE).isEmpty();
     String moved = path + "." + StorageEngine.SECTION + "." + DATA_SIZE;
     if (misplaced.isPresent()) {
-      RuleText rule = needs ? TranslationRules.DATA_SIZE_MOVED : TranslationRules.DATA_SIZE_LEFT_OUT;
-findings.add(rule.finding(path + "." + DATA_SIZE));
+      RuleText rule =
+          needs ? TranslationRules.DATA_SIZE_MOVED : TranslationRules.DATA_SIZE_LEFT_OUT;
+      findings.add(rule.finding(path + "." + DATA_SIZE));
     }
     if (!needs) {
       return engine;
     }
     if (misplaced.isEmpty()) {
-      findings.add(TranslationRules.DATA_SIZE_SMALLEST.finding( moved, smallest()));
+      findings.add(TranslationRules.DATA_SIZE_SMALLEST.finding(moved, smallest()));
     }
     return engine.with(DATA_SIZE, misplaced.orElseGet(() -> Value.of(smallest())));
   }

@@ -119,6 +119,6 @@ final class NodeRules {
   }
 
   private void told(RuleText rule, String path, Object... words) {
-    judged.findings().add(rule.finding( path, words));
+    judged.findings().add(rule.finding(path, words));
   }
 }

@@ -1,10 +1,10 @@
 package io.acko.domain.server.review;
 
-import java.util.ArrayList;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.RuleText;
 import io.acko.domain.server.conf.Conf;
 import io.acko.domain.server.parameter.ParameterTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,10 +14,9 @@ import java.util.stream.Stream;
  * @param stanza the whole file as the table knows it; what could not stand in it is left out
  */
 public record Review(Stanza stanza, List<Finding> findings) {
-public Review {
-findings = List.copyOf(findings);
-}
-
+  public Review {
+    findings = List.copyOf(findings);
+  }
 
   /** Everything that may be said of a configuration. */
   public static final List<RuleText> RULES =
@@ -36,7 +35,8 @@ findings = List.copyOf(findings);
     Judged judged = new Judged(config.document(), root, size, table, draft);
     new NodeRules(judged).judge();
     new NamespaceRules(judged).judge();
-    return new Review(root, Stream.concat(config.findings().stream(), draft.stream()).distinct().toList());
+    return new Review(
+        root, Stream.concat(config.findings().stream(), draft.stream()).distinct().toList());
   }
 
   /** The tree of the file that a configuration makes, judged or not. */

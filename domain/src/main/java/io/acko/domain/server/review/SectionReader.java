@@ -1,9 +1,9 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.Words;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.Section;
@@ -29,15 +29,13 @@ final class SectionReader {
 
   List<Stanza> read(Place place, String path, Section section, List<String> label, Value value) {
     if (section.isEnterpriseOnly()) {
-      findings.add(FormRules.ENTERPRISE_SECTION.finding( path, section.name()));
+      findings.add(FormRules.ENTERPRISE_SECTION.finding(path, section.name()));
       return List.of();
     }
     if (!table.knows(section.since())) {
-      findings.add(FormRules.NOT_YET_KNOWN.finding(
-          path,
-          section.name(),
-          table.version().text(),
-          section.since().orElseThrow().text()));
+      findings.add(
+          FormRules.NOT_YET_KNOWN.finding(
+              path, section.name(), table.version().text(), section.since().orElseThrow().text()));
       return List.of();
     }
     if (place.context().isEmpty() && section.name().equals("logging")) {
@@ -78,12 +76,13 @@ final class SectionReader {
       Place place, String path, Section section, List<String> types, String type, MapValue map) {
     List<String> allowed = types.stream().filter(one -> !isEnterprise(section, one)).toList();
     if (!allowed.contains(type)) {
-      findings.add(FormRules.SECTION_TYPE.finding(
-          path + ".type",
-          types.contains(type)
-              ? "'%s %s' is Enterprise-only".formatted(section.name(), type)
-              : section.name() + " has unknown value '" + EntryReader.printable(type) + "'",
-          String.join(" or ", allowed)));
+      findings.add(
+          FormRules.SECTION_TYPE.finding(
+              path + ".type",
+              types.contains(type)
+                  ? "'%s %s' is Enterprise-only".formatted(section.name(), type)
+                  : section.name() + " has unknown value '" + EntryReader.printable(type) + "'",
+              String.join(" or ", allowed)));
       return List.of();
     }
     return List.of(
@@ -98,10 +97,9 @@ final class SectionReader {
   private List<Stanza> list(
       Place place, String path, Section section, Section.Named named, Value value) {
     if (!(value instanceof ListValue(List<Value> items))) {
-      findings.add(FormRules.NO_LIST.finding(
-          path,
-          section.plural().orElse(section.name() + " sections"),
-          section.name()));
+      findings.add(
+          FormRules.NO_LIST.finding(
+              path, section.plural().orElse(section.name() + " sections"), section.name()));
       return List.of();
     }
     List<Stanza> stanzas = new ArrayList<>();
@@ -122,20 +120,22 @@ final class SectionReader {
     int length = Words.bytes(name);
     boolean fits = length >= named.shortest() && length <= named.longest();
     if (!fits || !Words.isWord(name)) {
-      findings.add(FormRules.SECTION_NAME.finding(
-          path + "." + NAME,
-          name.isEmpty()
-              ? section.name() + " has no name"
-              : "'%s' is no name of a %s".formatted(EntryReader.printable(name), section.name()),
-          named.shortest(),
-          named.longest()));
+      findings.add(
+          FormRules.SECTION_NAME.finding(
+              path + "." + NAME,
+              name.isEmpty()
+                  ? section.name() + " has no name"
+                  : "'%s' is no name of a %s"
+                      .formatted(EntryReader.printable(name), section.name()),
+              named.shortest(),
+              named.longest()));
       return List.of();
     }
     return List.of(reader.block(place, path, section.inside(), section.name(), List.of(name), map));
   }
 
   private List<Stanza> notAMap(String path, String name) {
-    findings.add(FormRules.NO_MAP.finding( path, name));
+    findings.add(FormRules.NO_MAP.finding(path, name));
     return List.of();
   }
 }

@@ -1,9 +1,9 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.Words;
 import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.Section;
@@ -26,7 +26,7 @@ final class SinkReader {
 
   List<Stanza> read(Place place, String path, Section logging, Value value) {
     if (!(value instanceof ListValue(List<Value> items))) {
-      findings.add(FormRules.NO_SINKS.finding( path));
+      findings.add(FormRules.NO_SINKS.finding(path));
       return List.of();
     }
     Place inside = place.inside(logging.inside(), path);
@@ -40,11 +40,12 @@ final class SinkReader {
   private List<Stanza> sink(Place place, String path, MapValue sink) {
     String name = sink.text("name").orElse("");
     if (!Words.isWord(name) || Words.bytes(name) > LONGEST_PATH) {
-      findings.add(FormRules.SINK_NAME.finding(
-          path + ".name",
-          name.isEmpty()
-              ? "the sink has no name"
-              : "'" + EntryReader.printable(name) + "' is no name of a sink"));
+      findings.add(
+          FormRules.SINK_NAME.finding(
+              path + ".name",
+              name.isEmpty()
+                  ? "the sink has no name"
+                  : "'" + EntryReader.printable(name) + "' is no name of a sink"));
       return List.of();
     }
     String kind =

@@ -1,9 +1,9 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.conf.Words;
 import io.acko.domain.server.parameter.Lookup;
 import io.acko.domain.server.parameter.ParameterTable;
@@ -49,7 +49,7 @@ final class StanzaReader {
     List<String> words = Words.of(key);
     if (!Words.staysInLine(key) || words.isEmpty()) {
       String printable = EntryReader.printable(key);
-      findings.add(FormRules.NAME_BREAKS_LINE.finding( place.path(printable), printable));
+      findings.add(FormRules.NAME_BREAKS_LINE.finding(place.path(printable), printable));
       return List.of();
     }
     if (value instanceof NullValue) {
@@ -65,12 +65,13 @@ final class StanzaReader {
       case Lookup.Found(var parameter) when label.isEmpty() ->
           entries.read(place, path, parameter, value);
       case Lookup.Found(var parameter) -> {
-        findings.add(FormRules.UNKNOWN_NAME.finding( path, key, place.words(), "write " + parameter.name()));
+        findings.add(
+            FormRules.UNKNOWN_NAME.finding(path, key, place.words(), "write " + parameter.name()));
         yield List.of();
       }
       case Lookup.Block(Section section) -> sections.read(place, path, section, label, value);
       case Lookup.Removed(var obsolete) -> {
-        findings.add(FormRules.OBSOLETE_NAME.finding( path, key, obsolete.hint()));
+        findings.add(FormRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
         yield List.of();
       }
       case Lookup.Unknown(var similar, var elsewhere) -> {

@@ -32,7 +32,7 @@ final class UnknownNames {
     } else if (place.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
       fix = "remove it, or move it beside aerospikeConfig if it is a field of the cluster";
     }
-    findings.add(FormRules.UNKNOWN_NAME.finding( place.path(key), key, place.words(), fix));
+    findings.add(FormRules.UNKNOWN_NAME.finding(place.path(key), key, place.words(), fix));
   }
 
   private boolean isLoggingContext(Place place, String key) {

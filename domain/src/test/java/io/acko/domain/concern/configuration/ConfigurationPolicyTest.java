@@ -1,6 +1,5 @@
 package io.acko.domain.concern.configuration;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -18,6 +17,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.server.ConfigurationRules;
@@ -103,7 +103,8 @@ class ConfigurationPolicyTest {
     }
     String message =
         new io.acko.domain.failure.Failure.InvalidSpec(
-                Finding.errors(ConfigurationRules.findings(
+                Finding.errors(
+                    ConfigurationRules.findings(
                         withConfig(Clusters.config().with("service", service.build())),
                         new ObjectNames(Clusters.KEY))))
             .message();

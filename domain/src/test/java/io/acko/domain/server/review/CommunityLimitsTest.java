@@ -1,10 +1,10 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.parameter.ServerVersion;
 import java.util.List;

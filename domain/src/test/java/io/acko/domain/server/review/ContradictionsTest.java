@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.Placed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

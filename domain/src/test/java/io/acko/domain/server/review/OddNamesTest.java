@@ -1,11 +1,11 @@
 package io.acko.domain.server.review;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.parameter.ServerVersion;
 import java.util.List;
@@ -104,8 +104,8 @@ class OddNamesTest {
   }
 
   private static List<String> fixes(MapValue config, String version) {
-    return Finding.errors(Reviews.of(config, 3, ServerVersion.parse(version).orElseThrow())
-        .findings())
+    return Finding.errors(
+            Reviews.of(config, 3, ServerVersion.parse(version).orElseThrow()).findings())
         .stream()
         .map(Finding::fix)
         .toList();

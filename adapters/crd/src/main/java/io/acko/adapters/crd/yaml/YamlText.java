@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.yaml;
 
-import io.acko.adapters.crd.PlainValues;
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class YamlText {
         // A constructor keeps what it made, so each document gets its own.
         Object plain =
             new StandardConstructor(settings).constructSingleDocument(Optional.of(document));
-        add(file, PlainValues.read(plain), Lines.of(document), found);
+        add(file, JsonConverter.read(plain), Lines.of(document), found);
       }
     } catch (MarkedYamlEngineException broken) {
       throw new UnreadableTextException(YamlMistake.told(file, text, broken));
@@ -104,7 +104,7 @@ public final class YamlText {
 
   /** An object as one document that begins with its separator and its kind. */
   public static String write(MapValue object) {
-    Map<String, @Nullable Object> plain = PlainValues.write(object);
+    Map<String, @Nullable Object> plain = JsonConverter.toJava(object);
     Map<String, @Nullable Object> ordered = new LinkedHashMap<>();
     FIRST.stream().filter(plain::containsKey).forEach(name -> ordered.put(name, plain.get(name)));
     plain.forEach(ordered::putIfAbsent);

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.wire.client;
 
-import io.acko.adapters.crd.JsonValues;
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.adapters.simulation.api.Request;
 import io.acko.adapters.simulation.api.Response;
 import io.acko.adapters.simulation.api.WatchStreams;
@@ -109,7 +109,7 @@ final class InProcessClient
 
   private static Request read(StandardHttpRequest request) {
     String body = Optional.ofNullable(request.bodyString()).orElse("");
-    Value document = body.isBlank() ? MapValue.EMPTY : JsonValues.read(READER.readTree(body));
+    Value document = body.isBlank() ? MapValue.EMPTY : JsonConverter.read(READER.readTree(body));
     String type = Optional.ofNullable(request.getContentType()).orElse("application/json");
     return Request.of(request.method(), request.uri(), type, document);
   }

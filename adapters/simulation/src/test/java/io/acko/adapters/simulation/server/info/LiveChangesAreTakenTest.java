@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.server.info;
 
-import io.acko.domain.failure.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.server.Lab;
@@ -9,6 +8,7 @@ import io.acko.adapters.simulation.server.conf.KeyValues;
 import io.acko.adapters.simulation.server.conf.Settings;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.Finding;
 import io.acko.domain.server.Placed;
 import io.acko.domain.server.change.ChangeClass;
 import io.acko.domain.server.change.ConfigurationChange;
