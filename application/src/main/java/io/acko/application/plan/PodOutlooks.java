@@ -1,7 +1,6 @@
 package io.acko.application.plan;
 
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.Rack;
@@ -51,7 +50,7 @@ final class PodOutlooks {
 
   /** Every pod that is there or is wanted, the wanted ones first. */
   List<PodOutlook> all() {
-    return Lifecycle.in(wanted.document()).isHibernated()
+    return wanted.lifecycle().isHibernated()
         ? seen.pods().stream().map(PodOutlooks::asleep).toList()
         : awake();
   }
@@ -151,6 +150,6 @@ final class PodOutlooks {
 
   /** Whether the user lets running servers be changed. */
   static boolean isDynamic(ClusterSpec spec) {
-    return spec.document().text("enableDynamicConfigUpdate").equals(Optional.of("true"));
+    return spec.enableDynamicConfigUpdate();
   }
 }

@@ -39,7 +39,7 @@ public final class TemplatedClusters implements ClusterObserver {
   public ClusterResource completed(ClusterResource resource) {
     TemplateChoice choice = resource.templateChoice();
     Reading<Optional<MapValue>> live =
-        TemplateChoice.nameIn(resource.written()).map(templates::template).orElse(NONE);
+        resource.spec().templateName().map(templates::template).orElse(NONE);
     return resource.with(choice.with(live, time.now()));
   }
 }

@@ -31,9 +31,11 @@ import java.util.Optional;
  *
  * @param mark present if the rack has PVCs that are initialized or wiped before the server starts
  */
-record PodTemplate(ObjectNames names, ClusterSpec spec, Rack rack, Optional<ClaimMark> mark) {
+public record PodTemplate(
+    ObjectNames names, ClusterSpec spec, Rack rack, Optional<ClaimMark> mark) {
 
-  MapValue build() {
+  /** The value of {@code spec.template} in the StatefulSet. */
+  public MapValue build() {
     return MapValue.of("metadata", metadata()).with("spec", podSpec());
   }
 

@@ -22,7 +22,7 @@ public record TemplateChoice(MapValue spec, Optional<TemplateSnapshot> kept, boo
 
   /** The name of the template that a spec refers to. */
   public static Optional<String> nameIn(MapValue spec) {
-    return spec.map("templateRef").text("name").filter(name -> !name.isEmpty());
+    return spec.map("templateRef").nonEmptyText("name");
   }
 
   /**
@@ -47,7 +47,7 @@ public record TemplateChoice(MapValue spec, Optional<TemplateSnapshot> kept, boo
 
   /** A paused cluster is to stay as it is, whoever asked for what. */
   private boolean isPaused() {
-    return spec.text("paused").equals(Optional.of("true"));
+    return spec.isTrue("paused");
   }
 
   private static TemplateSnapshot compared(TemplateSnapshot own, Reading<Optional<MapValue>> live) {

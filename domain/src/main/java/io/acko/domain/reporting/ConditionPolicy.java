@@ -241,7 +241,7 @@ final class ConditionPolicy {
 
   /** Present only while the spec has {@code aerospikeAccessControl}. */
   private void accessControl() {
-    if (result.observed().resource().spec().document().get("aerospikeAccessControl").isPresent()) {
+    if (result.observed().resource().spec().hasAccessControl()) {
       put(ConditionType.ACL_SYNCED, Truth.FALSE, "EditionUnsupported", ACL_UNSUPPORTED);
     }
   }

@@ -6,7 +6,6 @@ import io.acko.domain.breaker.Open;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Course;
 import io.acko.domain.disruption.Strangers;
-import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.Purpose;
@@ -144,13 +143,7 @@ record PhasePolicy(Phase phase, String reason) {
 
   private static boolean growing(PassResult result, Health health) {
     Optional<Integer> before =
-        result
-            .observed()
-            .resource()
-            .status()
-            .appliedSpec()
-            .flatMap(spec -> spec.get("size"))
-            .flatMap(Value::asInteger);
+        result.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
     return before.filter(size -> size < health.wanted()).isPresent();
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.crd.schema;
 
+import io.acko.domain.revision.PodInputs;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,11 +9,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The effect of a change of each field: rows of a table, each for a field and everything below it
- * that has no row of its own.
+ * The effect of changing each field. {@link PodInputs} lists the fields that restart pods, and a
+ * properties file has the other effects, each row for a field and its children.
  */
 final class FieldEffects {
   private static final String TABLE = "io.acko.adapters.crd.schema.field-effects";
+  private static final String CLUSTER_SPEC = "cluster.spec.";
   private static final ResourceBundle ROWS = ResourceBundle.getBundle(TABLE, Locale.ROOT);
 
   private FieldEffects() {}
@@ -20,6 +22,11 @@ final class FieldEffects {
   /** The effect of a field by its path without list marks, such as {@code cluster.spec.size}. */
   static Effect of(String kind, String path) {
     String there = kind + "." + path.replace("[]", "").replace("{}", "");
+    if (!ROWS.containsKey(there)
+        && there.startsWith(CLUSTER_SPEC)
+        && PodInputs.restartsPods(there.substring(CLUSTER_SPEC.length()))) {
+      return Effect.RESTART;
+    }
     while (!ROWS.containsKey(there)) {
       int end = there.lastIndexOf('.');
       if (end < 0) {

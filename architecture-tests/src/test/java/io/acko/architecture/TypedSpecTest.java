@@ -1,0 +1,73 @@
+package io.acko.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchRule;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.observation.ClusterResource;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The domain and the use cases read the spec through its typed records. */
+class TypedSpecTest {
+
+  /** The classes that need the spec as JSON, each with the reason. */
+  private static final Map<String, String> JSON_READERS =
+      Map.of(
+          "ClusterResource", "merges the template into the spec",
+          "AdmissionRequest", "passes the spec to validation, which reports malformed values",
+          "JudgedSpec", "passes the spec to validation",
+          "Subjects", "passes the spec to validation",
+          "PodInputs", "hashes the fields as they are written",
+          "StatusPolicy", "stores the spec as status.appliedSpec",
+          "RestartHistory", "names the fields that differ from status.appliedSpec",
+          "Blueprint", "renders the spec without its paused field",
+          "PlanCluster", "compares a proposed spec with the stored one");
+
+  static ArchRule specJsonIsReadOnlyByListedClasses(Layout layout) {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(layout.domain(), layout.application())
+        .and(describe("are not in JSON_READERS", type -> !JSON_READERS.containsKey(name(type))))
+        .should()
+        .accessTargetWhere(describe("the target is the JSON of a spec", TypedSpecTest::isSpecJson))
+        .because("a new field belongs in ClusterSpec or one of its records");
+  }
+
+  private static boolean isSpecJson(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    if (owner.equals(access.getOriginOwner())) {
+      return false;
+    }
+    return owner.isEquivalentTo(ClusterResource.class)
+        ? access.getName().equals("written")
+        : owner.getPackageName().equals(ClusterSpec.class.getPackageName())
+            && access.getName().equals("document");
+  }
+
+  private static String name(JavaClass type) {
+    return Bytecode.outermost(type).getSimpleName();
+  }
+
+  @Test
+  void onlyListedClassesReadTheSpecAsJson() {
+    Proof rule = Proof.of(TypedSpecTest::specJsonIsReadOnlyByListedClasses);
+    rule.holds();
+    rule.isBrokenBy("spec", "domain.ReadsSpecJson", "application.ReadsUnmergedSpec");
+    rule.failsOnNothing();
+  }
+
+  @Test
+  void everyListedClassStillReadsTheSpecAsJson() {
+    assertThat(
+            Bytecode.production().stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(TypedSpecTest::isSpecJson)
+                .map(access -> name(access.getOriginOwner())))
+        .containsAll(JSON_READERS.keySet());
+  }
+}

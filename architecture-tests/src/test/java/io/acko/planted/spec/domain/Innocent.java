@@ -1,0 +1,9 @@
+package io.acko.planted.spec.domain;
+
+import io.acko.domain.cluster.ClusterSpec;
+
+final class Innocent {
+  boolean isPaused(ClusterSpec spec) {
+    return spec.paused();
+  }
+}
