@@ -6,12 +6,19 @@ import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.Stage;
-import io.acko.bootstrap.command.Commands;
-import io.acko.bootstrap.command.Surroundings;
-import io.acko.bootstrap.command.WrongInput;
-import io.acko.bootstrap.life.SystemTimekeeper;
-import io.acko.bootstrap.settings.Setting;
-import io.acko.bootstrap.settings.WrongSetting;
+import io.acko.adapters.cli.command.Commands;
+import io.acko.adapters.cli.command.Surroundings;
+import io.acko.adapters.cli.install.AlertsCommand;
+import io.acko.adapters.cli.install.ChartCommand;
+import io.acko.adapters.cli.install.CrdsCommand;
+import io.acko.adapters.cli.install.DashboardCommand;
+import io.acko.adapters.cli.install.RoleCommand;
+import io.acko.adapters.cli.install.WebhookCommand;
+import io.acko.adapters.ui.file.WrongInput;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.config.SettingOptions;
+import io.acko.bootstrap.config.WrongSetting;
+import io.acko.bootstrap.lifecycle.SystemTimekeeper;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +64,7 @@ public final class Main {
     return withCommands(List.of(new RunCommand()));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return commandLine(
         new Surroundings(
             System.getenv(),
@@ -71,7 +78,7 @@ public final class Main {
             new SystemTimekeeper()));
   }
 
-  static CommandLine commandLine(Surroundings around) {
+  public static CommandLine commandLine(Surroundings around) {
     List<Object> commands =
         new ArrayList<>(
             List.of(
@@ -135,7 +142,7 @@ public final class Main {
   }
 
   /** Wires a profile and gives what it was wired for; nothing else knows the injector. */
-  static <T> T wire(Module profile, Class<T> wanted) {
+  public static <T> T wire(Module profile, Class<T> wanted) {
     return injector(profile).getInstance(wanted);
   }
 

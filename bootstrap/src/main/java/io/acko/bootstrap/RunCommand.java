@@ -1,9 +1,11 @@
 package io.acko.bootstrap;
 
-import io.acko.bootstrap.life.Operator;
-import io.acko.bootstrap.life.SystemTimekeeper;
-import io.acko.bootstrap.profile.OperatorModule;
-import io.acko.bootstrap.settings.OperatorSettings;
+import io.acko.bootstrap.config.LogSetup;
+import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.config.SettingOptions;
+import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.wiring.OperatorModule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.UUID;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Spec;
       "Every setting is an option and an environment variable; the option wins."
     },
     mixinStandardHelpOptions = true)
-final class RunCommand implements Callable<Integer> {
+public final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -40,7 +42,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Names this process and no other, not even its own restart. */
-  static String identity() {
+  public static String identity() {
     try {
       return InetAddress.getLocalHost().getHostName() + "_" + UUID.randomUUID();
     } catch (UnknownHostException nameless) {

@@ -1,8 +1,8 @@
 package io.acko.bootstrap;
 
 import com.google.inject.Module;
+import io.acko.adapters.cli.command.Surroundings;
 import io.acko.application.port.Timekeeper;
-import io.acko.bootstrap.command.Surroundings;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

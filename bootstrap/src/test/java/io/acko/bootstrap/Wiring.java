@@ -1,10 +1,10 @@
 package io.acko.bootstrap;
 
 import io.acko.application.port.Timekeeper;
-import io.acko.bootstrap.life.Operator;
-import io.acko.bootstrap.profile.OperatorModule;
-import io.acko.bootstrap.settings.OperatorSettings;
-import io.acko.bootstrap.settings.Setting;
+import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.AuditEntry;
-import io.acko.adapters.kubernetes.controlplane.AuditLog;
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.adapters.simulation.wire.server.ServerBehaviour;
-import io.acko.bootstrap.settings.Setting;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.config.Setting;
 import io.acko.domain.Surroundings;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;

@@ -2,7 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.controlplane.AskedVerbs;
+import io.acko.adapters.testkit.controlplane.AskedVerbs;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.manifest.Rights;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,13 +3,13 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.bootstrap.Programs;
+import io.acko.adapters.testkit.cluster.Programs;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.life.Operator;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.manifest.DeployedSettings;
-import io.acko.bootstrap.settings.Setting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;

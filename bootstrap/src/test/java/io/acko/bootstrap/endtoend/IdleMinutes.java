@@ -3,8 +3,8 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.AuditEntry;
-import io.acko.adapters.kubernetes.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
 import java.time.Duration;
 import java.util.List;
 

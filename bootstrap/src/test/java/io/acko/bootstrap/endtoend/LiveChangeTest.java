@@ -3,12 +3,12 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
 import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.wire.kubelet.PodHooks;
-import io.acko.adapters.simulation.wire.server.ServerAnswers;
-import io.acko.adapters.simulation.wire.server.Traffic;
+import io.acko.adapters.testkit.aerospike.ServerAnswers;
+import io.acko.adapters.testkit.aerospike.Traffic;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.kubelet.PodHooks;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

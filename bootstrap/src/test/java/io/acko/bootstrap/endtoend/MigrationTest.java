@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.Acko;
 import io.acko.bootstrap.Wiring;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;

@@ -3,10 +3,10 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.ScratchNamespace;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.adapters.simulation.wire.Clusters;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ScratchNamespace;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.endtoend.PeersCluster.Trait;
 import java.time.Duration;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.bootstrap.Wiring;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -3,9 +3,9 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.manifest.DeployedSettings;
 import io.acko.bootstrap.manifest.RenderedChart;
-import io.acko.bootstrap.settings.Setting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;

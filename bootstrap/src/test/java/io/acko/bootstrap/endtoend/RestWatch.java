@@ -2,9 +2,9 @@ package io.acko.bootstrap.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.wire.server.Membership;
-import io.acko.adapters.simulation.wire.server.ServerAnswers;
-import io.acko.adapters.simulation.wire.server.Traffic;
+import io.acko.adapters.testkit.aerospike.Membership;
+import io.acko.adapters.testkit.aerospike.ServerAnswers;
+import io.acko.adapters.testkit.aerospike.Traffic;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.adapters.simulation.wire.kubelet.PodHooks;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.kubelet.PodHooks;
 import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.life.Operator;
-import io.acko.bootstrap.settings.Setting;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

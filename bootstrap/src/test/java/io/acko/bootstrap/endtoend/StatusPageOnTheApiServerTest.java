@@ -3,12 +3,12 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.AuditLog;
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.life.Operator;
-import io.acko.bootstrap.settings.Setting;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.lifecycle.Operator;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -3,11 +3,11 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.controlplane.AuditEntry;
-import io.acko.adapters.kubernetes.controlplane.AuditLog;
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.adapters.simulation.wire.kubelet.PodHooks;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.kubelet.PodHooks;
 import io.acko.bootstrap.endtoend.PeersCluster.Trait;
 import java.time.Duration;
 import java.time.Instant;

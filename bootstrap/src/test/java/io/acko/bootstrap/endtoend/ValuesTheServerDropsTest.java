@@ -2,9 +2,9 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.controlplane.AuditLog;
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.controlplane.AuditLog;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.client.Ledger.Verdict;
 import io.acko.adapters.simulation.server.data.DataPath;
 import io.acko.adapters.simulation.server.data.DataPath.Read;
 import io.acko.adapters.simulation.server.data.DataPath.Write;
-import io.acko.adapters.simulation.wire.server.Membership;
+import io.acko.adapters.testkit.aerospike.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

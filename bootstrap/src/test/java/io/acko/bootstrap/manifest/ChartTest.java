@@ -2,9 +2,10 @@ package io.acko.bootstrap.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.cli.install.Chart;
 import io.acko.bootstrap.Wiring;
-import io.acko.bootstrap.settings.OperatorSettings;
-import io.acko.bootstrap.settings.Setting;
+import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.config.Setting;
 import io.acko.domain.cluster.ObjectKind;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

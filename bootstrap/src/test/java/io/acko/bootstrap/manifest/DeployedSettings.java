@@ -1,6 +1,6 @@
 package io.acko.bootstrap.manifest;
 
-import io.acko.bootstrap.settings.Setting;
+import io.acko.bootstrap.config.Setting;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,7 +2,7 @@ package io.acko.adapters.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.wire.server.ServerBehaviour;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.application.port.NodeControl;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.server.change.LiveCommand;

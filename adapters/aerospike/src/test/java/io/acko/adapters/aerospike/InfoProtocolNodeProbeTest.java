@@ -2,8 +2,8 @@ package io.acko.adapters.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.wire.server.InfoAnswers;
-import io.acko.adapters.simulation.wire.server.ServerBehaviour;
+import io.acko.adapters.testkit.aerospike.InfoAnswers;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.application.port.NodeProbe;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedNode;

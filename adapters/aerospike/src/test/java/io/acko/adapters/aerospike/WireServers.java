@@ -1,14 +1,14 @@
 package io.acko.adapters.aerospike;
 
 import io.acko.adapters.simulation.server.conf.ServerConf;
-import io.acko.adapters.simulation.wire.server.FabricTiming;
-import io.acko.adapters.simulation.wire.server.InfoAnswers;
-import io.acko.adapters.simulation.wire.server.ServerAnswers;
-import io.acko.adapters.simulation.wire.server.ServerBehaviour;
-import io.acko.adapters.simulation.wire.server.ServerProfile;
-import io.acko.adapters.simulation.wire.server.SimulatedFabric;
-import io.acko.adapters.simulation.wire.server.SimulatedServer;
-import io.acko.adapters.simulation.wire.server.Traffic;
+import io.acko.adapters.testkit.aerospike.FabricTiming;
+import io.acko.adapters.testkit.aerospike.InfoAnswers;
+import io.acko.adapters.testkit.aerospike.ServerAnswers;
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.adapters.testkit.aerospike.ServerProfile;
+import io.acko.adapters.testkit.aerospike.SimulatedFabric;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
+import io.acko.adapters.testkit.aerospike.Traffic;
 import io.acko.domain.observation.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;

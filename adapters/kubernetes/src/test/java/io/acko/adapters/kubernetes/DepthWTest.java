@@ -2,15 +2,15 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.api.Desk;
-import io.acko.adapters.simulation.api.WatchStreams;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.wire.client.SimulatedHttp;
-import io.acko.adapters.simulation.wire.client.Strand;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
+import io.acko.adapters.testkit.apiclient.Strand;
+import io.acko.adapters.testkit.apiserver.Desk;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;

@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractWorld;
 import io.acko.application.port.StatusWriter;
 import io.acko.application.port.StatusWriterContract;

@@ -1,11 +1,11 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.simulation.api.Request;
-import io.acko.adapters.simulation.api.Response;
-import io.acko.adapters.simulation.api.WatchStreams;
-import io.acko.adapters.simulation.wire.client.Weather;
 import io.acko.adapters.simulation.world.RandomStream;
 import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.testkit.apiclient.Weather;
+import io.acko.adapters.testkit.apiserver.Request;
+import io.acko.adapters.testkit.apiserver.Response;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,16 +2,16 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.controlplane.ControlPlane;
-import io.acko.adapters.kubernetes.controlplane.WithControlPlane;
-import io.acko.adapters.simulation.api.Desk;
-import io.acko.adapters.simulation.api.WatchStreams;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.wire.client.SimulatedHttp;
-import io.acko.adapters.simulation.wire.client.Strand;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
+import io.acko.adapters.testkit.apiclient.Strand;
+import io.acko.adapters.testkit.apiserver.Desk;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;

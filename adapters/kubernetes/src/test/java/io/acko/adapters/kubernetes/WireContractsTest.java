@@ -1,15 +1,15 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.simulation.api.Desk;
-import io.acko.adapters.simulation.api.WatchStreams;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.wire.client.SimulatedHttp;
-import io.acko.adapters.simulation.wire.client.Strand;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
+import io.acko.adapters.testkit.apiclient.Strand;
+import io.acko.adapters.testkit.apiserver.Desk;
+import io.acko.adapters.testkit.apiserver.WatchStreams;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterAnnotatorContract;
 import io.acko.application.port.ClusterEditor;

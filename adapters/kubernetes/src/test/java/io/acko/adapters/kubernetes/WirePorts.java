@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.simulation.operator.KubernetesPorts;
-import io.acko.adapters.simulation.wire.client.SimulatedHttp;
+import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;

@@ -1,0 +1,266 @@
+package io.acko.adapters.cli.output;
+
+import io.acko.adapters.crd.StatusMapping;
+import io.acko.adapters.ui.text.Ago;
+import io.acko.adapters.ui.text.Paper;
+import io.acko.application.port.ClusterRecords.Told;
+import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.HalfOpen;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.decision.Notice;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.ledger.OperationRun;
+import io.acko.domain.observation.Reading;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.PodRestart;
+import io.acko.domain.status.PodStatus;
+import io.acko.domain.template.TemplateSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Prints the status of one cluster for a terminal.
+ *
+ * <p>The phase and the conditions are printed as stored, because {@link ClusterStatus} drops those
+ * that only ACKO or a newer version of this operator defines.
+ */
+public final class StatusPrinter {
+  private static final int LABEL_WIDTH = 9;
+  private static final int MAX_EVENTS = 8;
+  private static final int HASH_LENGTH = 8;
+
+  private final MapValue metadata;
+  private final MapValue stored;
+  private final ClusterStatus status;
+  private final Reading<List<Told>> events;
+  private final Instant now;
+
+  /**
+   * @param object the whole AerospikeCluster resource
+   * @param now the time that ages are relative to
+   */
+  public StatusPrinter(MapValue object, Reading<List<Told>> events, Instant now) {
+    this.metadata = object.map("metadata");
+    this.stored = object.map("status");
+    this.status = StatusMapping.read(stored);
+    this.events = events;
+    this.now = now;
+  }
+
+  /** Prints the status and flushes the output. */
+  public void print(Paper out) {
+    header(out);
+    breaker(out);
+    status
+        .condition(ConditionType.RECONCILING)
+        .filter(condition -> condition.truth() == Truth.TRUE)
+        .ifPresent(c -> entry(out, "under way", c.message() + " (since " + age(c.since()) + ")"));
+    if (!stored.isEmpty()) {
+      entry(out, "servers", nodes() + status.migration().map(this::migration).orElse(""));
+    }
+    status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
+    status.ledger().operation().ifPresent(run -> entry(out, "operation", operation(run)));
+    entry(out, "restarts", list("still to come: ", status.pendingRestartPods()));
+    pods(out);
+    restarts(out);
+    conditions(out);
+    events(out);
+    out.flush();
+  }
+
+  private void header(Paper out) {
+    String phase = stored.text("phase").orElse("no phase yet");
+    String health = status.health().isEmpty() ? "" : status.health() + " pods ready";
+    out.line(namespace() + "/" + name() + "  " + phase + "  " + health);
+    entry(out, "why", status.phaseReason());
+    String generation = metadata.text("generation").orElse("");
+    if (stored.isEmpty()) {
+      entry(out, "note", "no operator has written a status yet");
+    } else if (!generation.equals(String.valueOf(status.observedGeneration()))) {
+      entry(
+          out,
+          "note",
+          "this status is about generation "
+              + status.observedGeneration()
+              + " of the spec, the stored one is "
+              + generation
+              + ": the operator has not told of it yet");
+    }
+    if (metadata.text("deletionTimestamp").isPresent()) {
+      entry(out, "note", "it is being deleted");
+    }
+  }
+
+  private void breaker(Paper out) {
+    if (status.breaker().equals(Breaker.NEW)) {
+      return; // The status has no breaker, for example because ACKO wrote it.
+    }
+    switch (status.breaker().state()) {
+      case Closed closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
+      case Closed closed -> {
+        String next = closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
+        entry(out, "breaker", "Closed, " + closed.failures() + " failures in a row" + next);
+        entry(out, "", closed.message());
+      }
+      case Open open -> openBreaker(out, open, "OPEN", "fix it, or wait");
+      case HalfOpen(Open open) -> openBreaker(out, open, "HALFOPEN", "a trial is under way");
+    }
+  }
+
+  private void openBreaker(Paper out, Open open, String state, String advice) {
+    entry(
+        out,
+        "breaker",
+        "%s since %s, %s (%s): automatic retries have stopped"
+            .formatted(state, age(open.since()), open.cause().text(), open.reason().text()));
+    entry(out, "", open.message());
+    entry(
+        out,
+        "→",
+        "%s; next trial %s; to try now: acko force-reconcile %s -n %s"
+            .formatted(advice, age(open.nextTrial()), name(), namespace()));
+  }
+
+  private String nodes() {
+    return status
+        .aerospikeClusterSize()
+        .map(size -> "agree on a cluster of " + size)
+        .orElse("not told: they do not agree, do not answer, or were not asked");
+  }
+
+  private String migration(MigrationStatus migration) {
+    long remaining = migration.remainingPartitions();
+    String partitions = remaining == 0 ? "no partition" : remaining + " partitions";
+    return "; " + partitions + " to migrate, as of " + age(migration.lastChecked());
+  }
+
+  private static String template(TemplateSnapshot snapshot) {
+    String outdated = "; it is another by now, acko.io/resync-template=true takes it over";
+    return snapshot.name() + ", copied " + snapshot.taken() + (snapshot.synced() ? "" : outdated);
+  }
+
+  private static String operation(OperationRun run) {
+    return "%s %s: %s, done on ".formatted(run.kind().text(), run.id(), run.stage().text())
+        + JudgedPage.counted(run.completed().size(), "pod")
+        + list(", to go: ", run.due().keySet())
+        + list(", failed on ", run.failed())
+        + (run.message().isEmpty() ? "" : "; " + run.message());
+  }
+
+  private void pods(Paper out) {
+    List<List<String>> rows = new ArrayList<>();
+    status.pods().forEach((name, pod) -> rows.add(podRow(name, pod)));
+    table(
+        out,
+        List.of("pod", "ready", "rack", "config", "template", "node", "last restart"),
+        rows,
+        "pods  none in the status");
+  }
+
+  private List<String> podRow(String name, PodStatus pod) {
+    return List.of(
+        name,
+        pod.runningAndReady()
+            ? "yes"
+            : pod.unstableSince().map(at -> "no, " + age(at)).orElse("no"),
+        String.valueOf(pod.rack()),
+        abbreviate(pod.configHash()),
+        abbreviate(pod.podSpecHash()),
+        pod.nodeId().orElse("-"),
+        pod.lastRestart().map(last -> age(last.at()) + ": " + last.reason().text()).orElse("-"));
+  }
+
+  private void restarts(Paper out) {
+    List<List<String>> rows = new ArrayList<>();
+    for (PodRestart restart : status.restarts()) {
+      rows.add(List.of(age(restart.at()), orDash(restart.pod()), orDash(restart.cause())));
+    }
+    if (!rows.isEmpty()) {
+      table(out, List.of("restart", "pod", "because of"), rows, "");
+    }
+  }
+
+  private void conditions(Paper out) {
+    List<List<String>> rows = new ArrayList<>();
+    for (MapValue condition : stored.list("conditions").maps()) {
+      rows.add(
+          List.of(
+              condition.text("type").orElse(""),
+              condition.text("status").orElse(""),
+              condition.text("lastTransitionTime").map(time -> Ago.of(time, now)).orElse(""),
+              condition.text("reason").orElse("") + ": " + condition.text("message").orElse("")));
+    }
+    table(
+        out, List.of("condition", "is", "since", "reason"), rows, "conditions  none in the status");
+  }
+
+  private void events(Paper out) {
+    switch (events) {
+      case Reading.Unknown<List<Told>>(String why) -> {
+        out.blank();
+        out.item("events  ", "unknown: " + why);
+      }
+      case Reading.Known<List<Told>>(List<Told> all) ->
+          table(
+              out,
+              List.of("event", "kind", "what"),
+              all.reversed().stream().limit(MAX_EVENTS).map(this::eventRow).toList(),
+              "events  none");
+    }
+  }
+
+  private List<String> eventRow(Told event) {
+    return List.of(
+        event.at().map(this::age).orElse("-"),
+        event.severity() == Notice.Severity.WARNING ? "warning" : "normal",
+        event.reason() + ": " + event.message());
+  }
+
+  /** Prints a labeled line, unless the text is empty. */
+  private static void entry(Paper out, String label, String text) {
+    if (!text.isEmpty()) {
+      out.entry("  ", label, LABEL_WIDTH, text);
+    }
+  }
+
+  private static void table(
+      Paper out, List<String> header, List<List<String>> rows, String ifEmpty) {
+    out.blank();
+    if (rows.isEmpty()) {
+      out.line(ifEmpty);
+    } else {
+      out.table("", Stream.concat(Stream.of(header), rows.stream()).toList());
+    }
+  }
+
+  private static String list(String prefix, Collection<String> pods) {
+    return pods.isEmpty() ? "" : prefix + String.join(", ", pods);
+  }
+
+  private String namespace() {
+    return metadata.text("namespace").orElse("");
+  }
+
+  private String name() {
+    return metadata.text("name").orElse("");
+  }
+
+  private String age(Instant time) {
+    return Ago.of(time, now);
+  }
+
+  private static String abbreviate(String hash) {
+    return orDash(hash.substring(0, Math.min(hash.length(), HASH_LENGTH)));
+  }
+
+  private static String orDash(String text) {
+    return text.isEmpty() ? "-" : text;
+  }
+}

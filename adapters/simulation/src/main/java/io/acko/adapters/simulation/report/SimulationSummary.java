@@ -1,0 +1,82 @@
+package io.acko.adapters.simulation.report;
+
+import io.acko.adapters.simulation.chart.Lane;
+import io.acko.adapters.simulation.chart.Level;
+import io.acko.adapters.simulation.chart.Performance;
+import io.acko.adapters.simulation.chart.Stay;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/**
+ * The key figures and the result of a simulation run.
+ *
+ * @param figures values by label, in display order
+ * @param problems the violations found, each prefixed with its time
+ */
+public record SimulationSummary(
+    SequencedMap<String, String> figures, String verdict, List<String> problems) {
+
+  public static SimulationSummary of(Performance run) {
+    Level last = run.chart().last();
+    SequencedMap<String, String> figures = new LinkedHashMap<>();
+    figures.put("virtual time", Elapsed.length(run.timeline().took()));
+    figures.put("fewest servers serving", run.chart().fewestServing() + " of " + maxDesired(run));
+    figures.put("pods replaced", String.valueOf(replaced(run.chart().lanes())));
+    if (last.tried() > 0) {
+      figures.put("acknowledged writes", String.valueOf(last.acknowledged()));
+      figures.put("writes not acknowledged", String.valueOf(last.tried() - last.acknowledged()));
+      figures.put(
+          "records missing in the end",
+          last.isOutOfReach()
+              ? "unknown, no server takes clients"
+              : String.valueOf(last.missing()));
+    }
+    figures.put("breaker opened", openings(run) + " ×");
+    figures.put("writes to the API server", String.valueOf(run.timeline().writes()));
+    return new SimulationSummary(
+        figures,
+        verdict(run, last),
+        run.problems().stream()
+            .map(problem -> Elapsed.clock(problem.at()) + " " + problem.text())
+            .toList());
+  }
+
+  /** Prints the summary for a terminal. */
+  public void print(PrintWriter out) {
+    figures.forEach((label, value) -> out.println("  " + label + ": " + value));
+    problems.forEach(problem -> out.println("✗ " + problem));
+    if (passed()) {
+      out.println("✓ " + verdict);
+    }
+  }
+
+  boolean passed() {
+    return problems.isEmpty();
+  }
+
+  private static String verdict(Performance run, Level last) {
+    if (!run.holds()) {
+      return "It did not go as promised.";
+    }
+    return last.tried() > 0
+        ? "Nothing that was acknowledged was lost, and everything came to rest."
+        : "Everything went as promised and came to rest.";
+  }
+
+  private static int maxDesired(Performance run) {
+    return run.chart().levels().stream().mapToInt(Level::wanted).max().orElse(0);
+  }
+
+  private static long replaced(List<Lane> lanes) {
+    return lanes.stream().flatMap(lane -> lane.stays().stream()).filter(Stay::restarted).count();
+  }
+
+  private static long openings(Performance run) {
+    return Span.of(run.timeline(), Entry::breaker).stream()
+        .filter(span -> span.value().equals("Open"))
+        .count();
+  }
+}

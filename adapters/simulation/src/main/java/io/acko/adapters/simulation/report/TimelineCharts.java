@@ -1,0 +1,243 @@
+package io.acko.adapters.simulation.report;
+
+import io.acko.adapters.simulation.chart.Chart;
+import io.acko.adapters.simulation.chart.Lane;
+import io.acko.adapters.simulation.chart.Level;
+import io.acko.adapters.simulation.chart.Performance;
+import io.acko.adapters.simulation.chart.Stay;
+import io.acko.adapters.simulation.chart.Timeline;
+import io.acko.adapters.simulation.chart.Timeline.Entry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Computes the geometry of the report's charts. All charts share one time axis and use SVG
+ * coordinates: {@value TimeAxis#WIDTH} wide and {@value #HEIGHT} high, with y growing downwards.
+ */
+final class TimelineCharts {
+  private static final int HEIGHT = 100;
+  private static final int TICKS = 4;
+  private static final int BUCKETS = 100;
+  private static final double BUCKET_WIDTH = (double) TimeAxis.WIDTH / BUCKETS;
+  private static final double MIN_BAR_WIDTH = 0.8;
+
+  // The distance, in percent of the width, at which two markers do not overlap.
+  private static final double MARKER_SPACING_NARROW = 7;
+  private static final double MARKER_SPACING_WIDE = 2.4;
+
+  record Figure(
+      String label, String cssClass, List<Area> areas, List<Bar> bars, List<Double> restarts) {}
+
+  record Area(String cssClass, List<Point> points) {}
+
+  record Point(double x, double y) {}
+
+  record Bar(String cssClass, double x, double width, String title) {}
+
+  /**
+   * A user action or an injected fault.
+   *
+   * @param narrow the position of its number on a narrow screen, in percent
+   * @param wide the same on a wide screen
+   */
+  record Marker(String cssClass, String time, String text, double x, double narrow, double wide) {}
+
+  private final Timeline timeline;
+  private final Chart samples;
+  private final TimeAxis axis;
+
+  TimelineCharts(Performance run) {
+    timeline = run.timeline();
+    samples = run.chart();
+    axis = new TimeAxis(timeline);
+  }
+
+  /** The charts, from top to bottom. */
+  List<Figure> charts() {
+    List<Figure> charts = new ArrayList<>();
+    charts.add(stateChart("breaker", Entry::breaker));
+    charts.add(stateChart("phase", Entry::phase));
+    samples.lanes().forEach(lane -> charts.add(podChart(lane)));
+    long nodes = Math.max(max(Level::wanted), max(Level::serving));
+    charts.add(
+        areaChart(
+            "servers serving, of " + max(Level::wanted),
+            "tall",
+            steps("desired", Level::wanted, nodes),
+            steps("serving", Level::serving, nodes)));
+    charts.add(
+        areaChart(
+            "partitions moving, " + max(Level::migrating) + " at most",
+            "tall",
+            steps("migrating", Level::migrating, max(Level::migrating))));
+    Level last = samples.last();
+    if (last.tried() > 0) {
+      double[] attempted = rates(Level::tried);
+      double peak = Math.max(Double.MIN_NORMAL, Arrays.stream(attempted).max().orElse(0));
+      long failed = last.tried() - last.acknowledged();
+      // The acknowledged writes cover the attempted ones, so only the failed ones remain visible.
+      charts.add(
+          areaChart(
+              "writes: " + last.acknowledged() + " acknowledged, " + failed + " not",
+              "tall",
+              histogram("attempted", attempted, peak),
+              histogram("acknowledged", rates(Level::acknowledged), peak)));
+      charts.add(
+          areaChart(
+              "records missing: "
+                  + (last.isOutOfReach() ? "unknown" : last.missing())
+                  + " in the end",
+              "",
+              steps("missing", Level::missing, max(Level::missing))));
+    }
+    return charts;
+  }
+
+  List<Marker> markers() {
+    List<Entry> entries = timeline.entries().stream().filter(EventType::isExternal).toList();
+    double[] narrow = spread(entries, MARKER_SPACING_NARROW);
+    double[] wide = spread(entries, MARKER_SPACING_WIDE);
+    List<Marker> markers = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      markers.add(
+          new Marker(
+              EventType.of(entry).cssClass(),
+              Elapsed.clock(entry.at()),
+              EventType.describe(entry),
+              axis.x(entry.at()),
+              narrow[i],
+              wide[i]));
+    }
+    return markers;
+  }
+
+  /** The periods that the axis compresses. */
+  List<Bar> idlePeriods() {
+    return axis.compressed().stream()
+        .map(span -> bar("idle", span.from(), span.to(), "quiet, shortened"))
+        .toList();
+  }
+
+  /** The labels of the time axis, evenly spaced. */
+  List<String> ticks() {
+    return Elapsed.distinctClocks(
+        IntStream.rangeClosed(0, TICKS)
+            .mapToObj(i -> axis.time((double) TimeAxis.WIDTH * i / TICKS))
+            .toList());
+  }
+
+  private Figure stateChart(String label, Function<Entry, String> state) {
+    List<Bar> bars = new ArrayList<>();
+    for (Span span : Span.of(timeline, state)) {
+      String cssClass = "s-" + (span.value().equals("-") ? "none" : span.value());
+      bars.add(bar(cssClass, span.from(), span.to(), span.value()));
+    }
+    return new Figure(label, "", List.of(), bars, List.of());
+  }
+
+  private Figure podChart(Lane lane) {
+    List<Bar> bars = new ArrayList<>();
+    List<Double> restarts = new ArrayList<>();
+    for (Stay stay : lane.stays()) {
+      String cssClass = "p-" + stay.look().name().toLowerCase(Locale.ROOT);
+      String node = stay.node().isEmpty() ? "" : " on " + stay.node();
+      bars.add(bar(cssClass, stay.from(), stay.to(), stay.look().text() + node));
+      if (stay.restarted()) {
+        restarts.add(axis.x(stay.from()));
+      }
+    }
+    return new Figure(lane.pod(), "pod", List.of(), bars, restarts);
+  }
+
+  private static Figure areaChart(String label, String cssClass, Area... areas) {
+    return new Figure(label, cssClass, List.of(areas), List.of(), List.of());
+  }
+
+  private Bar bar(String cssClass, Duration from, Duration to, String text) {
+    return new Bar(
+        cssClass,
+        axis.x(from),
+        Math.max(MIN_BAR_WIDTH, axis.x(to) - axis.x(from)),
+        text + " from " + Elapsed.clock(from) + " for " + Elapsed.length(to.minus(from)));
+  }
+
+  private long max(ToLongFunction<Level> value) {
+    return samples.levels().stream().mapToLong(value).max().orElse(0);
+  }
+
+  /** The area under a sampled value, scaled so that {@code top} reaches the upper edge. */
+  private Area steps(String cssClass, ToLongFunction<Level> value, long top) {
+    List<Point> steps = new ArrayList<>();
+    for (Level sample : samples.levels()) {
+      steps.add(
+          new Point(
+              axis.x(sample.at()),
+              y((double) value.applyAsLong(sample), (double) Math.max(1, top))));
+    }
+    return area(cssClass, steps);
+  }
+
+  private static Area histogram(String cssClass, double[] values, double top) {
+    return area(
+        cssClass,
+        IntStream.range(0, values.length)
+            .mapToObj(i -> new Point(BUCKET_WIDTH * i, y(values[i], top)))
+            .toList());
+  }
+
+  /** The outline of a step function that keeps each point's height until the next point. */
+  private static Area area(String cssClass, List<Point> steps) {
+    List<Point> outline = new ArrayList<>(List.of(new Point(0, HEIGHT)));
+    for (Point step : steps) {
+      if (step.y() != outline.getLast().y()) {
+        outline.add(new Point(step.x(), outline.getLast().y()));
+        outline.add(step);
+      }
+    }
+    outline.add(new Point(TimeAxis.WIDTH, outline.getLast().y()));
+    outline.add(new Point(TimeAxis.WIDTH, HEIGHT));
+    return new Area(cssClass, outline);
+  }
+
+  private static double y(double value, double top) {
+    return HEIGHT - HEIGHT * value / top;
+  }
+
+  /** The growth of a counter per millisecond in each bucket. */
+  private double[] rates(ToLongFunction<Level> counter) {
+    double[] rates = new double[BUCKETS];
+    Level previous = samples.at(Duration.ZERO);
+    for (int i = 0; i < BUCKETS; i++) {
+      Level sample = samples.at(axis.time(BUCKET_WIDTH * (i + 1)));
+      long millis = sample.at().minus(previous.at()).toMillis();
+      long growth = counter.applyAsLong(sample) - counter.applyAsLong(previous);
+      rates[i] = millis > 0 ? (double) growth / millis : i > 0 ? rates[i - 1] : 0;
+      previous = sample;
+    }
+    return rates;
+  }
+
+  /** Positions from 0 to 100 that are near the entries' times and {@code spacing} apart. */
+  private double[] spread(List<Entry> entries, double spacing) {
+    double distance = Math.min(spacing, 100.0 / Math.max(1, entries.size()));
+    double[] positions = new double[entries.size()];
+    double lowest = 0;
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = Math.max(lowest, 100 * axis.x(entries.get(i).at()) / TimeAxis.WIDTH);
+      lowest = positions[i] + distance;
+    }
+    double highest = 100;
+    for (int i = positions.length - 1; i >= 0; i--) {
+      positions[i] = Math.min(positions[i], highest);
+      highest = positions[i] - distance;
+    }
+    return positions;
+  }
+}

@@ -1,0 +1,92 @@
+package io.acko.adapters.statuspage.page;
+
+import static io.acko.domain.status.ConditionType.CONFIG_DEGRADED;
+import static io.acko.domain.status.ConditionType.DATA_AT_RISK;
+import static io.acko.domain.status.ConditionType.DISRUPTION_HELD;
+import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
+import static io.acko.domain.status.ConditionType.STALLED;
+
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.disruption.GateRule;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Phase;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** How much attention a cluster needs from the user, most urgent first. */
+enum Attention {
+  ACTION_REQUIRED("your turn", "!"),
+  PROGRESSING("at work", "…"),
+  DELETING("being deleted", "×"),
+  PAUSED("paused", "Ⅱ"),
+  READY("ready", "✓");
+
+  /** Conditions that stay true until the user acts. */
+  private static final Set<ConditionType> NEEDS_USER =
+      Set.of(STALLED, DISRUPTION_OVERDUE, CONFIG_DEGRADED);
+
+  /** Reasons for a blocked disruption that only the user can resolve. */
+  private static final Set<String> REASONS_NEEDING_USER =
+      Set.of(
+          GateRule.CANARY_RELEASED.reason(),
+          GateRule.COPIES_REMAIN.reason(),
+          GateRule.LOSSES_BEARABLE.reason(),
+          GateRule.BROKEN_LEAVES_BY_CONSENT.reason(),
+          GateRule.STRAY_HAS_NOTHING.reason(),
+          "RestartFailed",
+          "RecordsMayBeLost");
+
+  private final String text;
+  private final String symbol;
+
+  Attention(String text, String symbol) {
+    this.text = text;
+    this.symbol = symbol;
+  }
+
+  static Attention of(ClusterResource resource) {
+    ClusterStatus status = resource.status();
+    if (resource.deleting()) {
+      return DELETING;
+    }
+    if (isTrue(status, ConditionType.PAUSED)) {
+      return PAUSED;
+    }
+    if (needsUser(status)) {
+      return ACTION_REQUIRED;
+    }
+    boolean current = status.observedGeneration() == resource.generation();
+    return current && isTrue(status, ConditionType.READY) ? READY : PROGRESSING;
+  }
+
+  private static boolean needsUser(ClusterStatus status) {
+    return !(status.breaker().state() instanceof Closed)
+        || status.phase().equals(Optional.of(Phase.ERROR))
+        || NEEDS_USER.stream().anyMatch(type -> isTrue(status, type))
+        || Stream.of(DISRUPTION_HELD, DATA_AT_RISK)
+            .flatMap(type -> status.condition(type).stream())
+            .anyMatch(condition -> REASONS_NEEDING_USER.contains(condition.reason()));
+  }
+
+  private static boolean isTrue(ClusterStatus status, ConditionType type) {
+    return status.condition(type).filter(condition -> condition.truth() == Truth.TRUE).isPresent();
+  }
+
+  String text() {
+    return text;
+  }
+
+  /** Distinguishes the levels for users who cannot see the colors. */
+  String symbol() {
+    return symbol;
+  }
+
+  String cssClass() {
+    return "is-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,277 @@
+package io.acko.adapters.statuspage.page;
+
+import io.acko.adapters.ui.text.Ago;
+import io.acko.adapters.ui.text.Redaction;
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.HalfOpen;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.ledger.OperationRun;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.LastRestart;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.Phase;
+import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The values that {@code overview.mustache} shows for one cluster. The template calls the
+ * package-private methods by name, and treats an empty string and zero as absent.
+ */
+final class ClusterView {
+  private static final int HASH_LENGTH = 8;
+
+  /** The conditions that are shown above the pods while they are true, with their labels. */
+  private static final List<Map.Entry<ConditionType, String>> HIGHLIGHTED =
+      List.of(
+          Map.entry(ConditionType.STALLED, "stopped"),
+          Map.entry(ConditionType.DISRUPTION_OVERDUE, "takes too long"),
+          Map.entry(ConditionType.CONFIG_DEGRADED, "settings differ"),
+          Map.entry(ConditionType.DISRUPTION_HELD, "waits"),
+          Map.entry(ConditionType.RECONCILING, "at work"),
+          Map.entry(ConditionType.PAUSED, "paused"),
+          Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
+          Map.entry(ConditionType.SPEC_WARNINGS, "advice"),
+          Map.entry(ConditionType.REVISION_PENDING, "newer recipe"));
+
+  record BreakerView(String cssClass, boolean closed, String state, String detail) {}
+
+  record Highlight(String label, String message, String age) {}
+
+  record RackView(int rack, List<PodView> pods) {}
+
+  record PodView(
+      String name,
+      String shortName,
+      PodDisplayState state,
+      String error,
+      boolean outdated,
+      int rack,
+      String node,
+      String revision,
+      long migrating,
+      String lastRestart) {}
+
+  record ConditionView(String type, String status, String age, String explanation) {}
+
+  private final ClusterResource resource;
+  private final ClusterStatus status;
+  private final Instant now;
+  private final Attention attention;
+  private final List<PodView> pods;
+
+  ClusterView(ObservedCluster cluster, Instant now) {
+    this.resource = cluster.resource();
+    this.status = resource.status();
+    this.now = now;
+    this.attention = Attention.of(resource);
+    this.pods = cluster.pods().stream().map(this::pod).toList();
+  }
+
+  String namespace() {
+    return resource.key().namespace();
+  }
+
+  String name() {
+    return resource.key().name();
+  }
+
+  String id() {
+    return namespace() + "/" + name();
+  }
+
+  Attention attention() {
+    return attention;
+  }
+
+  /** The phase, unless it only repeats the attention level. */
+  String phase() {
+    String phase = status.phase().map(Phase::text).map(ClusterView::words).orElse("new");
+    return attention == Attention.READY || phase.equals(attention.text()) ? "" : phase;
+  }
+
+  String health() {
+    return Redaction.of(status.health());
+  }
+
+  BreakerView breaker() {
+    return switch (status.breaker().state()) {
+      case Closed closed when closed.failures() == 0 ->
+          new BreakerView("closed", true, "closed", "");
+      case Closed closed ->
+          new BreakerView(
+              "failing",
+              true,
+              "closed",
+              count(closed.failures(), "failure")
+                  + " in a row"
+                  + closed.nextAttempt().map(at -> ", next try " + Ago.of(at, now)).orElse(""));
+      case HalfOpen _ ->
+          new BreakerView("half-open", false, "half open", "one trial is being made");
+      case Open open ->
+          new BreakerView(
+              "open",
+              false,
+              "open",
+              "for " + age(open.since()) + ", next trial " + Ago.of(open.nextTrial(), now));
+    };
+  }
+
+  List<Highlight> highlights() {
+    List<Highlight> highlights = new ArrayList<>();
+    if (status.phase().isEmpty()) {
+      highlights.add(new Highlight("new", "no operator has written a status yet", ""));
+    } else if (status.observedGeneration() != resource.generation()) {
+      highlights.add(
+          new Highlight(
+              "new", "the spec was changed, and the operator has not told of it yet", ""));
+    }
+    for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
+      ifTrue(entry.getKey())
+          .filter(condition -> !isRedundant(condition))
+          .map(c -> new Highlight(entry.getValue(), Redaction.of(c.message()), age(c.since())))
+          .ifPresent(highlights::add);
+    }
+    return highlights;
+  }
+
+  /** Whether another highlight says the same, or the condition is normal during a restart. */
+  private boolean isRedundant(Condition condition) {
+    ConditionType type = condition.type();
+    return (type == ConditionType.RECONCILING && ifTrue(ConditionType.DISRUPTION_HELD).isPresent())
+        || (type == ConditionType.DISRUPTION_HELD
+            && ifTrue(ConditionType.DISRUPTION_OVERDUE).isPresent())
+        || (type == ConditionType.DATA_AT_RISK && condition.reason().equals("NodesLost"));
+  }
+
+  List<PodView> pods() {
+    return pods;
+  }
+
+  boolean hasPods() {
+    return !pods.isEmpty();
+  }
+
+  List<RackView> racks() {
+    return pods.stream()
+        .collect(Collectors.groupingBy(PodView::rack, TreeMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(rack -> new RackView(rack.getKey(), rack.getValue()))
+        .toList();
+  }
+
+  boolean hasSeveralRacks() {
+    return pods.stream().map(PodView::rack).distinct().count() > 1;
+  }
+
+  int missingPods() {
+    return resource.deleting() ? 0 : Math.max(0, resource.spec().size() - pods.size());
+  }
+
+  /** The most partitions that one pod has left to migrate. */
+  long maxMigrating() {
+    return pods.stream().mapToLong(PodView::migrating).max().orElse(0);
+  }
+
+  private PodView pod(ObservedPod pod) {
+    Optional<PodStatus> reported = Optional.ofNullable(status.pods().get(pod.name()));
+    String prefix = name() + "-";
+    return new PodView(
+        pod.name(),
+        pod.name().startsWith(prefix) ? pod.name().substring(prefix.length()) : pod.name(),
+        PodDisplayState.of(pod),
+        Redaction.of(pod.trouble()),
+        !pod.terminating() && status.pendingRestartPods().contains(pod.name()),
+        pod.rack(),
+        pod.machine(),
+        abbreviate(pod.configHash()) + " / " + abbreviate(pod.podSpecHash()),
+        reported.flatMap(PodStatus::migratingPartitions).orElse(0L),
+        reported.flatMap(PodStatus::lastRestart).map(this::describe).orElse("none"));
+  }
+
+  /** The line that stays visible while the tables are collapsed. */
+  String summary() {
+    List<String> parts = new ArrayList<>();
+    status
+        .aerospikeClusterSize()
+        .ifPresent(size -> parts.add("servers agree on a cluster of " + size));
+    status
+        .migration()
+        .map(MigrationStatus::remainingPartitions)
+        .filter(remaining -> remaining > 0)
+        .ifPresent(remaining -> parts.add(count(remaining, "partition") + " to move"));
+    status
+        .ledger()
+        .operation()
+        .filter(OperationRun::isUnderWay)
+        .ifPresent(run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " to go"));
+    parts.add(
+        status.pods().entrySet().stream()
+            .flatMap(
+                pod -> pod.getValue().lastRestart().map(r -> Map.entry(pod.getKey(), r)).stream())
+            .max(Comparator.comparing(restart -> restart.getValue().at()))
+            .map(last -> "last restart " + describe(last.getValue()) + ", " + last.getKey())
+            .orElse("no restart yet"));
+    return String.join(" · ", parts);
+  }
+
+  List<ConditionView> conditions() {
+    return status.conditionList().stream()
+        .map(
+            condition ->
+                new ConditionView(
+                    condition.type().text(),
+                    condition.truth().text(),
+                    age(condition.since()),
+                    Redaction.of(condition.reason() + ": " + condition.message())))
+        .toList();
+  }
+
+  boolean hasConditions() {
+    return !status.conditionList().isEmpty();
+  }
+
+  private Optional<Condition> ifTrue(ConditionType type) {
+    return status.condition(type).filter(condition -> condition.truth() == Truth.TRUE);
+  }
+
+  private String describe(LastRestart restart) {
+    return Ago.of(restart.at(), now) + ", " + words(restart.reason().text());
+  }
+
+  private String age(Instant since) {
+    return Ago.length(Duration.between(since, now));
+  }
+
+  private static String abbreviate(String hash) {
+    return hash.substring(0, Math.min(hash.length(), HASH_LENGTH));
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Turns {@code RollingRestart} into {@code rolling restart}. Acronyms keep their case. */
+  private static String words(String camelCase) {
+    List<String> words = new ArrayList<>();
+    for (String word : camelCase.split("(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", -1)) {
+      words.add(word.matches("[A-Z]{2,}") ? word : word.toLowerCase(Locale.ROOT));
+    }
+    return String.join(" ", words);
+  }
+}

@@ -1,0 +1,87 @@
+package io.acko.adapters.statuspage.page;
+
+import com.samskivert.mustache.Escapers;
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Renders an {@link Overview} as one self-contained HTML page that is readable without JavaScript.
+ * The template escapes every value except the two constants below.
+ */
+public final class OverviewPage {
+  /** The inline style sheet. The content security policy allows it by its hash. */
+  public static final String STYLE = resource("overview.css");
+
+  /** The inline script that refreshes the page. The policy allows it by its hash. */
+  public static final String SCRIPT = resource("live.js");
+
+  /** Characters that are invalid in HTML and XML even when escaped. */
+  private static final Pattern INVALID =
+      Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
+
+  private static final Template TEMPLATE =
+      Mustache.compiler()
+          .strictSections(true)
+          .emptyStringIsFalse(true)
+          .zeroIsFalse(true)
+          .withEscaper(text -> Escapers.HTML.escape(INVALID.matcher(text).replaceAll("\uFFFD")))
+          .compile(resource("overview.mustache"));
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** The clusters that need the same level of attention. */
+  record Group(Attention attention, int count, List<ClusterView> clusters) {}
+
+  private OverviewPage() {}
+
+  /** Returns the page, with the clusters that need the user's action first. */
+  public static String render(Overview overview) {
+    List<ClusterView> clusters =
+        overview.clusters().stream()
+            .map(cluster -> new ClusterView(cluster, overview.now()))
+            .sorted(Comparator.comparing(ClusterView::attention).thenComparing(ClusterView::id))
+            .toList();
+    return TEMPLATE.execute(
+        Map.ofEntries(
+            Map.entry("style", STYLE),
+            Map.entry("script", SCRIPT),
+            Map.entry("overview", overview),
+            Map.entry("time", TIME.format(overview.now())),
+            Map.entry("groups", groups(clusters)),
+            Map.entry("clusters", clusters)));
+  }
+
+  private static List<Group> groups(List<ClusterView> clusters) {
+    return Arrays.stream(Attention.values())
+        .map(
+            attention -> {
+              List<ClusterView> members =
+                  clusters.stream().filter(cluster -> cluster.attention() == attention).toList();
+              return new Group(attention, members.size(), members);
+            })
+        .filter(group -> group.count() > 0)
+        .toList();
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = OverviewPage.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.acko.adapters.statuspage.page;
+
+import io.acko.domain.observation.ObservedPod;
+import java.util.Locale;
+
+/** The displayed state of a pod, with a symbol for users who cannot see its color. */
+enum PodDisplayState {
+  READY("ready", "✓"),
+  STARTING("starts", "▲"),
+  TERMINATING("ends", "▼"),
+  FAILING("fails", "✕"),
+  /** The kubelet has stopped reporting, so the container state is unknown. */
+  LOST("lost", "?"),
+  UNSCHEDULED("waits for a node", "○");
+
+  private final String text;
+  private final String symbol;
+
+  PodDisplayState(String text, String symbol) {
+    this.text = text;
+    this.symbol = symbol;
+  }
+
+  static PodDisplayState of(ObservedPod pod) {
+    if (pod.terminating()) {
+      return TERMINATING;
+    }
+    if (pod.machine().isEmpty()) {
+      return UNSCHEDULED;
+    }
+    if (pod.ready()) {
+      return READY;
+    }
+    return switch (pod.server()) {
+      case UNKNOWN -> LOST;
+      case ENDED -> FAILING;
+      case ABSENT, RUNNING, READY -> pod.trouble().isEmpty() ? STARTING : FAILING;
+    };
+  }
+
+  String text() {
+    return text;
+  }
+
+  String symbol() {
+    return symbol;
+  }
+
+  String cssClass() {
+    return "p-" + name().toLowerCase(Locale.ROOT);
+  }
+}

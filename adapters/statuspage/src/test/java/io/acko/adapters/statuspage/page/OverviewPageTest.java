@@ -1,0 +1,193 @@
+package io.acko.adapters.statuspage.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.crd.ClusterMapping;
+import io.acko.domain.Clusters;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+
+/** What the page on all clusters says, of clusters that the operator's core has worked on. */
+class OverviewPageTest {
+  private static final Overview OVERVIEW = PlayedClusters.ofEverySort().overview();
+  private static final String PAGE = OverviewPage.render(OVERVIEW);
+
+  @Test
+  void isWellFormedAndNeedsNothingFromElsewhere() {
+    assertThat(parsed(PAGE).getDocumentElement().getTagName()).isEqualTo("html");
+    assertThat(PAGE)
+        .doesNotContain("http:", "https:", "src=", "@import", "url(", "<link", "{{", "style=")
+        .contains("name=\"viewport\"", "prefers-color-scheme: dark");
+  }
+
+  @Test
+  void whoWaitsForAPersonComesFirstAndWhoIsWellComesLast() {
+    assertThat(elements(PAGE, "article").stream().map(one -> one.getAttribute("id")))
+        .containsExactly(
+            "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
+    assertThat(attentionLevels(PAGE))
+        .containsExactly(
+            "! your turn: error",
+            "… at work: rolling restart",
+            "… at work: rolling restart",
+            "Ⅱ paused",
+            "✓ ready");
+  }
+
+  @Test
+  void anOpenBreakerSaysWhySinceWhenAndWhatToDo() {
+    assertThat(article("shop/prices").getTextContent())
+        .contains("breaker open for 13 min, next trial in ")
+        .contains("'xdr' is Enterprise-only", "force-reconcile");
+    assertThat(article("shop/carts").getTextContent()).contains("breaker closed");
+  }
+
+  @Test
+  void everyPodIsAPictureWithItsStateInWordsItsRackAndItsNode() {
+    for (ObservedCluster cluster : OVERVIEW.clusters()) {
+      ClusterKey key = cluster.resource().key();
+      List<String> pictures =
+          elements(article(key.namespace() + "/" + key.name()), "li").stream()
+              .map(Element::getTextContent)
+              .toList();
+
+      assertThat(pictures).hasSizeGreaterThanOrEqualTo(cluster.pods().size());
+      cluster
+          .pods()
+          .forEach(
+              pod ->
+                  assertThat(pictures)
+                      .anyMatch(
+                          text ->
+                              text.contains(PodDisplayState.of(pod).text())
+                                  && text.contains(pod.machine())
+                                  && text.contains(pod.name().replace(key.name() + "-", ""))));
+    }
+    assertThat(article("search/racks").getTextContent()).contains("rack 1", "rack 2");
+  }
+
+  @Test
+  void aRollShowsWhoIsStillToComeAndWhyTheLastRestartWas() {
+    String sessions = article("shop/sessions").getTextContent();
+
+    assertThat(sessions).contains("ready, old", "image changed");
+    assertThat(sessions).containsPattern("last restart \\d+ s ago, image changed, sessions-0-\\d");
+  }
+
+  @Test
+  void whoMovesRecordsShowsHowMuchOfAllThatMoves() {
+    Map<String, Object> pods =
+        Map.of(
+            "demo-0-0", Map.of("migratingPartitions", 120),
+            "demo-0-1", Map.of("migratingPartitions", 30));
+    ObservedCluster cluster = Clusters.bare(stored(Map.of("phase", "ScalingUp", "pods", pods)));
+
+    String page = OverviewPage.render(overview(Clusters.withPods(cluster, 3, 3)));
+
+    assertThat(elements(page, "meter"))
+        .extracting(one -> one.getAttribute("value") + " of " + one.getAttribute("max"))
+        .containsExactly("120 of 120", "30 of 120");
+  }
+
+  @Test
+  void aFollowerSaysThatItDoesNotLeadAndABlindOneThatItMayBeWrong() {
+    assertThat(PAGE).contains("This process leads.").doesNotContain("may be old");
+    assertThat(
+            OverviewPage.render(
+                new Overview(OVERVIEW.clusters(), false, false, "1.0", OVERVIEW.now())))
+        .contains("This process does not lead", "may be old or incomplete");
+    assertThat(OverviewPage.render(new Overview(List.of(), true, true, "1.0", OVERVIEW.now())))
+        .contains("There is no AerospikeCluster");
+  }
+
+  @Test
+  void whatOthersWroteIsTextAndNeverMarkup() {
+    String planted = "</dd><script>alert(1)</script>\u0000{{version}}";
+
+    String page = OverviewPage.render(overview(planted));
+
+    assertThat(elements(page, "script")).hasSize(1);
+    assertThat(parsed(page).getDocumentElement().getTextContent())
+        .contains("</dd><script>alert(1)</script>\uFFFD{{version}}");
+  }
+
+  @Test
+  void whatLooksLikeASecretIsNotShown() {
+    String page = OverviewPage.render(overview("cannot log in with password=hunter2 as admin"));
+
+    assertThat(page).doesNotContain("hunter2");
+    assertThat(parsed(page).getDocumentElement().getTextContent())
+        .contains("cannot log in with password=");
+  }
+
+  /** One of a cluster whose status a stranger wrote. */
+  private static Overview overview(String message) {
+    Map<String, String> stalled =
+        Map.of("type", "Stalled", "status", "True", "reason", "Odd", "message", message);
+    return overview(
+        Clusters.bare(
+            stored(Map.of("phase", "Error", "health", message, "conditions", List.of(stalled)))));
+  }
+
+  private static Overview overview(ObservedCluster cluster) {
+    return new Overview(List.of(cluster), true, true, "1.0", Clusters.NOON);
+  }
+
+  private static ClusterResource stored(Map<String, Object> status) {
+    GenericKubernetesResource stored = new GenericKubernetesResource();
+    stored.setMetadata(new ObjectMetaBuilder().withNamespace("data").withName("demo").build());
+    stored.setAdditionalProperty("spec", Map.of("size", 3));
+    stored.setAdditionalProperty("status", status);
+    return ClusterMapping.read(stored);
+  }
+
+  private static List<String> attentionLevels(String page) {
+    return elements(page, "p").stream()
+        .filter(one -> one.getAttribute("class").equals("attention"))
+        .map(Element::getTextContent)
+        .toList();
+  }
+
+  private static Element article(String id) {
+    return elements(PAGE, "article").stream()
+        .filter(one -> one.getAttribute("id").equals(id))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<Element> elements(String page, String tag) {
+    return elements(parsed(page).getDocumentElement(), tag);
+  }
+
+  private static List<Element> elements(Element below, String tag) {
+    NodeList found = below.getElementsByTagName(tag);
+    List<Element> elements = new ArrayList<>();
+    for (int i = 0; i < found.getLength(); i++) {
+      elements.add((Element) found.item(i));
+    }
+    return elements;
+  }
+
+  private static Document parsed(String page) {
+    try {
+      return DocumentBuilderFactory.newInstance()
+          .newDocumentBuilder()
+          .parse(new InputSource(new StringReader(page)));
+    } catch (Exception malformed) {
+      throw new AssertionError("no well-formed page", malformed);
+    }
+  }
+}

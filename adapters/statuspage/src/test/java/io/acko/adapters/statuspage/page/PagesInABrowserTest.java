@@ -1,0 +1,222 @@
+package io.acko.adapters.statuspage.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Guice;
+import io.acko.adapters.observability.ApiRequests;
+import io.acko.adapters.observability.HealthCheck;
+import io.acko.adapters.observability.ObservabilityModule;
+import io.acko.adapters.observability.PassQueue;
+import io.acko.adapters.observability.ShownPage;
+import io.acko.adapters.observability.TelemetryEndpoint;
+import io.acko.adapters.observability.WatchAges;
+import io.acko.adapters.simulation.chart.SeedReplay;
+import io.acko.adapters.simulation.report.SimulationReport;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.story.Story;
+import io.acko.application.port.Leadership;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What a browser makes of the pages. With {@code -Dpictures=FOLDER} it leaves what it saw there, to
+ * be looked at.
+ */
+@Tag("integration")
+class PagesInABrowserTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** The texts that differ too little from what is behind them to be read, by WCAG's measure. */
+  private static final String FAINT =
+      """
+      const canvas = document.createElement("canvas").getContext("2d", {willReadFrequently: true});
+      const layers = (element) => element ? [...layers(element.parentElement),
+        getComputedStyle(element).backgroundColor] : ["white"];
+      const paint = (colours) => {
+        for (const colour of colours) { canvas.fillStyle = colour; canvas.fillRect(0, 0, 1, 1); }
+        return [...canvas.getImageData(0, 0, 1, 1).data].slice(0, 3).map(c => c / 255)
+          .map(c => c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4)
+          .reduce((sum, c, i) => sum + c * [0.2126, 0.7152, 0.0722][i], 0);
+      };
+      const faint = [];
+      for (const element of document.body.querySelectorAll("h1,h2,h3,h4,p,b,i,a,span,small,li,dt,dd,td,th,summary")) {
+        const own = [...element.childNodes].some(n => n.nodeType === 3 && n.data.trim());
+        if (!own || !element.checkVisibility() || element.closest("svg")) continue;
+        const style = getComputedStyle(element);
+        const behind = layers(element);
+        const [a, b] = [paint(behind), paint([...behind, style.color])].sort((x, y) => y - x);
+        const large = parseFloat(style.fontSize) >= 18.66 || element.getAttribute("aria-hidden");
+        if ((a + 0.05) / (b + 0.05) < (large ? 3 : 4.5)) {
+          faint.push(element.tagName + "." + element.className + " " + element.textContent.slice(0, 30)
+            + " " + ((a + 0.05) / (b + 0.05)).toFixed(2));
+        }
+      }
+      return [...new Set(faint)].slice(0, 12).join("; ");
+      """;
+
+  private static Browser browser;
+  private static String board;
+
+  @TempDir private Path folder;
+  private volatile String shown = board;
+  private TelemetryEndpoint endpoint;
+  private URI page;
+
+  @BeforeAll
+  static void openIt() throws IOException, InterruptedException {
+    browser = Browser.open();
+    board = OverviewPage.render(PlayedClusters.ofEverySort().overview());
+  }
+
+  @AfterAll
+  static void closeIt() throws IOException {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  @BeforeEach
+  void serve() throws IOException {
+    int port;
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    shown = board;
+    endpoint = endpoint(port);
+    endpoint.start();
+    page = URI.create("http://localhost:" + port + "/");
+  }
+
+  @AfterEach
+  void end() {
+    endpoint.close();
+  }
+
+  @Test
+  void theStatusPageCanBeReadOnEveryScreenDarkAndLight() throws Exception {
+    browser.complaints();
+    isReadable("board", page, 320, 1280);
+
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void reportsOfSimulationsCanBeReadOnAPhone() throws Exception {
+    Map<String, String> reports =
+        Map.of(
+            "story", SimulationReport.render(new Story(1).run()),
+            "performance",
+                SimulationReport.render(
+                    new SeedReplay(Scenario.promise(2)).performance("promise")));
+    for (Map.Entry<String, String> report : reports.entrySet()) {
+      Path file = folder.resolve(report.getKey() + ".html");
+      Files.writeString(file, report.getValue());
+      isReadable(report.getKey(), file.toUri(), 390);
+    }
+  }
+
+  private static void isReadable(String name, URI where, int... widths) throws Exception {
+    for (int width : widths) {
+      for (boolean dark : new boolean[] {false, true}) {
+        browser.look(width, dark);
+        browser.visit(where);
+        browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
+        String look = name + "-" + width + (dark ? "-dark" : "-light");
+        keep(look);
+
+        assertThat(browser.run("return document.documentElement.scrollWidth - innerWidth"))
+            .as("what sticks out of %s", look)
+            .matches("0|-\\d+");
+        assertThat(browser.run(FAINT)).as("faint texts of %s", look).isEmpty();
+      }
+    }
+  }
+
+  private static void keep(String look) throws IOException, InterruptedException {
+    String pictures = System.getProperty("pictures", "");
+    if (!pictures.isEmpty()) {
+      browser.picture(Files.createDirectories(Path.of(pictures)).resolve(look + ".png"));
+    }
+  }
+
+  @Test
+  void whatIsNewAppearsByItselfAndWhatWasOpenedStaysOpen() throws Exception {
+    browser.look(1280, false);
+    browser.visit(page);
+    browser.run("document.querySelector('details').open = true");
+
+    shown = board.replace("your turn", "in good hands");
+
+    await()
+        .atMost(PATIENCE)
+        .until(() -> browser.run("return document.body.innerText").contains("in good hands"));
+    assertThat(browser.run("return document.querySelectorAll('details[open]').length"))
+        .isEqualTo("1");
+  }
+
+  @Test
+  void whenNobodyAnswersAnyMoreThePageSaysSoAndStays() throws Exception {
+    browser.look(1280, false);
+    browser.visit(page);
+    assertThat(browser.run("return document.body.innerText"))
+        .doesNotContain("operator does not answer");
+
+    endpoint.close();
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                browser.run("return document.body.innerText").contains("operator does not answer"));
+    assertThat(browser.run("return document.querySelectorAll('article').length")).isEqualTo("5");
+  }
+
+  private TelemetryEndpoint endpoint(int port) {
+    return Guice.createInjector(
+            new ObservabilityModule(0, port, "1.0"),
+            new AbstractModule() {
+              @Override
+              protected void configure() {
+                bind(ShownPage.class)
+                    .toInstance(
+                        new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
+                bind(WatchAges.class).toInstance(TreeMap::new);
+                bind(ApiRequests.class).toInstance(_ -> {});
+                bind(Leadership.class).toInstance(() -> true);
+                bind(PassQueue.class)
+                    .toInstance(
+                        () -> new PassQueue.Standing(0, 0, 0, Duration.ZERO, Duration.ZERO));
+                bind(HealthCheck.class).toInstance(new Well());
+              }
+            })
+        .getInstance(TelemetryEndpoint.class);
+  }
+
+  private static final class Well implements HealthCheck {
+    @Override
+    public Optional<String> illness() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> unreadiness() {
+      return Optional.empty();
+    }
+  }
+}

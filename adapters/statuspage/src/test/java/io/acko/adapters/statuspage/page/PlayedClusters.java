@@ -1,0 +1,108 @@
+package io.acko.adapters.statuspage.page;
+
+import io.acko.adapters.crd.yaml.UnreadableTextException;
+import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.kubernetes.Actor;
+import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.world.World;
+import io.acko.application.port.ClusterObserver;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Value;
+import io.acko.domain.observation.ObservedCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Clusters that came to stand as they do because the operator's core worked on them. */
+final class PlayedClusters {
+  static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
+
+  private final World world = new World(new Seed(3));
+  private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
+  private final Fabric fabric = new Fabric(world, kubernetes.store());
+  private final SimulatedOperator operator = new SimulatedOperator(world, kubernetes, fabric);
+  private final List<ClusterKey> keys = new ArrayList<>();
+
+  PlayedClusters() {
+    kubernetes.askBeforeStart(fabric::refusal);
+    operator.start();
+  }
+
+  /** One of each sort that a page tells from the others. */
+  static PlayedClusters ofEverySort() {
+    PlayedClusters played = new PlayedClusters();
+    played.create("shop", "carts", "memory-3.yaml");
+    played.create("shop", "prices", "memory-3.yaml");
+    played.create("shop", "sessions", "memory-8.yaml");
+    played.create("search", "racks", "racks-4.yaml");
+    played.create("search", "terms", "memory-3.yaml");
+    played.run(Duration.ofMinutes(30));
+    played.edit(
+        "shop",
+        "prices",
+        spec ->
+            spec.with("aerospikeConfig", spec.map("aerospikeConfig").with("xdr", MapValue.EMPTY)));
+    played.edit("search", "terms", spec -> spec.with("paused", Value.of(true)));
+    played.run(Duration.ofMinutes(12));
+    played.edit("shop", "sessions", spec -> spec.with("image", Value.of(OTHER_IMAGE)));
+    played.edit("search", "racks", spec -> spec.with("image", Value.of(OTHER_IMAGE)));
+    played.run(Duration.ofSeconds(95));
+    return played;
+  }
+
+  void create(String namespace, String name, String sample) {
+    ClusterKey key = new ClusterKey(namespace, name);
+    keys.add(key);
+    ObjectKey object = ObjectKey.of(key);
+    var _ = kubernetes.store().create(Actor.USER, object, object.with(spec(sample)));
+  }
+
+  void edit(String namespace, String name, UnaryOperator<MapValue> change) {
+    var _ =
+        kubernetes
+            .store()
+            .edit(
+                Actor.USER,
+                ObjectKey.of(new ClusterKey(namespace, name)),
+                Expectation.ANY,
+                whole -> whole.with("spec", change.apply(whole.map("spec"))));
+  }
+
+  void run(Duration time) {
+    world.run(time);
+  }
+
+  /** The board of a leader whose caches have followed. */
+  Overview overview() {
+    OperatorProcess process = new OperatorProcess(world, kubernetes, fabric, () -> true, _ -> {});
+    process.seeAtOnce();
+    List<ObservedCluster> seen = new ArrayList<>();
+    for (ClusterKey key : keys) {
+      if (process.observer().observe(key) instanceof ClusterObserver.Seen(ObservedCluster one)) {
+        seen.add(one);
+      }
+    }
+    process.close();
+    return new Overview(seen, true, true, "1.0", world.now());
+  }
+
+  private static MapValue spec(String sample) {
+    try {
+      Path file = Path.of("samples", sample);
+      return YamlText.read(sample, Files.readString(file)).getFirst().object().map("spec");
+    } catch (IOException | UnreadableTextException unusable) {
+      throw new AssertionError(unusable);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.acko.adapters.testkit.apiserver;
+
+import io.acko.domain.document.ListValue;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Value;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells clients that know only a kind which resource it is. */
+final class Discovery {
+  private static final ListValue VERBS =
+      ListValue.of(
+          Value.of("create"),
+          Value.of("delete"),
+          Value.of("get"),
+          Value.of("list"),
+          Value.of("patch"),
+          Value.of("update"),
+          Value.of("watch"));
+
+  private Discovery() {}
+
+  /** The resources of the version that a path names; absent if it names none that is served. */
+  static Optional<Response> of(Request request) {
+    List<String> path = request.path();
+    String version =
+        path.size() == 2 && path.getFirst().equals("api")
+            ? path.get(1)
+            : path.size() == 3 && path.getFirst().equals("apis")
+                ? path.get(1) + "/" + path.get(2)
+                : "";
+    List<MapValue> found =
+        Arrays.stream(Resource.values())
+            .filter(resource -> resource.apiVersion().equals(version))
+            .map(Discovery::told)
+            .toList();
+    return found.isEmpty() || !request.method().equals("GET")
+        ? Optional.empty()
+        : Optional.of(
+            Response.ok(
+                MapValue.build()
+                    .put("kind", "APIResourceList")
+                    .put("apiVersion", "v1")
+                    .put("groupVersion", version)
+                    .put("resources", ListValue.of(found))
+                    .build()));
+  }
+
+  private static MapValue told(Resource resource) {
+    return MapValue.build()
+        .put("name", resource.plural())
+        .put("singularName", "")
+        .put("namespaced", !resource.is(Resource.Flag.GLOBAL))
+        .put("kind", resource.kind())
+        .put("verbs", VERBS)
+        .build();
+  }
+}

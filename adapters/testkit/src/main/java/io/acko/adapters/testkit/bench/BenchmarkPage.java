@@ -1,0 +1,116 @@
+package io.acko.adapters.testkit.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The figures as tables that read well in a terminal and as Markdown. */
+public final class BenchmarkPage {
+  private static final double MILLIS = 1000.0;
+  private static final double MIB = 1024.0 * 1024;
+  private static final double PERCENT = 100;
+
+  private final Figures figures;
+  private final List<String> options;
+
+  BenchmarkPage(Figures figures, List<String> options) {
+    this.figures = figures;
+    this.options = List.copyOf(options);
+  }
+
+  public Figures figures() {
+    return figures;
+  }
+
+  /** The lines of the page. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "From the process's start to the first reconcile: %s, to its status: %s"
+            .formatted(
+                seconds(figures.start().firstPass()), seconds(figures.start().firstStatus())));
+    lines.add("");
+    lines.add(machine());
+    lines.add("");
+    lines.add("| Job | Time | Writes | Reads | Passes | Mean pass | Processor |");
+    lines.add("| --- | ---: | ---: | ---: | ---: | ---: | ---: |");
+    figures.jobs().forEach(job -> lines.add(row(job)));
+    figures.fleets().forEach(fleet -> lines.add(row(fleet.creation())));
+    lines.add("");
+    lines.add(
+        "| Clusters, idle | Writes | Reads | Passes | Mean pass | Share of a core | Memory |");
+    lines.add("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+    figures.fleets().forEach(fleet -> lines.add(row(fleet)));
+    return lines;
+  }
+
+  private String machine() {
+    return "%d processors (%s), %s, Java %s, options: %s"
+        .formatted(
+            Runtime.getRuntime().availableProcessors(),
+            processor(),
+            System.getProperty("os.name"),
+            Runtime.version().feature(),
+            options.isEmpty() ? "none" : String.join(" ", options));
+  }
+
+  /** What is told of a job as soon as it is done. */
+  static String sentence(Job job) {
+    return "  %s, %d writes, %s of a processor"
+        .formatted(seconds(job.took()), job.cost().writes(), seconds(job.cost().processor()));
+  }
+
+  private static String processor() {
+    String kind = System.getProperty("os.arch");
+    try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
+      return lines
+          .filter(line -> line.startsWith("model name"))
+          .map(line -> line.substring(line.indexOf(':') + 1).strip())
+          .findFirst()
+          .orElse(kind);
+    } catch (IOException notLinux) {
+      return kind;
+    }
+  }
+
+  private static String row(Job job) {
+    Cost cost = job.cost();
+    return "| %s | %s | %d | %d | %d | %s | %s |"
+        .formatted(
+            job.name(),
+            seconds(job.took()),
+            cost.writes(),
+            cost.reads(),
+            cost.passes(),
+            millis(cost.meanPass()),
+            seconds(cost.processor()));
+  }
+
+  private static String row(Fleet fleet) {
+    Cost idle = fleet.idle().cost();
+    return "| %d | %d | %d | %d | %s | %s | %s |"
+        .formatted(
+            fleet.clusters(),
+            idle.writes(),
+            idle.reads(),
+            idle.passes(),
+            millis(idle.meanPass()),
+            String.format(Locale.ROOT, "%.2f %%", fleet.idleShare() * PERCENT),
+            fleet.residentBytes().isPresent()
+                ? String.format(Locale.ROOT, "%.0f MiB", fleet.residentBytes().getAsLong() / MIB)
+                : "not told");
+  }
+
+  private static String seconds(Duration time) {
+    return String.format(Locale.ROOT, "%.2f s", time.toMillis() / MILLIS);
+  }
+
+  private static String millis(Duration time) {
+    return String.format(Locale.ROOT, "%.1f ms", time.toNanos() / 1e6);
+  }
+}

@@ -1,0 +1,12 @@
+package io.acko.adapters.testkit.kubelet;
+
+import io.acko.adapters.testkit.aerospike.SimulatedFabric;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+/** What every pod of a simulation shares. */
+record NodeWorld(
+    KubernetesClient client,
+    KubeletSettings settings,
+    SimulatedNodes nodes,
+    Addresses addresses,
+    SimulatedFabric fabric) {}

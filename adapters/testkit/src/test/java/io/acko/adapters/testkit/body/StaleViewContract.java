@@ -1,0 +1,83 @@
+package io.acko.adapters.testkit.body;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * For how long survivors go on with the size and the key of a cluster that is no more (CE 8.1.2,
+ * measured from the stop): until 1.8 to 2.4 s for a member, 1.9 to 2.9 s for the principal.
+ */
+abstract class StaleViewContract {
+  private static final long STEP = 50;
+
+  abstract Body body(long seed);
+
+  /** What one server says at one moment. */
+  private record View(String size, String key, String stable) {
+    static View of(Body body, String id) {
+      String told = body.ask(id, "statistics");
+      return new View(
+          value(told, "cluster_size"),
+          value(told, "cluster_key"),
+          body.ask(id, "cluster-stable:size=3"));
+    }
+
+    private static String value(String told, String key) {
+      return told.replaceAll("(?s).*(?:^|;)" + key + "=([^;]*).*", "$1");
+    }
+  }
+
+  /** Ten seeds begin at ten phases of the pulse; each moment is one of the old view or the new. */
+  @ParameterizedTest
+  @CsvSource({
+    // stopped, survivors, stale at least until, new at last by (and how far apart they may agree)
+    "A1,A2,A3,1750,2450",
+    "A2,A1,A3,1750,2450",
+    "A3,A1,A2,1850,2950",
+  })
+  void sizeAndKeyStayTheOldOnesForAsLongAsMeasured(
+      String stopped, String one, String other, long least, long most) {
+    for (long seed = 1; seed <= 10; seed++) {
+      try (Body body = body(seed)) {
+        for (String id : List.of("A1", "A2", "A3")) {
+          body.start(id, Body.conf(id, 2, false));
+        }
+        body.pass(4_000 + 17 * seed);
+        View before = View.of(body, one);
+        assertThat(before.size()).isEqualTo("3");
+        assertThat(before.stable()).isEqualTo(before.key());
+        body.stop(stopped);
+        for (String id : List.of(one, other)) {
+          assertThat(View.of(body, id)).isEqualTo(before);
+        }
+        follow(body, List.of(one, other), before, least, most);
+      }
+    }
+  }
+
+  /** The view may become unstable while it is still old; it never mixes an old and a new part. */
+  private static void follow(
+      Body body, List<String> survivors, View before, long least, long most) {
+    for (long at = STEP; at <= most; at += STEP) {
+      body.pass(STEP);
+      for (String id : survivors) {
+        View view = View.of(body, id);
+        boolean old = view.size().equals("3");
+        assertThat(view.key().equals(before.key())).as("%s after %d ms", view, at).isEqualTo(old);
+        assertThat(view.size()).isIn("3", "2");
+        if (at < least) {
+          assertThat(old).as("still the old size after %d ms", at).isTrue();
+        }
+        if (at < 1_350) {
+          assertThat(view).as("nothing is noticed after %d ms", at).isEqualTo(before);
+        }
+      }
+    }
+    for (String id : survivors) {
+      assertThat(View.of(body, id).size()).as("the new size after %d ms", most).isEqualTo("2");
+    }
+  }
+}

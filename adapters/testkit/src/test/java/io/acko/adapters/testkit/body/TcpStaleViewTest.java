@@ -1,0 +1,9 @@
+package io.acko.adapters.testkit.body;
+
+/** Over TCP. */
+class TcpStaleViewTest extends StaleViewContract {
+  @Override
+  Body body(long seed) {
+    return new TcpBody(seed);
+  }
+}

@@ -1,0 +1,81 @@
+package io.acko.bootstrap.lifecycle;
+
+import io.acko.adapters.kubernetes.ClusterWatch;
+import io.acko.adapters.kubernetes.KubernetesSession;
+import io.acko.adapters.kubernetes.LeaseCampaign;
+import io.acko.adapters.observability.TelemetryEndpoint;
+import io.acko.adapters.webhook.WebhookServer;
+import io.acko.application.reconcile.ReconcileLoop;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** The life of the process: follow, lead, reconcile, and leave without a trace. */
+public final class Operator implements AutoCloseable {
+  private static final Duration LISTING = Duration.ofSeconds(1);
+  private static final Duration GLANCE = Duration.ofMillis(20);
+
+  private final ReconcileLoop loop;
+  private final VirtualThreadExecution execution;
+  private final LeaderIntake intake;
+  private final ClusterWatch watch;
+  private final LeaseCampaign campaign;
+  private final TelemetryEndpoint endpoint;
+  private final WebhookServer webhook;
+  private final KubernetesSession session;
+
+  public Operator(
+      ReconcileLoop loop,
+      VirtualThreadExecution execution,
+      LeaderIntake intake,
+      ClusterWatch watch,
+      LeaseCampaign campaign,
+      TelemetryEndpoint endpoint,
+      WebhookServer webhook,
+      KubernetesSession session) {
+    this.loop = loop;
+    this.execution = execution;
+    this.intake = intake;
+    this.watch = watch;
+    this.campaign = campaign;
+    this.endpoint = endpoint;
+    this.webhook = webhook;
+    this.session = session;
+  }
+
+  /**
+   * Starts everything and returns at once.
+   *
+   * @param lost called when another process may lead after this one did; the process must end then
+   */
+  public void start(Runnable lost) {
+    endpoint.start();
+    watch.start(intake);
+    webhook.start();
+    campaign.begin(() -> Thread.ofVirtual().name("lead").start(this::leadOnceListed), lost);
+  }
+
+  /** A pass before that is only put off; if lists do not come, it is the passes that say so. */
+  private void leadOnceListed() {
+    long end = System.nanoTime() + LISTING.toNanos();
+    try {
+      while (!watch.synced() && System.nanoTime() - end < 0) {
+        LockSupport.parkNanos(GLANCE.toNanos());
+      }
+    } finally {
+      intake.lead();
+    }
+  }
+
+  /** Lets passes end, gives the lease up, and closes what is open. */
+  @Override
+  public void close() {
+    loop.stop();
+    execution.close();
+    // After the passes: what they write may be judged here. Before the caches, which it asks.
+    webhook.close();
+    watch.close();
+    campaign.close();
+    endpoint.close();
+    session.close();
+  }
+}

@@ -1,5 +1,0 @@
-/** Presents a simulation run in the terminal and as an HTML report. */
-@NullMarked
-package io.acko.bootstrap.report;
-
-import org.jspecify.annotations.NullMarked;

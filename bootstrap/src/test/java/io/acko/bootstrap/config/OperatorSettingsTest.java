@@ -1,0 +1,136 @@
+package io.acko.bootstrap.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.acko.bootstrap.config.OperatorSettings.WebhookMode;
+import io.acko.domain.breaker.BreakerPolicy;
+import io.acko.domain.disruption.Delays;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OperatorSettingsTest {
+
+  @Test
+  void areTheBreakersDefaultsWhenNothingIsGiven() {
+    assertThat(OperatorSettings.read(Map.of()).breaker()).isEqualTo(BreakerPolicy.DEFAULT);
+  }
+
+  @Test
+  void delaysHaveTheDomainDefaultsUnlessSet() {
+    assertThat(OperatorSettings.read(Map.of()).delays()).isEqualTo(Delays.DEFAULT);
+    Map<Setting, String> given =
+        Map.of(
+            Setting.STABILITY_WINDOW,
+            "2s",
+            Setting.SCALE_DOWN_DELAY,
+            "3s",
+            Setting.POLL_INTERVAL,
+            "4s");
+    assertThat(OperatorSettings.read(given).delays())
+        .isEqualTo(new Delays(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
+  }
+
+  @Test
+  void readDurationsNumbersAndLists() {
+    OperatorSettings settings =
+        OperatorSettings.read(
+            Map.of(
+                Setting.OPEN_FOR, "1h30m",
+                Setting.FAILURE_THRESHOLD, "3",
+                Setting.NAMESPACE, "a, b,,c"));
+    assertThat(settings.breaker().openFor()).isEqualTo(Duration.ofMinutes(90));
+    assertThat(settings.breaker().threshold()).isEqualTo(3);
+    assertThat(settings.namespaces()).containsExactly("a", "b", "c");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FAILURE_THRESHOLD,0",
+    "FAILURE_THRESHOLD,ten",
+    "REQUESTS_IN_FLIGHT,0",
+    "OPEN_FOR,soon",
+    "OPEN_FOR,0s",
+    "TELEMETRY_PORT,65536",
+    "LOG_FORMAT,jsno",
+    "LEASE_RENEW_DEADLINE,20s",
+    "MAX_BACKOFF,1ms",
+    "STABILITY_WINDOW,0s",
+    "SCALE_DOWN_DELAY,4s",
+    "WEBHOOK,self_managed",
+    "WEBHOOK_PORT,0",
+    "WEBHOOK_URL,http://host:9443",
+    "WEBHOOK_URL,https://host:9443/path",
+    "WEBHOOK_URL,host",
+    "SELECTOR,shard:west",
+    "NAMESPACE,one two",
+    "NAMESPACE,'one,Two'",
+    "LEASE_NAMESPACE,a/b",
+    "LEASE_NAME,Upper",
+    "WEBHOOK_NAME,Upper",
+    "WEBHOOK_NAME,two words",
+    "WEBHOOK_NAME,-dash",
+    "WEBHOOK_NAME,a-name-with-more-letters-than-leave-room-for-a-service"
+  })
+  void refuseNonsenseByTheNameOfTheSetting(Setting setting, String value) {
+    assertThatThrownBy(() -> OperatorSettings.read(Map.of(setting, value)))
+        .isInstanceOf(WrongSetting.class)
+        .hasMessageContaining("--");
+  }
+
+  @Test
+  void haveNoWebhookUnlessItIsAskedFor() {
+    assertThat(OperatorSettings.read(Map.of()).webhook().mode()).isEqualTo(WebhookMode.OFF);
+    OperatorSettings.WebhookChoice choice =
+        OperatorSettings.read(
+                Map.of(
+                    Setting.WEBHOOK, "self-managed",
+                    Setting.WEBHOOK_URL, "https://10.1.2.3:9443"))
+            .webhook();
+    assertThat(choice.mode()).isEqualTo(WebhookMode.SELF_MANAGED);
+    assertThat(choice.url()).contains(URI.create("https://10.1.2.3:9443"));
+    assertThat(choice.port()).isEqualTo(9443);
+  }
+
+  @Test
+  void askForALeaseOfItsOwnWhereAnOperatorHasAPartOfTheClusters() {
+    assertThatThrownBy(() -> OperatorSettings.read(Map.of(Setting.SELECTOR, "shard=west")))
+        .isInstanceOf(WrongSetting.class)
+        .hasMessageContaining("--lease-name");
+    OperatorSettings settings =
+        OperatorSettings.read(
+            Map.of(Setting.SELECTOR, "shard=west", Setting.LEASE_NAME, "acko-west"));
+    assertThat(settings.lease().name()).isEqualTo("acko-west");
+    assertThat(settings.selector().selects(Map.of("shard", "west"))).isTrue();
+    assertThat(settings.selector().selects(Map.of())).isFalse();
+  }
+
+  @Test
+  void refuseAnUnknownVariableAndNameTheNearest() {
+    assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
+        .isInstanceOf(WrongSetting.class)
+        .hasMessageContaining("ACKO_OPEN_FOR");
+  }
+
+  @Test
+  void takeTheWebhooksAddressFromTheEnvironment() {
+    assertThat(EnvironmentSettings.read(Map.of("ACKO_WEBHOOK_URL", "https://10.1.2.3:9443")))
+        .containsEntry(Setting.WEBHOOK_URL, "https://10.1.2.3:9443");
+  }
+
+  @Test
+  void leaveAloneWhatKubernetesPutsThereForAServiceOfThatName() {
+    assertThat(
+            EnvironmentSettings.read(
+                Map.of(
+                    "ACKO_WEBHOOK_SERVICE_HOST", "10.0.0.1",
+                    "ACKO_WEBHOOK_PORT", "tcp://10.0.0.1:443",
+                    "ACKO_WEBHOOK_PORT_443_TCP_ADDR", "10.0.0.1",
+                    "PATH", "/bin")))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,100 @@
+package io.acko.bootstrap.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.kubernetes.ClusterWatch;
+import io.acko.adapters.kubernetes.DirtyListener;
+import io.acko.adapters.webhook.WebhookServer;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.observation.ObservedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ProcessHealthTest {
+
+  private record Watch(boolean synced, Optional<String> behind) implements ClusterWatch {
+    @Override
+    public void start(DirtyListener listener) {}
+
+    @Override
+    public boolean following() {
+      return synced;
+    }
+
+    @Override
+    public SortedMap<String, Duration> ages() {
+      return Collections.emptySortedMap();
+    }
+
+    @Override
+    public boolean isSelected(ClusterKey key) {
+      return true;
+    }
+
+    @Override
+    public List<ObservedCluster> clusters() {
+      return List.of();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private static final Optional<String> NOTHING = Optional.empty();
+
+  private record Webhook() implements WebhookServer {
+    @Override
+    public void start() {}
+
+    @Override
+    public OptionalInt port() {
+      return OptionalInt.empty();
+    }
+
+    @Override
+    public Optional<String> unreadiness() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Nobody leads here, nor ever did: what counts is that the caches are full. */
+  @Test
+  @Tag("B131")
+  @Tag("F167")
+  void whoDoesNotLeadIsReadyAllTheSame() {
+    try (VirtualThreadExecution idle = idle()) {
+      assertThat(health(new Watch(true, NOTHING), idle).unreadiness()).isEmpty();
+      assertThat(health(new Watch(false, NOTHING), idle).unreadiness()).isPresent();
+    }
+  }
+
+  /** Only a new process lists everything anew, so this is what makes the kubelet start one. */
+  @Test
+  void whoseWatchHasDiedIsIllAndSaysOfWhat() {
+    try (VirtualThreadExecution ticking = idle()) {
+      assertThat(health(new Watch(true, NOTHING), ticking).illness()).isEmpty();
+      assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).illness())
+          .hasValueSatisfying(
+              why -> assertThat(why).contains("a watch is dead", "Pod data/demo-0-1"));
+    }
+  }
+
+  private static ProcessHealth health(Watch watch, VirtualThreadExecution execution) {
+    return new ProcessHealth(watch, execution, new Webhook());
+  }
+
+  private static VirtualThreadExecution idle() {
+    return new VirtualThreadExecution(
+        () -> Instant.EPOCH, Duration.ofMinutes(5), Duration.ofSeconds(1));
+  }
+}
