@@ -17,6 +17,10 @@
     <module>aerospike</module>
     <module>webhook</module>
     <module>observability</module>
+    <module>ui</module>
+    <module>cli</module>
+    <module>statuspage</module>
     <module>simulation</module>
+    <module>testkit</module>
   </modules>
 </project>

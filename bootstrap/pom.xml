@@ -57,16 +57,27 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-ui</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-statuspage</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
       <artifactId>acko-adapter-simulation</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -82,9 +93,8 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
-      <artifactId>acko-adapter-kubernetes</artifactId>
+      <artifactId>acko-adapter-testkit</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -104,11 +114,6 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-k3s</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

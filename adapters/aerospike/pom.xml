@@ -43,7 +43,7 @@
     <!-- Servers to ask: in tests only, adapters never depend on one another. -->
     <dependency>
       <groupId>io.acko</groupId>
-      <artifactId>acko-adapter-simulation</artifactId>
+      <artifactId>acko-adapter-testkit</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

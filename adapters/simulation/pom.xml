@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-adapter-simulation</artifactId>
   <name>acko adapter simulation</name>
-  <description>A deterministic world at the ports, and on the wire a kubelet and servers for a bare control plane</description>
+  <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
 
   <properties>
     <!-- Worlds make megabytes that live for a moment: with room for them the collector rarely runs.
@@ -37,18 +37,17 @@
       <artifactId>guice</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-okhttp</artifactId>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-ui</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

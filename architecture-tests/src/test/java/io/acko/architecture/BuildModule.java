@@ -22,6 +22,9 @@ enum BuildModule {
   AEROSPIKE("adapters/aerospike"),
   WEBHOOK("adapters/webhook"),
   OBSERVABILITY("adapters/observability"),
+  UI("adapters/ui"),
+  CLI("adapters/cli"),
+  STATUS_PAGE("adapters/statuspage"),
   SIMULATION("adapters/simulation"),
   BOOTSTRAP("bootstrap");
 

@@ -1,31 +1,18 @@
 package io.acko.bootstrap;
 
-import com.google.inject.AbstractModule;
 import com.google.inject.CreationException;
-import com.google.inject.Guice;
-import com.google.inject.Injector;
-import com.google.inject.Module;
-import com.google.inject.Stage;
 import io.acko.adapters.cli.command.Commands;
-import io.acko.adapters.cli.command.Surroundings;
-import io.acko.adapters.cli.install.AlertsCommand;
-import io.acko.adapters.cli.install.ChartCommand;
-import io.acko.adapters.cli.install.CrdsCommand;
-import io.acko.adapters.cli.install.DashboardCommand;
-import io.acko.adapters.cli.install.RoleCommand;
-import io.acko.adapters.cli.install.WebhookCommand;
 import io.acko.adapters.ui.file.WrongInput;
-import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.config.WrongSetting;
 import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.wiring.CommandLineModule;
+import io.acko.bootstrap.wiring.Injectors;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.logging.Level;
@@ -64,32 +51,13 @@ public final class Main {
     return withCommands(List.of(new RunCommand()));
   }
 
-  public static CommandLine commandLine() {
-    return commandLine(
-        new Surroundings(
-            System.getenv(),
-            System.in,
-            new Surroundings.Wiring() {
-              @Override
-              public <T> T wire(Module profile, Class<T> wanted) {
-                return Main.wire(profile, wanted);
-              }
-            },
-            new SystemTimekeeper()));
+  static CommandLine commandLine() {
+    return commandLine(new CommandLineModule(System.getenv(), System.in, new SystemTimekeeper()));
   }
 
-  public static CommandLine commandLine(Surroundings around) {
-    List<Object> commands =
-        new ArrayList<>(
-            List.of(
-                new RunCommand(),
-                new CrdsCommand(),
-                new RoleCommand(),
-                new AlertsCommand(),
-                new DashboardCommand(),
-                new ChartCommand(),
-                new WebhookCommand(around.time())));
-    commands.addAll(Commands.all(around));
+  static CommandLine commandLine(CommandLineModule module) {
+    List<Object> commands = new ArrayList<>(List.of(new RunCommand()));
+    commands.addAll(Injectors.wire(module, Commands.class).all());
     return withCommands(commands);
   }
 
@@ -99,18 +67,9 @@ public final class Main {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // As a plugin it is typed otherwise, and its help has to say what to type.
     line.setCommandName(System.getProperty("acko.command", line.getCommandName()));
-    Map.of(
-            "run", Set.of(Setting.values()),
-            "role", RoleCommand.SETTINGS,
-            "alerts", AlertsCommand.SETTINGS,
-            "webhook", WebhookCommand.SETTINGS)
-        .forEach(
-            (name, settings) ->
-                Optional.ofNullable(line.getSubcommands().get(name))
-                    .ifPresent(
-                        command ->
-                            SettingOptions.declare(
-                                command.getCommandSpec(), new TreeSet<>(settings))));
+    line.getSubcommands()
+        .values()
+        .forEach(command -> SettingOptions.declare(command.getCommandSpec()));
     line.setExecutionExceptionHandler(
         (thrown, command, _) -> {
           Collection<String> why =
@@ -139,25 +98,5 @@ public final class Main {
                         .map(Throwable::getMessage)
                         .orElse(message.getMessage())));
     return causes;
-  }
-
-  /** Wires a profile and gives what it was wired for; nothing else knows the injector. */
-  public static <T> T wire(Module profile, Class<T> wanted) {
-    return injector(profile).getInstance(wanted);
-  }
-
-  private static Injector injector(Module profile) {
-    return Guice.createInjector(
-        Stage.PRODUCTION,
-        new AbstractModule() {
-          @Override
-          protected void configure() {
-            binder().requireExplicitBindings();
-            binder().requireAtInjectOnConstructors();
-            binder().requireExactBindingAnnotations();
-            binder().disableCircularProxies();
-          }
-        },
-        profile);
   }
 }

@@ -5,10 +5,8 @@ import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -33,20 +31,13 @@ public final class RunCommand implements Callable<Integer> {
     LogSetup.apply(settings);
     CountDownLatch lost = new CountDownLatch(1);
     Operator operator =
-        Main.wire(new OperatorModule(settings, identity(), new SystemTimekeeper()), Operator.class);
+        Injectors.wire(
+            new OperatorModule(settings, Operator.newIdentity(), new SystemTimekeeper()),
+            Operator.class);
     Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "acko-shutdown"));
     operator.start(lost::countDown);
     lost.await();
     spec.commandLine().getErr().println("acko: another process may lead now, so this one ends");
     return 1;
-  }
-
-  /** Names this process and no other, not even its own restart. */
-  public static String identity() {
-    try {
-      return InetAddress.getLocalHost().getHostName() + "_" + UUID.randomUUID();
-    } catch (UnknownHostException nameless) {
-      return "acko_" + UUID.randomUUID();
-    }
   }
 }

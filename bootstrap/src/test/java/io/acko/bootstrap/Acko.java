@@ -1,8 +1,7 @@
 package io.acko.bootstrap;
 
-import com.google.inject.Module;
-import io.acko.adapters.cli.command.Surroundings;
 import io.acko.application.port.Timekeeper;
+import io.acko.bootstrap.wiring.CommandLineModule;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -39,7 +38,7 @@ public final class Acko {
   public Result run(String... words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    CommandLine line = Main.commandLine(surroundings());
+    CommandLine line = Main.commandLine(module());
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
     int code = line.execute(words);
@@ -48,19 +47,11 @@ public final class Acko {
 
   /** Throws if the words are not understood; nothing is run. */
   void parse(String... words) {
-    Main.commandLine(surroundings()).parseArgs(words);
+    Main.commandLine(module()).parseArgs(words);
   }
 
-  private Surroundings surroundings() {
-    return new Surroundings(
-        environment,
-        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-        new Surroundings.Wiring() {
-          @Override
-          public <T> T wire(Module profile, Class<T> wanted) {
-            return Main.wire(profile, wanted);
-          }
-        },
-        time);
+  private CommandLineModule module() {
+    return new CommandLineModule(
+        environment, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), time);
   }
 }

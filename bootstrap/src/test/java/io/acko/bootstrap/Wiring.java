@@ -1,9 +1,14 @@
 package io.acko.bootstrap;
 
+import io.acko.adapters.cli.install.Chart;
+import io.acko.adapters.cli.install.Installer;
 import io.acko.application.port.Timekeeper;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.wiring.CommandLineModule;
+import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,9 +21,16 @@ public final class Wiring {
 
   /** With whatever settings. */
   public static Operator operator(Map<Setting, String> given, Timekeeper clock) {
-    return Main.wire(
-        new OperatorModule(OperatorSettings.read(given), RunCommand.identity(), clock),
+    return Injectors.wire(
+        new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
         Operator.class);
+  }
+
+  /** Returns the Helm chart that {@code acko chart} writes. */
+  public static Chart chart() {
+    return new Chart(
+        Injectors.wire(
+            new CommandLineModule(Map.of(), System.in, new SystemTimekeeper()), Installer.class));
   }
 
   /** What a command prints; it has to succeed. */

@@ -38,7 +38,8 @@ public final class LogSetup {
     context.getLogger("io.acko").setLevel(Level.toLevel(settings.logLevel().name()));
   }
 
-  public static Encoder<ILoggingEvent> encoder(OperatorSettings.LogFormat format, LoggerContext context) {
+  public static Encoder<ILoggingEvent> encoder(
+      OperatorSettings.LogFormat format, LoggerContext context) {
     boolean text =
         switch (format) {
           case TEXT -> true;

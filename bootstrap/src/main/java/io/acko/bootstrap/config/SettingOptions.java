@@ -1,9 +1,10 @@
 package io.acko.bootstrap.config;
 
-import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -11,8 +12,28 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class SettingOptions {
   private SettingOptions() {}
 
-  public static void declare(CommandSpec command, Collection<Setting> settings) {
-    for (Setting setting : settings) {
+  private static Set<Setting> settingsOf(String command) {
+    return switch (command) {
+      case "run" -> EnumSet.allOf(Setting.class);
+      case "role" -> EnumSet.of(Setting.NAMESPACE, Setting.LEASE_NAMESPACE, Setting.WEBHOOK_NAME);
+      case "alerts" -> EnumSet.of(Setting.LEASE_NAMESPACE, Setting.WEBHOOK_NAME);
+      case "webhook" ->
+          EnumSet.of(
+              Setting.KUBECONFIG,
+              Setting.NAMESPACE,
+              Setting.LEASE_NAMESPACE,
+              Setting.WEBHOOK,
+              Setting.WEBHOOK_PORT,
+              Setting.WEBHOOK_NAME,
+              Setting.WEBHOOK_CERTIFICATES,
+              Setting.WEBHOOK_URL);
+      default -> Set.of();
+    };
+  }
+
+  /** Adds an option for each setting that a command reads. */
+  public static void declare(CommandSpec command) {
+    for (Setting setting : settingsOf(command.name())) {
       String standard =
           setting.standard().isEmpty() ? "" : " (default: " + setting.standard() + ")";
       command.addOption(

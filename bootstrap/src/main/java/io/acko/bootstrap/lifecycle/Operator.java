@@ -6,7 +6,10 @@ import io.acko.adapters.kubernetes.LeaseCampaign;
 import io.acko.adapters.observability.TelemetryEndpoint;
 import io.acko.adapters.webhook.WebhookServer;
 import io.acko.application.reconcile.ReconcileLoop;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /** The life of the process: follow, lead, reconcile, and leave without a trace. */
@@ -40,6 +43,15 @@ public final class Operator implements AutoCloseable {
     this.endpoint = endpoint;
     this.webhook = webhook;
     this.session = session;
+  }
+
+  /** Returns a leader election identity that is unique to this process. */
+  public static String newIdentity() {
+    try {
+      return InetAddress.getLocalHost().getHostName() + "_" + UUID.randomUUID();
+    } catch (UnknownHostException e) {
+      return "acko_" + UUID.randomUUID();
+    }
   }
 
   /**

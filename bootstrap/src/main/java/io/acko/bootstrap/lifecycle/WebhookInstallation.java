@@ -1,5 +1,6 @@
 package io.acko.bootstrap.lifecycle;
 
+import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.kubernetes.KubernetesSession;
 import io.acko.adapters.kubernetes.WebhookInstaller;
 import io.acko.adapters.webhook.WebhookKeys;
@@ -27,20 +28,7 @@ public final class WebhookInstallation implements AutoCloseable {
     this.selfManaged = selfManaged;
   }
 
-  /**
-   * What came of it.
-   *
-   * @param troubles what did not work
-   * @param notes what whoever installs it should know
-   */
-  public record Report(List<String> troubles, List<String> notes) {
-    public Report {
-      troubles = List.copyOf(troubles);
-      notes = List.copyOf(notes);
-    }
-  }
-
-  public Report run(String manifests) {
+  public Installer.Result run(String manifests) {
     List<String> troubles = new ArrayList<>(installer.apply(manifests));
     List<String> notes = new ArrayList<>();
     if (troubles.isEmpty() && selfManaged) {
@@ -61,7 +49,7 @@ public final class WebhookInstallation implements AutoCloseable {
                     "another configuration judges the same resources; when nobody answers it any "
                         + "more: kubectl delete "
                         + rival));
-    return new Report(troubles, notes);
+    return new Installer.Result(troubles, notes);
   }
 
   @Override

@@ -83,6 +83,11 @@ public final class ToolModule extends AbstractModule {
       PlanCluster plan,
       KubernetesSession session) {
     return new ClusterTool(
-        new ForceRetry(annotator), new AskCluster(records, editor), plan, records, session);
+        new ForceRetry(annotator),
+        new AskCluster(records, editor),
+        plan,
+        records,
+        session.namespace(),
+        session::close);
   }
 }

@@ -2,7 +2,6 @@ package io.acko.bootstrap.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.cli.install.Chart;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
@@ -107,9 +106,9 @@ class ChartTest {
 
   @Test
   void everyFileOfTheChartIsWritten() throws IOException {
-    Path own = Path.of("src/main/resources/io/acko/bootstrap/chart");
+    Path own = Path.of("../adapters/cli/src/main/resources/io/acko/adapters/cli/install/chart");
     try (Stream<Path> files = Files.walk(own)) {
-      assertThat(Chart.files().keySet())
+      assertThat(Wiring.chart().files().keySet())
           .containsAll(
               files
                   .filter(Files::isRegularFile)
@@ -156,7 +155,7 @@ class ChartTest {
   @Test
   @Tag("B119")
   void aKubernetesWithAWordBehindItsVersionIsNotTurnedAway() {
-    assertThat(Chart.files().get("Chart.yaml"))
+    assertThat(Wiring.chart().files().get("Chart.yaml"))
         .containsPattern("kubeVersion: \">=1\\.\\d+\\.0-0\"");
   }
 
@@ -179,7 +178,7 @@ class ChartTest {
   @Tag("F165")
   void memoryFollowsTheLimitAndTheWarningIsAShareOfIt() throws IOException {
     assertThat(Files.readString(Path.of("bin/jvm.options"))).contains("-XX:MaxRAMPercentage");
-    assertThat(Chart.files().get("manifest/alerts.yaml"))
+    assertThat(Wiring.chart().files().get("manifest/alerts.yaml"))
         .containsPattern("used_bytes\\{[^/]+\\s+/ [^>]+max_bytes\\{[^>]+> 0\\.\\d");
   }
 
@@ -277,7 +276,7 @@ class ChartTest {
                 Setting.WEBHOOK_URL,
                 Setting.WEBHOOK_CERTIFICATES,
                 Setting.TELEMETRY_PORT));
-    Map<String, Object> schema = map(parsedMap(Chart.files().get("values.schema.json")));
+    Map<String, Object> schema = map(parsedMap(Wiring.chart().files().get("values.schema.json")));
     Map<String, Object> settings = map(map(schema.get("properties")).get("settings"));
 
     assertThat(map(settings.get("properties")).keySet())
@@ -516,7 +515,7 @@ class ChartTest {
   }
 
   private static Map<String, Object> values() {
-    return map(parsedMap(Chart.files().get("values.yaml")));
+    return map(parsedMap(Wiring.chart().files().get("values.yaml")));
   }
 
   private static Object parsedMap(String text) {

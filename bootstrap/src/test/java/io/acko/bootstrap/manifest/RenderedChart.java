@@ -3,7 +3,7 @@ package io.acko.bootstrap.manifest;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.cli.install.Chart;
+import io.acko.bootstrap.Wiring;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ public final class RenderedChart {
     }
     assertThat(built.code()).as(built.complaint()).isZero();
     try {
-      Chart.write(folder);
+      Wiring.chart().write(folder);
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }

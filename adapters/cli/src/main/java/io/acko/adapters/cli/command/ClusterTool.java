@@ -1,35 +1,30 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.kubernetes.KubernetesSession;
 import io.acko.application.plan.PlanCluster;
 import io.acko.application.port.ClusterRecords;
 import io.acko.application.request.AskCluster;
 import io.acko.application.retry.ForceRetry;
 
 /**
- * What a person's command may do with a cluster, over a connection of its own and from outside the
- * operator's process.
+ * The use cases that a command can run over one connection to an API server.
  *
- * @param force asks for a trial now
- * @param ask puts wishes into the resource
- * @param plan tells what a spec would do
- * @param records what is stored
+ * @param force resets the circuit breaker
+ * @param ask edits the spec
+ * @param plan previews a spec change
+ * @param records reads the stored resource and its events
+ * @param namespace the default namespace of the kubeconfig context
+ * @param disconnect closes the connection
  */
 public record ClusterTool(
     ForceRetry force,
     AskCluster ask,
     PlanCluster plan,
     ClusterRecords records,
-    KubernetesSession session)
+    String namespace,
+    Runnable disconnect)
     implements AutoCloseable {
-
-  /** The namespace the credentials are about, for a person who names none. */
-  public String namespace() {
-    return session.namespace();
-  }
-
   @Override
   public void close() {
-    session.close();
+    disconnect.run();
   }
 }

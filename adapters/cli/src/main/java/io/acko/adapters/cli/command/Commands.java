@@ -1,28 +1,49 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.simulation.command.SimulateCommand;
+import io.acko.adapters.cli.install.AlertsCommand;
+import io.acko.adapters.cli.install.ChartCommand;
+import io.acko.adapters.cli.install.CrdsCommand;
+import io.acko.adapters.cli.install.DashboardCommand;
+import io.acko.adapters.cli.install.Installer;
+import io.acko.adapters.cli.install.RoleCommand;
+import io.acko.adapters.cli.install.WebhookCommand;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
-/** Every command of this package. */
-public final class Commands {
-  private Commands() {}
-
-  /** In the order in which help lists them. */
-  public static List<Object> all(Surroundings around) {
-    return List.of(
-        new SimulateCommand(around),
-        new ValidateCommand(around),
-        new RenderCommand(around),
-        new PlanCommand(around),
-        new ExplainCommand(around),
-        new StatusCommand(around),
-        new ReportCommand(around),
-        new PauseCommand(around),
-        new ResumeCommand(around),
-        new RestartCommand(around),
-        new ForceReconcileCommand(around),
-        new BenchCommand(),
-        new CompletionCommand(),
-        new CompleteCommand());
+/**
+ * The picocli commands of the CLI.
+ *
+ * @param all in the order in which the help lists them
+ */
+public record Commands(List<Callable<Integer>> all) {
+  /**
+   * Creates the commands.
+   *
+   * @param simulate the simulation adapter's command; empty if this distribution has none
+   */
+  public static Commands create(
+      Surroundings around, Installer installer, Optional<Callable<Integer>> simulate) {
+    return new Commands(
+        List.of(
+            new CrdsCommand(),
+            new RoleCommand(installer),
+            new AlertsCommand(installer),
+            new DashboardCommand(installer),
+            new ChartCommand(installer),
+            new WebhookCommand(installer),
+            simulate.orElseGet(MissingSimulatorCommand::new),
+            new ValidateCommand(around),
+            new RenderCommand(around),
+            new PlanCommand(around),
+            new ExplainCommand(around),
+            new StatusCommand(around),
+            new ReportCommand(around),
+            new PauseCommand(around),
+            new ResumeCommand(around),
+            new RestartCommand(around),
+            new ForceReconcileCommand(around),
+            new CompletionCommand(),
+            new CompleteCommand()));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.command.PlanSimulator.SimulatedCluster;
 import io.acko.adapters.cli.output.JudgedPage;
 import io.acko.adapters.cli.output.PlanPage;
 import io.acko.adapters.cli.output.RehearsalLines;
@@ -9,7 +10,6 @@ import io.acko.adapters.ui.file.Judged;
 import io.acko.adapters.ui.text.Paper;
 import io.acko.application.plan.Outlook;
 import io.acko.application.plan.Preview;
-import io.acko.bootstrap.wiring.Stage;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
@@ -99,14 +99,22 @@ public final class PlanCommand implements Callable<Integer> {
             "as it is now",
             cluster.key(),
             () ->
-                new Stage(
-                    cluster.key(),
-                    cluster.judging().templateValues(),
-                    stored.map(PlanCommand::spec)),
+                around
+                    .simulator()
+                    .map(
+                        simulator ->
+                            simulator.start(
+                                cluster.key(),
+                                cluster.judging().templateValues(),
+                                stored.map(PlanCommand::spec))),
             wanted);
   }
 
   private int simulated(String how) {
+    if (around.simulator().isEmpty()) {
+      spec.commandLine().getErr().println(MissingSimulatorCommand.MESSAGE);
+      return MissingSimulatorCommand.EXIT_CODE;
+    }
     String namespace = connection.namespaceOr("default");
     List<GivenCluster> given = GivenCluster.all(files.read(around), namespace, files.text());
     Versions versions =
@@ -119,21 +127,22 @@ public final class PlanCommand implements Callable<Integer> {
             .orElseGet(() -> Versions.among(given));
     boolean all = true;
     for (Versions.Version version : versions.all()) {
-      all &= simulated(version, how);
+      all &= simulated(around.simulator().get(), version, how);
     }
     return all ? 0 : 1;
   }
 
-  private boolean simulated(Versions.Version version, String how) {
+  private boolean simulated(PlanSimulator simulator, Versions.Version version, String how) {
     Optional<MapValue> before = version.before().map(old -> old.completed(Optional.empty()));
     ClusterSpec wanted = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
       return false;
     }
     ClusterKey key = version.after().key();
-    Stage stage =
-        new Stage(key, version.after().judging().templateValues(), before.map(PlanCommand::spec));
-    return tell(stage.plan(wanted), how, key, () -> stage, wanted);
+    SimulatedCluster stage =
+        simulator.start(
+            key, version.after().judging().templateValues(), before.map(PlanCommand::spec));
+    return tell(stage.plan(wanted), how, key, () -> Optional.of(stage), wanted);
   }
 
   private static ClusterSpec spec(MapValue object) {
@@ -141,7 +150,11 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   private boolean tell(
-      Outlook outlook, String how, ClusterKey key, Supplier<Stage> stage, ClusterSpec wanted) {
+      Outlook outlook,
+      String how,
+      ClusterKey key,
+      Supplier<Optional<SimulatedCluster>> stage,
+      ClusterSpec wanted) {
     return switch (outlook) {
       case Outlook.Unseen(String why) -> unseen(key, why);
       case Outlook.Foreseen(Preview preview) -> {
@@ -149,7 +162,11 @@ public final class PlanCommand implements Callable<Integer> {
         new PlanPage(preview, how).print(paper);
         paper.flush();
         if (!noRehearsal) {
-          rehearse(stage.get(), wanted);
+          stage
+              .get()
+              .ifPresentOrElse(
+                  cluster -> rehearse(cluster, wanted),
+                  () -> skipRehearsal(MissingSimulatorCommand.MESSAGE));
         }
         yield preview.rejection().isEmpty();
       }
@@ -161,15 +178,18 @@ public final class PlanCommand implements Callable<Integer> {
     return false;
   }
 
-  private void rehearse(Stage stage, ClusterSpec wanted) {
+  private void rehearse(SimulatedCluster cluster, ClusterSpec wanted) {
+    cluster
+        .problem()
+        .ifPresentOrElse(
+            this::skipRehearsal, () -> new RehearsalLines(cluster.apply(wanted)).print(paper()));
+  }
+
+  private void skipRehearsal(String reason) {
     Paper paper = paper();
-    if (stage.trouble().isPresent()) {
-      paper.blank();
-      paper.text("", "no rehearsal: " + stage.trouble().get());
-      paper.flush();
-    } else {
-      new RehearsalLines(stage.perform(wanted), stage.end(), stage.isComplete()).print(paper);
-    }
+    paper.blank();
+    paper.text("", "no rehearsal: " + reason);
+    paper.flush();
   }
 
   private boolean isAllowed(GivenCluster cluster, Optional<MapValue> before) {

@@ -6,7 +6,6 @@ import io.acko.adapters.ui.file.GivenCluster;
 import io.acko.adapters.ui.file.Judged;
 import io.acko.adapters.ui.text.Paper;
 import io.acko.application.plan.Blueprint;
-import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
@@ -66,7 +65,7 @@ public final class RenderCommand implements Callable<Integer> {
     ClusterSpec wanted = cluster.spec(Optional.empty());
     Blueprint blueprint =
         Blueprint.of(
-            new Reconciliation(OperatorModule.VERSION, BreakerPolicy.DEFAULT),
+            new Reconciliation(around.version(), BreakerPolicy.DEFAULT),
             cluster.key(),
             wanted,
             cluster.judging()::template,

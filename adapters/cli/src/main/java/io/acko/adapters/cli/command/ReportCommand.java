@@ -2,7 +2,6 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.bundle.Bundle;
 import io.acko.adapters.ui.file.OwnFile;
-import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
@@ -55,7 +54,7 @@ public final class ReportCommand implements Callable<Integer> {
 
   private Bundle bundle(ClusterTool tool, ClusterKey key, MapValue object) {
     return new Bundle(
-        OperatorModule.VERSION,
+        around.version(),
         key,
         around.time().now(),
         object,

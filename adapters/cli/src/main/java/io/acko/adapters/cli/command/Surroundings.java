@@ -1,28 +1,29 @@
 package io.acko.adapters.cli.command;
 
-import com.google.inject.Module;
 import io.acko.application.port.Timekeeper;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * What a command finds around it.
+ * What the commands need from the process and from other adapters.
  *
- * @param environment the variables of the process
- * @param input what {@code -} stands for
- * @param wiring makes objects of profiles
+ * @param environment the environment variables
+ * @param input the standard input, which the file name {@code -} stands for
+ * @param version the operator version
+ * @param simulator empty if this distribution has no simulator
  */
 public record Surroundings(
-    Map<String, String> environment, InputStream input, Wiring wiring, Timekeeper time) {
+    Map<String, String> environment,
+    InputStream input,
+    Timekeeper time,
+    String version,
+    ClusterConnector connector,
+    Optional<PlanSimulator> simulator) {
   private static final int USUAL_WIDTH = 100;
 
   public Surroundings {
     environment = Map.copyOf(environment);
-  }
-
-  /** Makes what a profile was wired for. */
-  public interface Wiring {
-    <T> T wire(Module profile, Class<T> wanted);
   }
 
   /** How wide the terminal is. */

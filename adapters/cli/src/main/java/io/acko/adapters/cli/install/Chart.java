@@ -1,7 +1,6 @@
 package io.acko.adapters.cli.install;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.observability.WatchFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +18,7 @@ import java.util.Map;
  * role} and its like print: there is one of each, which the chart fills for its release.
  */
 public final class Chart {
-  private static final String PLACE = "/io/acko/bootstrap/chart/";
+  private static final String PLACE = "chart/";
   private static final List<String> OWN =
       List.of(
           "Chart.yaml",
@@ -39,15 +38,19 @@ public final class Chart {
       List.of(
           "role.yaml", "binding.yaml", "binding-in-namespace.yaml", "service.yaml", "webhook.yaml");
 
-  private Chart() {}
+  private final Installer installer;
+
+  public Chart(Installer installer) {
+    this.installer = installer;
+  }
 
   /** Every file by its path in the chart. */
-  public static Map<String, String> files() {
+  public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
     OWN.forEach(file -> files.put(file, Manifest.text(PLACE + file)));
     SHARED.forEach(file -> files.put("manifest/" + file, Manifest.text(file)));
-    files.put("manifest/alerts.yaml", WatchFiles.alerts("{{name}}", "{{namespace}}"));
-    files.put("manifest/dashboard.json", WatchFiles.dashboard());
+    files.put("manifest/alerts.yaml", installer.alerts("{{name}}", "{{namespace}}"));
+    files.put("manifest/dashboard.json", installer.dashboard());
     for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
       files.put("definitions/" + definition.definitionName() + ".yaml", definition.text());
     }
@@ -55,7 +58,7 @@ public final class Chart {
   }
 
   /** Files that are in a folder already and say something else: somebody may have edited them. */
-  public static List<String> edited(Path folder) throws IOException {
+  public List<String> edited(Path folder) throws IOException {
     List<String> edited = new ArrayList<>();
     for (Map.Entry<String, String> file : files().entrySet()) {
       Path there = folder.resolve(file.getKey());
@@ -69,7 +72,7 @@ public final class Chart {
   }
 
   /** Writes all of them below a folder, over whatever is there. */
-  public static void write(Path folder) throws IOException {
+  public void write(Path folder) throws IOException {
     for (Map.Entry<String, String> file : files().entrySet()) {
       Path target = folder.resolve(file.getKey());
       Path parent = target.getParent();

@@ -29,15 +29,22 @@ public final class ChartCommand implements Callable<Integer> {
       description = "Write over files that were edited, or that another version wrote.")
   private boolean overwrite;
 
+  private final Installer installer;
+
+  public ChartCommand(Installer installer) {
+    this.installer = installer;
+  }
+
   @Override
   public Integer call() {
+    Chart chart = new Chart(installer);
     try {
-      List<String> edited = overwrite ? List.of() : Chart.edited(folder);
+      List<String> edited = overwrite ? List.of() : chart.edited(folder);
       if (!edited.isEmpty()) {
         spec.commandLine().getErr().println(refusal(edited));
         return 1;
       }
-      Chart.write(folder);
+      chart.write(folder);
     } catch (IOException unwritable) {
       spec.commandLine()
           .getErr()

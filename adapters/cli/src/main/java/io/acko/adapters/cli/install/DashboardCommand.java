@@ -1,6 +1,5 @@
 package io.acko.adapters.cli.install;
 
-import io.acko.adapters.observability.WatchFiles;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,9 +13,15 @@ import picocli.CommandLine.Spec;
 public final class DashboardCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  private final Installer installer;
+
+  public DashboardCommand(Installer installer) {
+    this.installer = installer;
+  }
+
   @Override
   public Integer call() {
-    spec.commandLine().getOut().print(WatchFiles.dashboard());
+    spec.commandLine().getOut().print(installer.dashboard());
     spec.commandLine().getOut().flush();
     return 0;
   }

@@ -1,6 +1,5 @@
 package io.acko.adapters.cli.install;
 
-import io.acko.bootstrap.config.OperatorSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,9 +16,9 @@ public final class Manifest {
 
   private static final String SEPARATOR = "---\n";
 
-  private final OperatorSettings settings;
+  private final Installer.Settings settings;
 
-  public Manifest(OperatorSettings settings) {
+  public Manifest(Installer.Settings settings) {
     this.settings = settings;
   }
 
@@ -29,17 +28,17 @@ public final class Manifest {
    */
   public String role() {
     String account = filled("role.yaml") + SEPARATOR;
-    return settings.namespaces().isEmpty()
+    return settings.watchedNamespaces().isEmpty()
         ? account + filled("binding.yaml")
         : account
-            + settings.namespaces().stream()
+            + settings.watchedNamespaces().stream()
                 .map(one -> fill(text("binding-in-namespace.yaml").replace("{{watched}}", one)))
                 .collect(Collectors.joining(SEPARATOR));
   }
 
   /** What makes the API server ask the webhook; its bundles are set later, by whoever has keys. */
   public String webhook() {
-    return settings.webhook().url().isPresent()
+    return settings.webhookUrl().isPresent()
         ? filled("webhook.yaml")
         : filled("service.yaml") + SEPARATOR + filled("webhook.yaml");
   }
@@ -54,10 +53,10 @@ public final class Manifest {
 
   private String value(java.util.regex.MatchResult place) {
     return switch (place.group(1)) {
-      case "name" -> settings.webhook().name();
-      case "namespace" -> settings.lease().namespace();
-      case "namespaces" -> namespaces(settings.namespaces());
-      case "port" -> String.valueOf(settings.webhook().port());
+      case "name" -> settings.name();
+      case "namespace" -> settings.namespace();
+      case "namespaces" -> namespaces(settings.watchedNamespaces());
+      case "port" -> String.valueOf(settings.webhookPort());
       case "client" -> client(place.group(2));
       default -> throw new IllegalStateException("a manifest has a place named " + place.group());
     };
@@ -75,15 +74,14 @@ public final class Manifest {
 
   private String client(String path) {
     return settings
-        .webhook()
-        .url()
+        .webhookUrl()
         .map(url -> "{url: " + quoted(url + path) + "}")
         .orElseGet(
             () ->
                 "{service: {name: "
-                    + settings.webhook().name()
+                    + settings.name()
                     + "-webhook, namespace: "
-                    + quoted(settings.lease().namespace())
+                    + quoted(settings.namespace())
                     + ", port: 443, path: "
                     + path
                     + "}}");

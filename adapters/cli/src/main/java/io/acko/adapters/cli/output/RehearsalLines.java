@@ -1,10 +1,6 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.adapters.simulation.chart.Timeline;
-import io.acko.adapters.simulation.chart.Timeline.Actor;
-import io.acko.adapters.simulation.chart.Timeline.Entry;
 import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,42 +9,34 @@ import java.util.Locale;
 public final class RehearsalLines {
   private static final int MOST = 60;
 
-  private final Timeline timeline;
-  private final ClusterStatus end;
-  private final boolean complete;
+  private final SimulatedChange change;
 
-  /**
-   * @param end the status it came to
-   * @param complete whether everything asked for came about
-   */
-  public RehearsalLines(Timeline timeline, ClusterStatus end, boolean complete) {
-    this.timeline = timeline;
-    this.end = end;
-    this.complete = complete;
+  public RehearsalLines(SimulatedChange change) {
+    this.change = change;
   }
 
-  /** One line for each happening and one for the end. */
+  /** One line for each happening and one for the change.status(). */
   public void print(Paper paper) {
     paper.blank();
     paper.line("rehearsed on a simulated copy in which nothing else goes wrong");
     List<List<String>> rows = new ArrayList<>();
-    timeline.entries().stream().limit(MOST).map(RehearsalLines::row).forEach(rows::add);
-    if (timeline.entries().size() > MOST) {
-      rows.add(List.of("…", "", (timeline.entries().size() - MOST) + " more"));
+    change.events().stream().limit(MOST).map(RehearsalLines::row).forEach(rows::add);
+    if (change.events().size() > MOST) {
+      rows.add(List.of("…", "", (change.events().size() - MOST) + " more"));
     }
     paper.table("  ", rows);
-    String phase = end.phase().map(one -> one.text()).orElse("no phase");
+    String phase = change.status().phase().map(one -> one.text()).orElse("no phase");
     paper.text(
         "  ",
-        complete
+        change.complete()
             ? "it came about" + (rows.isEmpty() ? " with nothing to do" : "")
-            : "it stops there: " + phase + ", " + end.phaseReason());
+            : "it stops there: " + phase + ", " + change.status().phaseReason());
     paper.flush();
   }
 
-  private static List<String> row(Entry entry) {
+  private static List<String> row(SimulatedChange.Event entry) {
     String time =
         String.format(Locale.ROOT, "+%d:%02d", entry.at().toMinutes(), entry.at().toSecondsPart());
-    return List.of(time, entry.actor() == Actor.OPERATOR ? "operator" : "cluster", entry.text());
+    return List.of(time, entry.byOperator() ? "operator" : "cluster", entry.text());
   }
 }

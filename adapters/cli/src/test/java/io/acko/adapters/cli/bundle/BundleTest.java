@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.story.Rehearsal;
 import io.acko.application.plan.Outlook;
+import io.acko.application.plan.PlanCluster;
 import io.acko.application.port.ClusterRecords.Told;
-import io.acko.bootstrap.wiring.Stage;
+import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.Reading;
+import io.acko.domain.reconciliation.Reconciliation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -158,10 +162,21 @@ class BundleTest {
 
   @Test
   void aSimulatedClusterIsToldWithItsPodsServersAndPlan() throws Exception {
-    String text = Files.readString(Path.of("samples/memory-3.yaml"));
+    String text = Files.readString(Path.of("../../bootstrap/samples/memory-3.yaml"));
     MapValue object = YamlText.read("sample", text).getFirst().object();
     ClusterSpec spec = ClusterSpec.read(object.map("spec"));
-    Outlook outlook = new Stage(KEY, Map.of(), Optional.of(spec)).plan(spec);
+    Rehearsal simulation = new Rehearsal(KEY, 1);
+    simulation.create(spec.document());
+    OperatorProcess ports = simulation.onlooker();
+    Outlook outlook =
+        new PlanCluster(
+                new Reconciliation("test", BreakerPolicy.DEFAULT),
+                ports.observer(),
+                ports.templates(),
+                ports.probe(),
+                ports.control(),
+                ports.time())
+            .plan(KEY, spec);
     Map<String, String> files =
         new Bundle("1.2.3", KEY, NOON, object, new Reading.Unknown<>("not asked"), outlook).files();
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");

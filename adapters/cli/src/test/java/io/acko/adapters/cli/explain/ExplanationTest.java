@@ -6,7 +6,6 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.Field;
 import io.acko.adapters.crd.schema.Fields;
 import io.acko.adapters.ui.text.Paper;
-import io.acko.bootstrap.docs.Pages;
 import io.acko.domain.admission.check.Rules;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.breaker.OpenCause;
@@ -17,8 +16,13 @@ import io.acko.domain.server.parameter.ParameterTable;
 import io.acko.domain.server.parameter.Section;
 import io.acko.domain.server.parameter.ServerVersion;
 import io.acko.domain.status.ConditionType;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,9 +38,17 @@ class ExplanationTest {
   }
 
   @Test
-  void theWordsOfThePageOnTroubleAreExplainedAndNoOthers() {
-    assertThat(new StatusWords().kinds()).containsOnlyKeys(Pages.wordsOfTrouble());
-    Pages.wordsOfTrouble().forEach(ExplanationTest::explains);
+  void theWordsOfThePageOnTroubleAreExplainedAndNoOthers() throws IOException {
+    String page = Files.readString(Path.of("../../bootstrap/docs/troubleshooting.md"));
+    List<String> words =
+        Pattern.compile("`([A-Z][A-Za-z]{3,})`")
+            .matcher(page)
+            .results()
+            .map(found -> found.group(1))
+            .distinct()
+            .toList();
+    assertThat(new StatusWords().kinds()).containsOnlyKeys(words);
+    words.forEach(ExplanationTest::explains);
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page word for word; run with {@code -Dpages.write=true} to write it anew, and read it. */
 class StatusPrinterTest {
-  private static final Path RESOURCES = Path.of("src/test/resources/io/acko/bootstrap");
+  private static final Path RESOURCES = Path.of("src/test/resources/io/acko/adapters/cli/output");
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
   private static final Reading<List<Told>> EVENTS =

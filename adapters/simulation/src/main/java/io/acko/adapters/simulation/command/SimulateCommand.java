@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.cli.command.Surroundings;
 import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
@@ -13,10 +12,12 @@ import io.acko.adapters.ui.file.OwnFile;
 import io.acko.adapters.ui.file.WrongInput;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
@@ -54,7 +55,8 @@ import picocli.CommandLine.Spec;
 public final class SimulateCommand implements Callable<Integer> {
   private static final int USUAL_WIDTH = 110;
 
-  private final Surroundings around;
+  private final Map<String, String> environment;
+  private final InputStream input;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -103,8 +105,9 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Make a failing seed of a --world as small as it can be.")
   private boolean shrink = false;
 
-  public SimulateCommand(Surroundings around) {
-    this.around = around;
+  public SimulateCommand(Map<String, String> environment, InputStream input) {
+    this.environment = Map.copyOf(environment);
+    this.input = input;
   }
 
   @Override
@@ -117,7 +120,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     requireSeeds();
     if (file.isPresent()) {
-      Script script = ScriptFile.read(file.get(), around.input());
+      Script script = ScriptFile.read(file.get(), input);
       String title = file.get().equals("-") ? "a rehearsal" : file.get();
       return seeded(seed.orElse(script.seed()), at -> Player.play(script.withSeed(at), title));
     }
@@ -222,11 +225,11 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private boolean colours() {
-    return isTerminal() && around.environment().getOrDefault("NO_COLOR", "").isEmpty();
+    return isTerminal() && environment.getOrDefault("NO_COLOR", "").isEmpty();
   }
 
   private int columns() {
-    String width = around.environment().getOrDefault("COLUMNS", "");
+    String width = environment.getOrDefault("COLUMNS", "");
     return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : USUAL_WIDTH;
   }
 

@@ -99,7 +99,7 @@ final class PlayedClusters {
 
   private static MapValue spec(String sample) {
     try {
-      Path file = Path.of("samples", sample);
+      Path file = Path.of("../../bootstrap/samples", sample);
       return YamlText.read(sample, Files.readString(file)).getFirst().object().map("spec");
     } catch (IOException | UnreadableTextException unusable) {
       throw new AssertionError(unusable);

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param passTime what all of them took together
  * @param processor time of all threads
  */
-record Cost(long writes, long reads, long passes, Duration passTime, Duration processor) {
+public record Cost(long writes, long reads, long passes, Duration passTime, Duration processor) {
   private static final String REQUESTS = "acko_api_requests_total";
   private static final String PASSES = "acko_reconcile_duration_seconds";
   private static final Set<String> READS = Set.of("get", "list");

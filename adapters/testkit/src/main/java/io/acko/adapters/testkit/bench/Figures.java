@@ -16,5 +16,5 @@ public record Figures(Start start, List<Job> jobs, List<Fleet> fleets) {
    * @param firstPass until it leads, has listed everything and begins to reconcile
    * @param firstStatus until that pass has created a cluster and its status is seen
    */
-  record Start(Duration firstPass, Duration firstStatus) {}
+  public record Start(Duration firstPass, Duration firstStatus) {}
 }

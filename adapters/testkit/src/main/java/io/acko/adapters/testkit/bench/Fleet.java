@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * @param idle while nobody wanted anything
  * @param residentBytes at its end
  */
-record Fleet(int clusters, Job creation, Job idle, OptionalLong residentBytes) {
+public record Fleet(int clusters, Job creation, Job idle, OptionalLong residentBytes) {
 
   /** The share of one processor that an idle operator takes, 1 for all of it. */
   double idleShare() {

@@ -8,4 +8,4 @@ import java.time.Duration;
  * @param name for a person
  * @param took from the user's word to the cluster's completion
  */
-record Job(String name, Duration took, Cost cost) {}
+public record Job(String name, Duration took, Cost cost) {}

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Finds the programs of a control plane, and has them built where that is allowed. */
 final class ProgramBuild {
-  private static final Path SCRIPT = Path.of("adapters/kubernetes/control-plane/build");
+  private static final Path SCRIPT = Path.of("adapters/testkit/control-plane/build");
   private static final int NO_GO = 3;
   private static final int NOT_BUILT = 4;
 

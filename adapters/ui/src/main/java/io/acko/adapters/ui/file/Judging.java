@@ -94,14 +94,14 @@ public final class Judging {
   }
 
   /** A template of the files. */
-  Reading<Optional<MapValue>> template(String name) {
+  public Reading<Optional<MapValue>> template(String name) {
     return Optional.ofNullable(templates.get(name))
         .<Reading<Optional<MapValue>>>map(found -> new Reading.Known<>(Optional.of(found)))
         .orElseGet(() -> new Reading.Unknown<>("it is not among the given files (add it with -f)"));
   }
 
   /** The values of every template of the files, by name. */
-  Map<String, MapValue> templateValues() {
+  public Map<String, MapValue> templateValues() {
     Map<String, MapValue> values = new TreeMap<>();
     templates.forEach(
         (name, template) ->

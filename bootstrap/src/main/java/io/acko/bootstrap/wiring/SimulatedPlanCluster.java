@@ -1,5 +1,7 @@
 package io.acko.bootstrap.wiring;
 
+import io.acko.adapters.cli.command.PlanSimulator;
+import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.story.Rehearsal;
@@ -10,12 +12,11 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.reconciliation.Reconciliation;
-import io.acko.domain.status.ClusterStatus;
 import java.util.Map;
 import java.util.Optional;
 
 /** A simulated cluster that has had one spec for a while and is to get another. */
-public final class Stage {
+final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   private static final long SEED = 1;
 
   private final ClusterKey key;
@@ -27,7 +28,8 @@ public final class Stage {
    * @param templates the values of those there are, by name
    * @param before what it has; absent for a cluster that is to be created
    */
-  public Stage(ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> before) {
+  SimulatedPlanCluster(
+      ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> before) {
     this.key = key;
     this.before = before;
     rehearsal = new Rehearsal(key, SEED);
@@ -41,11 +43,12 @@ public final class Stage {
                     + rehearsal.status().phaseReason());
   }
 
-  /** Why nothing can be tried on it. */
-  public Optional<String> trouble() {
+  @Override
+  public Optional<String> problem() {
     return trouble;
   }
 
+  @Override
   public Outlook plan(ClusterSpec wanted) {
     if (trouble.isPresent()) {
       return new Outlook.Unseen(trouble.get());
@@ -61,19 +64,21 @@ public final class Stage {
         .plan(key, wanted);
   }
 
-  /** Gives it the spec and lets everything happen. */
-  public Timeline perform(ClusterSpec wanted) {
-    return before.isPresent()
-        ? rehearsal.change(wanted.document())
-        : rehearsal.create(wanted.document());
-  }
-
-  public ClusterStatus end() {
-    return rehearsal.status();
-  }
-
-  public boolean isComplete() {
-    return rehearsal.isComplete();
+  @Override
+  public SimulatedChange apply(ClusterSpec desired) {
+    Timeline timeline =
+        before.isPresent()
+            ? rehearsal.change(desired.document())
+            : rehearsal.create(desired.document());
+    return new SimulatedChange(
+        timeline.entries().stream()
+            .map(
+                entry ->
+                    new SimulatedChange.Event(
+                        entry.at(), entry.actor() == Timeline.Actor.OPERATOR, entry.text()))
+            .toList(),
+        rehearsal.status(),
+        rehearsal.isComplete());
   }
 
   /** A cluster that is paused now was not when it became what it is. */

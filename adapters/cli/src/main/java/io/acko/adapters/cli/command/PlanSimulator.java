@@ -1,0 +1,33 @@
+package io.acko.adapters.cli.command;
+
+import io.acko.adapters.cli.output.SimulatedChange;
+import io.acko.application.plan.Outlook;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.document.MapValue;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates simulated clusters for {@code acko plan}. The operator image has no implementation. */
+public interface PlanSimulator {
+  /**
+   * Creates a cluster and runs the operator until the cluster is ready or makes no more progress.
+   *
+   * @param templates the template specs by name
+   * @param current the spec before the change; empty if the cluster does not exist yet
+   */
+  SimulatedCluster start(
+      ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> current);
+
+  /** A simulated cluster on which one spec change can be tried. */
+  interface SimulatedCluster {
+    /** Returns why no change can be tried, such as a current spec that never becomes ready. */
+    Optional<String> problem();
+
+    /** Previews the next reconcile for a spec and changes nothing. */
+    Outlook plan(ClusterSpec desired);
+
+    /** Applies a spec and runs the operator until it finishes or makes no more progress. */
+    SimulatedChange apply(ClusterSpec desired);
+  }
+}

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.acko</groupId>
+    <artifactId>acko-adapters</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>acko-adapter-ui</artifactId>
+  <name>acko adapter ui</name>
+  <description>Text and file handling shared by the CLI, the status page and the simulator</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-domain</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-crd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,40 @@
+package io.acko.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import io.acko.adapters.cli.CliModule;
+import io.acko.adapters.cli.command.ClusterConnector;
+import io.acko.adapters.cli.install.Installer;
+import io.acko.application.port.Timekeeper;
+import java.io.InputStream;
+import java.util.Map;
+
+/** Wires the CLI to the real adapters, and to the simulator if it is on the class path. */
+public final class CommandLineModule extends AbstractModule {
+  private static final String SIMULATOR =
+      "/io/acko/adapters/simulation/command/SimulateCommand.class";
+
+  private final Map<String, String> environment;
+  private final InputStream input;
+  private final Timekeeper time;
+
+  /**
+   * @param environment the environment variables
+   * @param input the standard input
+   */
+  public CommandLineModule(Map<String, String> environment, InputStream input, Timekeeper time) {
+    this.environment = Map.copyOf(environment);
+    this.input = input;
+    this.time = time;
+  }
+
+  @Override
+  protected void configure() {
+    install(new CliModule(environment, input, OperatorModule.VERSION));
+    bind(Timekeeper.class).toInstance(time);
+    bind(ClusterConnector.class).toInstance(new KubernetesConnector(environment, time));
+    bind(Installer.class).toInstance(new OperatorInstaller(time));
+    if (CommandLineModule.class.getResource(SIMULATOR) != null) {
+      install(new SimulatorModule(environment, input));
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.acko.bootstrap.wiring;
+
+import io.acko.adapters.cli.command.ClusterConnector;
+import io.acko.adapters.cli.command.ClusterTool;
+import io.acko.adapters.kubernetes.KubernetesSettings;
+import io.acko.application.port.Timekeeper;
+import io.acko.bootstrap.config.EnvironmentSettings;
+import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.config.Setting;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Connects the CLI to an API server, with the same connection settings as the operator. */
+final class KubernetesConnector implements ClusterConnector {
+  private static final Set<Setting> SHARED =
+      EnumSet.of(Setting.KUBECONFIG, Setting.REQUEST_TIMEOUT);
+
+  private final Map<String, String> environment;
+  private final Timekeeper time;
+
+  KubernetesConnector(Map<String, String> environment, Timekeeper time) {
+    this.environment = environment;
+    this.time = time;
+  }
+
+  @Override
+  public ClusterTool connect(Optional<String> kubeconfig) {
+    OperatorSettings settings = settings(kubeconfig);
+    return Injectors.wire(
+        new ToolModule(
+            settings.kubeconfig(), settings.requestTimeout(), "acko_" + UUID.randomUUID(), time),
+        ClusterTool.class);
+  }
+
+  @Override
+  public boolean isConfigured(Optional<String> kubeconfig) {
+    return !environment.getOrDefault("KUBECONFIG", "").isBlank()
+        || KubernetesSettings.leadsSomewhere(settings(kubeconfig).kubeconfig());
+  }
+
+  private OperatorSettings settings(Optional<String> kubeconfig) {
+    Map<Setting, String> given = new EnumMap<>(Setting.class);
+    given.putAll(EnvironmentSettings.read(environment));
+    given.keySet().retainAll(SHARED);
+    kubeconfig.ifPresent(file -> given.put(Setting.KUBECONFIG, file));
+    return OperatorSettings.read(given);
+  }
+}

@@ -1,0 +1,70 @@
+package io.acko.bootstrap.wiring;
+
+import io.acko.adapters.cli.install.Installer;
+import io.acko.adapters.observability.WatchFiles;
+import io.acko.application.port.Timekeeper;
+import io.acko.bootstrap.config.LogSetup;
+import io.acko.bootstrap.config.OperatorSettings;
+import io.acko.bootstrap.config.Setting;
+import io.acko.bootstrap.config.SettingOptions;
+import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.bootstrap.lifecycle.WebhookInstallation;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Gives the CLI's installation commands the operator's settings and adapters. */
+final class OperatorInstaller implements Installer {
+  private final Timekeeper time;
+
+  OperatorInstaller(Timekeeper time) {
+    this.time = time;
+  }
+
+  @Override
+  public Settings settings(CommandSpec command) {
+    return forManifests(OperatorSettings.read(SettingOptions.given(command)));
+  }
+
+  @Override
+  public Settings webhookSettings(CommandSpec command) {
+    return forManifests(withWebhook(command));
+  }
+
+  @Override
+  public String alerts(String name, String namespace) {
+    return WatchFiles.alerts(name, namespace);
+  }
+
+  @Override
+  public String dashboard() {
+    return WatchFiles.dashboard();
+  }
+
+  @Override
+  public Result installWebhook(CommandSpec command, String manifests) {
+    OperatorSettings settings = withWebhook(command);
+    LogSetup.apply(settings);
+    try (WebhookInstallation installation =
+        Injectors.wire(
+            new InstallerModule(settings, Operator.newIdentity(), time),
+            WebhookInstallation.class)) {
+      return installation.run(manifests);
+    }
+  }
+
+  private static OperatorSettings withWebhook(CommandSpec command) {
+    Map<Setting, String> given = SettingOptions.given(command);
+    given.putIfAbsent(Setting.WEBHOOK, "self-managed");
+    given.put(Setting.TELEMETRY_PORT, "0");
+    return OperatorSettings.read(given);
+  }
+
+  private static Settings forManifests(OperatorSettings settings) {
+    return new Settings(
+        settings.webhook().name(),
+        settings.lease().namespace(),
+        settings.namespaces(),
+        settings.webhook().port(),
+        settings.webhook().url());
+  }
+}
