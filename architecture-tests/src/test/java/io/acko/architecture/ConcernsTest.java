@@ -1,5 +1,11 @@
 package io.acko.architecture;
 
+import java.util.Map;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.core.domain.Dependency;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,55 +26,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Rule 10: a concern is a package that could be deleted, and one list names them all. */
+/** Policies are independent of each other, and the pipeline lists each of them once. */
 class ConcernsTest {
 
-  static ArchRule concernsDoNotKnowEachOther(Layout layout) {
-    return slices()
-        .matching(layout.concerns() + ".(*)..")
-        .should()
-        .notDependOnEachOther()
-        .as("concerns do not depend on one another");
+  static ArchRule policiesAreIndependent(Layout layout) {
+    return classes()
+        .that()
+        .resideInAPackage(layout.concerns() + ".*..")
+        .should(
+            new ArchCondition<JavaClass>("not depend on another policy") {
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                  JavaClass target = dependency.getTargetClass();
+                  boolean own = (type.getName() + "$").startsWith(target.getName() + "$");
+                  boolean helper = !type.isAssignableTo(Concern.class) && type.getPackageName().equals(target.getPackageName());
+                  if (isPolicy(target) && !own && !helper) {
+                    events.add(SimpleConditionEvent.violated(type, dependency.getDescription()));
+                  }
+                }
+              }
+            });
   }
 
-  /** What is wrong with the concerns of a layout and their list, as sentences. */
-  private static List<String> faults(Layout layout, JavaClasses classes) {
-    Set<String> concerns =
-        classes.stream()
-            .map(JavaClass::getPackageName)
-            .filter(name -> name.startsWith(layout.concerns() + "."))
-            .map(name -> name.substring(layout.concerns().length() + 1).split("\\.")[0])
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertThat(concerns).as("concerns below " + layout.concerns()).isNotEmpty();
-    return concerns.stream().flatMap(name -> faults(name, layout, classes)).toList();
+  private static boolean isPolicy(JavaClass type) {
+    return !type.isInterface() && type.isAssignableTo(Concern.class);
   }
 
-  private static Stream<String> faults(String concern, Layout layout, JavaClasses classes) {
-    List<JavaClass> policies =
-        classes.stream()
-            .filter(type -> type.getPackageName().equals(layout.concerns() + "." + concern))
-            .filter(type -> type.isAssignableTo(Concern.class))
-            .toList();
-    if (policies.size() != 1) {
-      return Stream.of(concern + " has " + policies.size() + " concerns, not one");
-    }
-    JavaClass policy = policies.getFirst();
-    String wanted = concern + "policy";
-    Stream<String> name =
-        policy.getSimpleName().toLowerCase(Locale.ROOT).equals(wanted)
-            ? Stream.empty()
-            : Stream.of(concern + " has no policy of its name");
-    long listed =
-        timesListed(policy, classes.get(layout.root() + ".domain.reconciliation.ConcernOrder"));
-    return Stream.concat(
-        name,
-        listed == 1
-            ? Stream.empty()
-            : Stream.of("ConcernOrder lists " + policy.getSimpleName() + " " + listed + " times"));
+  /** Returns the policies that the pipeline does not list exactly once, with their count. */
+  private static Map<String, Long> misplacedPolicies(Layout layout, JavaClasses classes) {
+    JavaClass pipeline = classes.get(layout.root() + ".domain.reconciliation.ReconcilePipeline");
+    return classes.stream()
+        .filter(ConcernsTest::isPolicy)
+        .filter(policy -> timesListed(policy, pipeline) != 1)
+        .collect(Collectors.toMap(JavaClass::getSimpleName, policy -> timesListed(policy, pipeline)));
   }
 
-  private static long timesListed(JavaClass policy, JavaClass order) {
-    return order.getConstructorCallsFromSelf().stream()
+  private static long timesListed(JavaClass policy, JavaClass pipeline) {
+    return pipeline.getConstructorCallsFromSelf().stream()
         .filter(call -> call.getTargetOwner().equals(policy))
         .count();
   }
@@ -97,22 +92,18 @@ class ConcernsTest {
   }
 
   @Test
-  void concernsDoNotDependOnOneAnother() {
-    Proof rule = Proof.of(ConcernsTest::concernsDoNotKnowEachOther);
+  void noPolicyDependsOnAnotherPolicy() {
+    Proof rule = Proof.of(ConcernsTest::policiesAreIndependent);
     rule.holds();
     rule.isBrokenBy("concerns", "domain.concern.nosy.NosyPolicy");
     rule.failsOnNothing();
   }
 
   @Test
-  void everyConcernHasOnePolicyThatConcernOrderListsExactlyOnce() {
-    assertThat(faults(Layout.PRODUCTION, Bytecode.production())).isEmpty();
-    assertThat(faults(Layout.planted("concerns"), Bytecode.planted("concerns")))
-        .containsExactlyInAnyOrder(
-            "empty has 0 concerns, not one",
-            "forgotten has no policy of its name",
-            "ConcernOrder lists LostPolicy 0 times",
-            "ConcernOrder lists TwicePolicy 2 times");
+  void everyPolicyIsInExactlyOneStage() {
+    assertThat(misplacedPolicies(Layout.PRODUCTION, Bytecode.production())).isEmpty();
+    assertThat(misplacedPolicies(Layout.planted("concerns"), Bytecode.planted("concerns")))
+        .isEqualTo(Map.of("LostPolicy", 0L, "TwicePolicy", 2L));
   }
 
   @Test

@@ -32,7 +32,7 @@ public sealed interface Verdict {
   }
 
   /**
-   * It cannot go on yet, and that is no failure; concerns after it wait too.
+   * The policy must wait. This is not a failure, but it blocks the stages that declare so.
    *
    * @param remembered what has to be written down before it can go on
    */

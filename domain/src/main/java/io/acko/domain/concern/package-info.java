@@ -1,6 +1,6 @@
 /**
- * The concerns of the operator, one package each, and what they are made of: a situation goes in, a
- * verdict comes out. A concern knows no other concern; {@code ConcernOrder} alone knows all.
+ * The reconcile policies and their input and result types. No policy depends on another policy;
+ * {@code ReconcilePipeline} defines their order.
  */
 @NullMarked
 package io.acko.domain.concern;

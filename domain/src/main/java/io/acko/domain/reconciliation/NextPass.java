@@ -52,7 +52,7 @@ final class NextPass {
         };
     return switch (decision.course()) {
       case Course.Deleting _, Course.Rejected _ -> byBreaker;
-      case Course.Refused _, Course.Paused _ when !Outcomes.cameThrough(decision, outcomes) ->
+      case Course.Refused _, Course.Paused _ when !decision.plan().succeeded(outcomes) ->
           Requeue.at(now.plus(AFTER_FAILED_START));
       case Course.Refused(Instant until) -> Requeue.at(until).or(gates(decision, now, delays));
       case Course.Paused _ ->

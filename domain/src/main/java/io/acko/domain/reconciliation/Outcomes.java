@@ -12,21 +12,6 @@ import java.util.stream.IntStream;
 final class Outcomes {
   private Outcomes() {}
 
-  /** Every step before the last came through if there is one after it. */
-  static boolean cameThrough(Decision decision, List<StepOutcome> outcomes) {
-    List<Step> steps = decision.plan().steps();
-    return IntStream.range(0, outcomes.size())
-        .filter(i -> i >= steps.size() || !steps.get(i).isAside())
-        .mapToObj(outcomes::get)
-        .allMatch(
-            outcome ->
-                switch (outcome) {
-                  case StepOutcome.Done _, StepOutcome.Unchanged _ -> true;
-                  case StepOutcome.Superseded _, StepOutcome.Postponed _, StepOutcome.Failed _ ->
-                      false;
-                });
-  }
-
   static Optional<Failure> failure(List<StepOutcome> outcomes) {
     return outcomes.stream()
         .filter(StepOutcome.Failed.class::isInstance)
@@ -40,7 +25,7 @@ final class Outcomes {
 
   /** Whether a plan has orders for servers and gave none: one that is given is taken or put off. */
   static boolean endedBeforeItsOrders(Decision decision, List<StepOutcome> outcomes) {
-    List<Step> steps = decision.plan().steps();
+    List<Step> steps = decision.plan().inRunOrder(outcomes);
     int first = (int) steps.stream().takeWhile(step -> !(step instanceof Step.Instruct)).count();
     return first < steps.size()
         && outcomes.stream()

@@ -1,5 +1,7 @@
 package io.acko.domain.reconciliation;
 
+import io.acko.domain.reconciliation.PipelineStage.Mode;
+import io.acko.domain.breaker.Transition;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -78,115 +80,52 @@ public final class Reconciliation {
     return SettingsInquiry.of(observed);
   }
 
-  /** What a pass over this view is to do. */
+  /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
   public Decision decide(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
-    Breaker breaker = resource.status().breaker();
     Situation situation = new Situation(observed, now, delays);
+    Transition unchanged = new Transition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
-      Verdicts verdicts = Verdicts.of(List.of(ConcernOrder.DELETION), situation);
-      return decision(
-          situation,
-          new Course.Deleting(verdicts.awaited()),
-          verdicts,
-          breaker,
-          List.of(),
-          List.of());
+      PolicyResults results = evaluate(Mode.DELETING, situation);
+      return decision(situation, new Course.Deleting(results.waits()), results, unchanged);
     }
-    if (isPaused(situation)) {
-      return decision(
-          situation,
-          new Course.Paused(),
-          startingPods(situation),
-          breaker,
-          List.of(),
-          situation.judged().warnings());
+    if (resource.spec().paused()) {
+      return decision(situation, new Course.Paused(), evaluate(Mode.PAUSED, situation), unchanged);
     }
     Permit permit = permit(resource, now);
-    return switch (permit) {
-      case Permit.Refuse(var transition, Instant until) ->
-          decision(
-              new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays),
-              new Course.Refused(until),
-              startingPods(situation),
-              transition.next(),
-              transition.events(),
-              situation.judged().warnings());
-      case Permit.Proceed _, Permit.Probe _ -> pursue(situation, permit);
-    };
+    if (permit instanceof Permit.Refuse(Transition transition, Instant until)) {
+      // The nodes were queried only for the readiness gates, so the status must not use the answers.
+      Situation withoutNodes = new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays);
+      return decision(withoutNodes, new Course.Refused(until), evaluate(Mode.BREAKER_OPEN, situation), transition);
+    }
+    PolicyResults results = evaluate(situation.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, situation);
+    Course course = results.failure().<Course>map(Course.Rejected::new).orElseGet(() -> new Course.Pursued(results.waits()));
+    return decision(situation, course, results, permit.transition());
   }
 
-  /**
-   * What goes on while nothing is tried: pods that start are told what they wait for, and nobody's
-   * word but that of servers that were asked for it counts for more than this.
-   */
-  private static Verdicts startingPods(Situation situation) {
-    // Nor does a protection wait: without a webhook the finalizer is all there is of it.
-    return Verdicts.of(
-        situation.resource().lifecycle().isProtected()
-            ? List.of(ConcernOrder.DELETION, ConcernOrder.PREPARATION, ConcernOrder.READINESS)
-            : List.of(ConcernOrder.PREPARATION, ConcernOrder.READINESS),
-        situation);
-  }
-
-  /** What a pass came to, given the outcomes of its steps in order. */
+  /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
   public Settlement settle(Decision decision, List<StepOutcome> outcomes, Instant now) {
     return settling.settle(decision, outcomes, now);
   }
 
-  private static Decision pursue(Situation situation, Permit permit) {
-    List<Concern> concerns = situation.isAsleep() ? ConcernOrder.ASLEEP : ConcernOrder.PERMITTED;
-    Verdicts verdicts = Verdicts.of(concerns, situation);
-    return pursued(situation, permit, verdicts);
+  private static PolicyResults evaluate(Mode mode, Situation situation) {
+    return PolicyResults.evaluate(ReconcilePipeline.STAGES, mode, situation);
   }
 
-  private static Decision pursued(Situation situation, Permit permit, Verdicts verdicts) {
-    return verdicts
-        .rejection()
-        .map(
-            failure ->
-                decision(
-                    situation,
-                    new Course.Rejected(failure),
-                    Verdicts.NONE,
-                    permit.breaker(),
-                    permit.transition().events(),
-                    situation.judged().warnings()))
-        .orElseGet(
-            () ->
-                decision(
-                    situation,
-                    new Course.Pursued(verdicts.awaited()),
-                    verdicts,
-                    permit.breaker(),
-                    permit.transition().events(),
-                    situation.judged().warnings()));
-  }
-
-  private static Decision decision(
-      Situation situation,
-      Course course,
-      Verdicts verdicts,
-      Breaker breaker,
-      List<BreakerEvent> events,
-      List<Finding> warnings) {
+  private static Decision decision(Situation situation, Course course, PolicyResults results, Transition breaker) {
     ObservedCluster observed = situation.observed();
-    Ledger followed = Bookkeeping.withoutIdleWord(situation.ledger(), observed);
-    Ledger remembered = verdicts.remembered().orElse(followed);
+    Ledger current = Bookkeeping.withoutIdleWord(situation.ledger(), observed);
+    Ledger always = results.stateAlways().orElse(current);
     return new Decision(
         observed,
         course,
-        new Plan(verdicts.steps()),
-        breaker,
-        events,
-        Bookkeeping.withWhatIsGivenUp(remembered, observed),
-        Bookkeeping.withWhatIsGivenUp(verdicts.accomplished().orElse(remembered), observed),
-        warnings,
+        results.plan(),
+        breaker.next(),
+        breaker.events(),
+        Bookkeeping.withWhatIsGivenUp(always, observed),
+        Bookkeeping.withWhatIsGivenUp(results.stateOnSuccess().orElse(always), observed),
+        situation.judged().warnings(),
         situation.now());
-  }
-
-  private static boolean isPaused(Situation situation) {
-    return ConcernOrder.PAUSE.examine(situation) instanceof Verdict.Hold;
   }
 
   private Permit permit(ClusterResource resource, Instant now) {

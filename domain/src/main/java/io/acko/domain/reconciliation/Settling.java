@@ -95,7 +95,7 @@ final class Settling {
 
   /** Servers that were told nothing have refused nothing, however often the API server fails. */
   private static Ledger ledger(Decision decision, List<StepOutcome> outcomes) {
-    if (Outcomes.cameThrough(decision, outcomes)) {
+    if (decision.plan().succeeded(outcomes)) {
       return decision.accomplished();
     }
     return Outcomes.endedBeforeItsOrders(decision, outcomes)
@@ -118,7 +118,7 @@ final class Settling {
    * others may evict is none of it, nor is who may be called ready.
    */
   private static boolean changes(Decision decision, List<StepOutcome> outcomes) {
-    List<Step> steps = decision.plan().steps();
+    List<Step> steps = decision.plan().inRunOrder(outcomes);
     // Then a budget has its pass for itself, and other writes may be left for the next.
     boolean announced = decision.ledger().undertaking().isPresent();
     boolean lost = Outcomes.isSuperseded(outcomes);
@@ -160,7 +160,7 @@ final class Settling {
         // A trial that is held came through all it may do: only what waits for more is left, and to
         // go on calling that a trial would say for as long as the wait that nothing is tried.
         boolean through =
-            (awaited.isEmpty() && Outcomes.cameThrough(decision, outcomes))
+            (awaited.isEmpty() && decision.plan().succeeded(outcomes))
                 || breaker.state() instanceof HalfOpen;
         yield through && !Outcomes.isSuperseded(outcomes)
             ? breaker.succeeded()
@@ -182,7 +182,7 @@ final class Settling {
     }
     for (int i = 0; i < outcomes.size(); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
-        NoticePolicy.of(decision.plan().steps().get(i), version, decision.observed())
+        NoticePolicy.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
             .ifPresent(notices::add);
       }
     }

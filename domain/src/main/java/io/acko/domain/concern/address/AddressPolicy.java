@@ -1,5 +1,6 @@
 package io.acko.domain.concern.address;
 
+import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.address.Advertising;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
@@ -17,6 +18,10 @@ public final class AddressPolicy implements Concern {
 
   @Override
   public Verdict examine(Situation situation) {
+    // The template may change which addresses are advertised.
+    if (situation.resource().template() instanceof TemplateUse.Awaited) {
+      return new Verdict.Satisfied();
+    }
     Advertising advertising = new Advertising(situation.observed());
     List<Step> steps =
         situation.observed().pods().stream()

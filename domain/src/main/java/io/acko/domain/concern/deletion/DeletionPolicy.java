@@ -36,7 +36,8 @@ public final class DeletionPolicy implements Concern {
     ClusterResource resource = situation.resource();
     boolean held = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
-      return held || !isNeeded(situation)
+      // A protected cluster gets the finalizer from the previous stage.
+      return held || resource.lifecycle().isProtected() || !isNeeded(situation)
           ? new Verdict.Satisfied()
           : amend(resource, new Amendment.AddFinalizer(ObjectNames.FINALIZER));
     }
@@ -55,8 +56,7 @@ public final class DeletionPolicy implements Concern {
    */
   private static boolean isNeeded(Situation situation) {
     ClusterSpec spec = situation.spec();
-    return situation.resource().lifecycle().isProtected()
-        || spec.racks().stream()
+    return spec.racks().stream()
             .flatMap(rack -> spec.storageOf(rack).claims().stream())
             .anyMatch(Volume::cascadeDelete)
         || Claims.of(situation.observed()).all().stream()

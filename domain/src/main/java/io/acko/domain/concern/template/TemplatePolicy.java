@@ -1,5 +1,7 @@
 package io.acko.domain.concern.template;
 
+import io.acko.domain.decision.Awaited;
+import java.time.Duration;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
@@ -13,12 +15,24 @@ import io.acko.domain.template.TemplateSnapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes the wish for a new copy of the template away once it is fulfilled, or can never be. */
+/**
+ * Waits while the referenced template is unavailable, and removes the resync annotation once the
+ * status holds the new snapshot.
+ */
 public final class TemplatePolicy implements Concern {
+  private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override
   public Verdict examine(Situation situation) {
     ClusterResource resource = situation.resource();
+    // The template may add storage, and a StatefulSet cannot get more PVC templates later.
+    if (resource.template() instanceof TemplateUse.Awaited(String name, String reason)) {
+      return new Verdict.Hold(new Awaited("TemplateUnknown",
+          "template '" + name + "' (spec.templateRef): " + reason
+            + "; nothing is applied without its values, and it goes on by itself once they are"
+            + " there; or write them into the spec and remove templateRef",
+          Optional.of(RECHECK)));
+    }
     boolean asked = resource.templateChoice().asked();
     return asked && isFulfilled(resource)
         ? new Verdict.Act(List.of(takenAway(resource)))

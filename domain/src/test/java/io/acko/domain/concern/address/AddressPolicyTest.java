@@ -1,5 +1,10 @@
 package io.acko.domain.concern.address;
 
+import io.acko.domain.document.ListValue;
+import io.acko.domain.document.Value;
+import io.acko.domain.decision.Course;
+import io.acko.domain.decision.Decision;
+import io.acko.domain.Statuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -114,6 +119,20 @@ class AddressPolicyTest {
     SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
 
     assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
+  }
+
+  @Test
+  void anEarlierWaitDoesNotKeepAPodFromItsAddress() {
+    SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
+    world.status(Statuses.applied(world.status(), world.spec().document()));
+    MapValue renamed = Clusters.config().list("namespaces").maps().getFirst().with("name", Value.of("other"));
+    MapValue config = Clusters.config().with("namespaces", ListValue.of(renamed));
+    world.wantingOnly(ClusterSpec.read(world.spec().document().with("aerospikeConfig", config)));
+
+    Decision decision = world.pass();
+
+    assertThat(((Course.Pursued) decision.course()).awaited().getFirst().reason()).isEqualTo("RecordsLeftBehind");
+    assertThat(decision.plan().steps()).last().isInstanceOfSatisfying(Step.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
   }
 
   @Test

@@ -29,26 +29,8 @@ class DeletionPolicyTest {
   void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizer() {
     assertThat(amendment(Clusters.spec(3), false, List.of())).isEmpty();
     assertThat(amendment(onClaims("false"), false, List.of())).isEmpty();
-    for (ClusterSpec spec : List.of(onClaims("true"), kept("true"))) {
-      assertThat(amendment(spec, false, List.of()))
+      assertThat(amendment(onClaims("true"), false, List.of()))
           .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
-    }
-  }
-
-  @Test
-  void aClusterIsProtectedAlsoWhileItIsPaused() {
-    ClusterResource paused =
-        Clusters.resource(
-            ClusterSpec.read(kept("true").document().overlaidBy(Doc.of("{paused: true}"))));
-    ObservedCluster bare = Clusters.bare(paused.bearing(new TreeSet<>(), paused.annotations()));
-
-    assertThat(
-            new Reconciliation("test", BreakerPolicy.DEFAULT)
-                .decide(bare, Clusters.NOON)
-                .plan()
-                .steps())
-        .extracting(step -> ((Step.Amend) step).amendment())
-        .containsExactly(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
   }
 
   private static ClusterSpec onClaims(String cascade) {

@@ -1,5 +1,8 @@
 package io.acko.domain.concern.template;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.acko.domain.decision.Awaited;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -153,5 +156,20 @@ class TemplatePolicyTest {
             instanceof
             Step.Amend(var _, Amendment.RemoveAnnotation(String annotation, var _), var _)
         && annotation.equals(TemplateChoice.RESYNC);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{size: null}", "{image: null}", "{storage: null}", "{}"})
+  void waitsForATemplateWhateverItIsToTell(String left) {
+    MapValue own = Clusters.specDocument(3).overlaidBy(Doc.of("{templateRef: {name: small}}"));
+    for (String field : Doc.of(left).entries().keySet()) {
+      own = own.without(field);
+    }
+    Decision decision = decided(Clusters.resource(ClusterSpec.read(own)));
+
+    assertThat(decision.plan().steps()).isEmpty();
+    Awaited wait = ((Course.Pursued) decision.course()).awaited().getFirst();
+    assertThat(wait.reason()).isEqualTo("TemplateUnknown");
+    assertThat(wait.message()).contains("'small'");
   }
 }

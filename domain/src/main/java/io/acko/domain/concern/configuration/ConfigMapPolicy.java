@@ -21,22 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Keeps each rack's ConfigMap as the spec wants it, and refuses a spec that admission would refuse.
- */
-public final class ConfigurationPolicy implements Concern {
-  private static final Duration TEMPLATE_RECHECK = Duration.ofMinutes(1);
-
+/** Keeps each rack's ConfigMap in sync with the spec. */
+public final class ConfigMapPolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
-    JudgedSpec judged = situation.judged();
-    List<Finding> violations = judged.violations(isRunning(situation));
-    if (!violations.isEmpty()) {
-      return Verdict.reject(violations);
-    }
-    if (situation.resource().template() instanceof TemplateUse.Awaited) {
-      return new Verdict.Hold(templateOf(situation.resource().template()));
-    }
     ClusterSpec spec = situation.spec();
     List<String> leaving = leaving(situation);
     int quorum = Quorum.of(situation.observed());
@@ -49,27 +37,6 @@ public final class ConfigurationPolicy implements Concern {
       steps.addAll(situation.apply(ConfigMapManifest.of(situation.resource(), rack, conf, set)));
     }
     return Verdict.of(steps);
-  }
-
-  /** A template may bring storage, and no claim can be added to the pods that run without it. */
-  private static Awaited templateOf(TemplateUse template) {
-    String why =
-        switch (template) {
-          case TemplateUse.Awaited(String name, String reason) ->
-              "template '" + name + "' (spec.templateRef): " + reason;
-          case TemplateUse.None _, TemplateUse.Applied _ -> "the template is not known";
-        };
-    return new Awaited(
-        "TemplateUnknown",
-        why
-            + "; nothing is applied without its values, and it goes on by itself once they are"
-            + " there; or write them into the spec and remove templateRef",
-        Optional.of(TEMPLATE_RECHECK));
-  }
-
-  private static boolean isRunning(Situation situation) {
-    return situation.spec().racks().stream()
-        .anyMatch(rack -> situation.owned(situation.names().statefulSet(rack.id())).isPresent());
   }
 
   /**

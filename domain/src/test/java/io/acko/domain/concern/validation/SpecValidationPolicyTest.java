@@ -1,7 +1,6 @@
-package io.acko.domain.concern.configuration;
+package io.acko.domain.concern.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
@@ -29,71 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConfigurationPolicyTest {
-
-  @Test
-  void rendersWhatTheServerReadsWithSeedsOfEveryPod() {
-    assertThat(conf(Clusters.spec(2)))
-        .isEqualTo(
-            """
-            namespace test {
-            \treplication-factor 2
-            \tstorage-engine memory {
-            \t\tdata-size 1073741824
-            \t}
-            }
-            network {
-            \tfabric {
-            \t\taddress any
-            \t\tport 3001
-            \t}
-            \theartbeat {
-            \t\tmode mesh
-            \t\tport 3002
-            \t\tmesh-seed-address-port demo-0-0.demo.data.svc 3002
-            \t\tmesh-seed-address-port demo-0-1.demo.data.svc 3002
-            \t}
-            \tservice {
-            \t\taddress any
-            \t\tport 3000
-            \t}
-            }
-            service {
-            \tcluster-name demo
-            \tnode-id MY_NODE_ID
-            }
-            """);
-  }
-
-  /**
-   * Found by a seed: a new rack's server that knew only the pods that were to stay, while those
-   * were down, made a cluster of its own, and both took writes.
-   */
-  @Test
-  void namesEveryPodThatIsThereAmongTheSeedsWhetherItIsToStayOrNot() {
-    SmallWorld world = SmallWorld.calm(3).wanting(SmallWorld.spec(2));
-    assertThat(
-            world.pass().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
-                .map(map -> map.body().text("data", "aerospike.conf").orElse("")))
-        .singleElement()
-        .asString()
-        .contains("demo-0-0.demo.", "demo-0-1.demo.", "demo-0-2.demo.");
-  }
-
-  @Test
-  void writesLargeNumbersWithoutAnExponent() {
-    MapValue config =
-        Clusters.config()
-            .with(
-                "service",
-                MapValue.build()
-                    .put("cluster-name", "demo")
-                    .put(
-                        "proto-fd-max",
-                        new io.acko.domain.document.NumberValue(new java.math.BigDecimal("1e6")))
-                    .build());
-    assertThat(conf(withConfig(config))).contains("\tproto-fd-max 1000000\n");
-  }
+class SpecValidationPolicyTest {
 
   @Test
   void tellsOfThousandsOfMistakesInATextThatAStatusCanHold() {
@@ -109,20 +44,6 @@ class ConfigurationPolicyTest {
                         new ObjectNames(Clusters.KEY))))
             .message();
     assertThat(message).hasSizeLessThan(10_000).endsWith("and 5980 more");
-  }
-
-  @Test
-  void asksForOneConfigMapPerRack() {
-    MapValue racks =
-        MapValue.build()
-            .put(
-                "racks",
-                ListValue.of(
-                    MapValue.build().put("id", 1).build(), MapValue.build().put("id", 2).build()))
-            .build();
-    ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(4).with("rackConfig", racks));
-    assertThat(steps(spec).stream().map(step -> step.target().name()))
-        .containsExactly("demo-1-config", "demo-2-config");
   }
 
   @ParameterizedTest
@@ -190,7 +111,7 @@ class ConfigurationPolicyTest {
 
   @Test
   void refusesANameWithWhichNoPodCouldBeCreated() {
-    assertThat(examine(named("a".repeat(50)))).isInstanceOf(Verdict.Act.class);
+    assertThat(examine(named("a".repeat(50)))).isInstanceOf(Verdict.Satisfied.class);
     Verdict verdict = examine(named("a".repeat(51)));
     assertThat(((Verdict.Reject) verdict).failure().message())
         .contains("metadata.name")
@@ -213,23 +134,7 @@ class ConfigurationPolicyTest {
             MapValue.EMPTY,
             MapValue.EMPTY);
     Step made = new Step.Apply(set, Optional.empty());
-    assertThat(examine(Clusters.after(bare, List.of(made)))).isInstanceOf(Verdict.Act.class);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"{size: null}", "{image: null}", "{storage: null}", "{}"})
-  void waitsForATemplateWhateverItIsToTell(String left) {
-    MapValue own = Clusters.specDocument(3).overlaidBy(Doc.of("{templateRef: {name: small}}"));
-    for (String field : Doc.of(left).entries().keySet()) {
-      own = own.without(field);
-    }
-    assertThat(examine(ClusterSpec.read(own)))
-        .isInstanceOfSatisfying(
-            Verdict.Hold.class,
-            hold -> {
-              assertThat(hold.awaited().reason()).isEqualTo("TemplateUnknown");
-              assertThat(hold.awaited().message()).contains("'small'");
-            });
+    assertThat(examine(Clusters.after(bare, List.of(made)))).isInstanceOf(Verdict.Satisfied.class);
   }
 
   private static ObservedCluster named(String name) {
@@ -247,21 +152,12 @@ class ConfigurationPolicyTest {
             resource.status()));
   }
 
-  private static ClusterSpec withConfig(MapValue config) {
-    return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
-  }
-
-  private static String conf(ClusterSpec spec) {
-    Step.Apply apply = (Step.Apply) steps(spec).getFirst();
-    return apply.manifest().body().text("data", "aerospike.conf").orElseThrow();
-  }
-
-  private static List<Step> steps(ClusterSpec spec) {
-    return ((Verdict.Act) examine(spec)).steps();
-  }
-
   private static Failure rejection(ClusterSpec spec) {
     return ((Verdict.Reject) examine(spec)).failure();
+  }
+
+  private static ClusterSpec withConfig(MapValue config) {
+    return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
   private static Verdict examine(ClusterSpec spec) {
@@ -269,6 +165,6 @@ class ConfigurationPolicyTest {
   }
 
   private static Verdict examine(ObservedCluster view) {
-    return new ConfigurationPolicy().examine(new Situation(view, Clusters.NOON));
+    return new SpecValidationPolicy().examine(new Situation(view, Clusters.NOON));
   }
 }

@@ -1,3 +1,0 @@
-package io.acko.planted.concerns.domain.concern.empty;
-
-record JustAValue() {}
