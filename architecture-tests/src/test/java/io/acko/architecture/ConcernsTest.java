@@ -1,28 +1,24 @@
 package io.acko.architecture;
 
-import java.util.Map;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.core.domain.Dependency;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.TreePath;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.acko.architecture.Sources.Source;
 import io.acko.domain.concern.Concern;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +36,9 @@ class ConcernsTest {
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                   JavaClass target = dependency.getTargetClass();
                   boolean own = (type.getName() + "$").startsWith(target.getName() + "$");
-                  boolean helper = !type.isAssignableTo(Concern.class) && type.getPackageName().equals(target.getPackageName());
+                  boolean helper =
+                      !type.isAssignableTo(Concern.class)
+                          && type.getPackageName().equals(target.getPackageName());
                   if (isPolicy(target) && !own && !helper) {
                     events.add(SimpleConditionEvent.violated(type, dependency.getDescription()));
                   }
@@ -59,7 +57,8 @@ class ConcernsTest {
     return classes.stream()
         .filter(ConcernsTest::isPolicy)
         .filter(policy -> timesListed(policy, pipeline) != 1)
-        .collect(Collectors.toMap(JavaClass::getSimpleName, policy -> timesListed(policy, pipeline)));
+        .collect(
+            Collectors.toMap(JavaClass::getSimpleName, policy -> timesListed(policy, pipeline)));
   }
 
   private static long timesListed(JavaClass policy, JavaClass pipeline) {

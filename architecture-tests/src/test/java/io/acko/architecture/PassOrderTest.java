@@ -8,8 +8,8 @@ import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
-import io.acko.application.reconcile.PassMemory;
-import io.acko.application.reconcile.ReconcilePass;
+import io.acko.application.reconcile.ReconcileMemory;
+import io.acko.application.reconcile.ReconcileRun;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.breaker.RetryToken;
@@ -45,7 +45,7 @@ class PassOrderTest {
 
   /** The calls of a pass over a view, every write but the status done. */
   private List<Call> calls(ObservedCluster view, StepOutcome published) {
-    ReconcilePass pass = new ReconcilePass(KEY, reconciliation, PassMemory.EMPTY, NOON);
+    ReconcileRun pass = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
     List<Call> calls = new ArrayList<>();
     for (Call call = pass.next(); !(call instanceof Call.Finish); call = pass.next()) {
       calls.add(call);

@@ -5,7 +5,7 @@ import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.application.port.Timekeeper;
-import io.acko.application.reconcile.Settings;
+import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.application.template.TemplatedClusters;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
@@ -135,7 +135,7 @@ public final class PlanCluster {
   private ObservedCluster consulted(ObservedCluster view) {
     return reconciliation
         .settingsInquiry(view)
-        .map(inquiry -> view.withSettings(Settings.read(control, inquiry, PROBE_TIME)))
+        .map(inquiry -> view.withSettings(RuntimeConfigReader.read(control, inquiry, PROBE_TIME)))
         .orElse(view);
   }
 

@@ -9,7 +9,6 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.live.SettingsInquiry;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
@@ -27,7 +26,7 @@ public sealed interface Call {
   static Call of(ClusterResource owner, Step step) {
     return switch (step) {
       case Step.OnObject write -> new Write(owner, write);
-      case Step.Instruct instruct -> new Instruct(instruct, PassTimes.INSTRUCTION_TIME);
+      case Step.Instruct instruct -> new Instruct(instruct, ReconcileTimeouts.NODE_REQUEST);
     };
   }
 
@@ -59,11 +58,7 @@ public sealed interface Call {
   record Rehearse(ClusterResource owner, List<Step.Apply> steps) implements Call {}
 
   /** Read past all caches what a disruption rests on; answered by {@link Answer.Rechecked}. */
-  record Recheck(Versions seen) implements Call {
-    static Recheck of(ObservedCluster view) {
-      return new Recheck(Versions.of(view));
-    }
-  }
+  record Recheck(Versions seen) implements Call {}
 
   /** Run a step against the API server; answered by {@link Answer.Ran}. */
   record Write(ClusterResource owner, Step.OnObject step) implements Call {}

@@ -1,4 +1,4 @@
 package io.acko.application.reconcile;
 
 /** How a pass ended, and what the next one of the cluster needs. */
-public record PassEnd(Call.Finish finish, PassMemory memory) {}
+public record PassEnd(Call.Finish finish, ReconcileMemory memory) {}

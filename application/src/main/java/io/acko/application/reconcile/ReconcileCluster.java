@@ -14,11 +14,13 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.server.info.CommandOutcome;
 import io.acko.domain.server.info.NodeOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The use case: takes one cluster one pass further, through the ports. */
@@ -61,8 +63,8 @@ public final class ReconcileCluster {
   }
 
   /** Begins a pass; a driver that wants the world to move between calls runs it by itself. */
-  public ReconcilePass begin(ClusterKey key, PassMemory memory) {
-    return new ReconcilePass(key, reconciliation, memory, time.now());
+  public ReconcileRun begin(ClusterKey key, ReconcileMemory memory) {
+    return new ReconcileRun(key, reconciliation, memory, time.now());
   }
 
   /**
@@ -71,16 +73,16 @@ public final class ReconcileCluster {
    * <p>A mistake of the operator's own must not end the cluster's passes for ever: it is told in
    * the report and the cluster is looked at again later.
    */
-  public PassEnd run(ClusterKey key, PassMemory memory) {
-    ReconcilePass pass = begin(key, memory);
+  public PassEnd run(ClusterKey key, ReconcileMemory memory) {
+    ReconcileRun pass = begin(key, memory);
     try {
       return drive(key, pass);
     } catch (RuntimeException | StackOverflowError | LinkageError mistake) {
-      return pass.broken(String.valueOf(mistake), time.now());
+      return pass.abort(String.valueOf(mistake), time.now());
     }
   }
 
-  private PassEnd drive(ClusterKey key, ReconcilePass pass) {
+  private PassEnd drive(ClusterKey key, ReconcileRun pass) {
     while (true) {
       Call call = pass.next();
       if (call instanceof Call.Finish finish) {
@@ -96,7 +98,7 @@ public final class ReconcileCluster {
       case Call.Observe _ -> new Answer.Sighted(observer.observe(key));
       case Call.Probe(var nodes, var within) -> new Answer.Probed(probe.ask(nodes, within));
       case Call.Consult(var inquiry, var within) ->
-          new Answer.Consulted(Settings.read(control, inquiry, within));
+          new Answer.Consulted(RuntimeConfigReader.read(control, inquiry, within));
 
       case Call.Rehearse(var owner, var steps) -> new Answer.Rehearsed(refusals(owner, steps));
       case Call.Recheck(var seen) -> new Answer.Rechecked(latest.of(key, seen));
@@ -116,7 +118,7 @@ public final class ReconcileCluster {
 
   private List<Answer.Refusal> refusals(ClusterResource owner, List<Step.Apply> steps) {
     List<Answer.Refusal> refusals = new ArrayList<>();
-    Instant end = time.now().plus(Rehearsal.TIME);
+    Instant end = time.now().plus(ReconcileTimeouts.DRY_RUN);
     for (Step.Apply step : steps) {
       if (time.now().isAfter(end)) {
         return refusals;
@@ -139,11 +141,26 @@ public final class ReconcileCluster {
       if (!leadership.holds()) {
         return DEPOSED;
       }
-      StepOutcome outcome = Instructed.outcome(order, control.order(step.nodes(), order, within));
-      if (!(outcome instanceof StepOutcome.Unchanged)) {
-        return outcome;
+      for (var response : control.order(step.nodes(), order, within).entrySet()) {
+        Optional<String> problem = problem(order, response.getKey(), response.getValue());
+        if (problem.isPresent()) {
+          return new StepOutcome.Postponed(problem.get(), ReconcileTimeouts.COMMAND_RETRY);
+        }
       }
     }
     return new StepOutcome.Unchanged();
+  }
+
+  /** Only a rejected set-config is a problem. Clearing an unknown seed is rejected harmlessly. */
+  private static Optional<String> problem(NodeOrder order, String pod, CommandOutcome outcome) {
+    return switch (outcome) {
+      case CommandOutcome.Done _ -> Optional.empty();
+      case CommandOutcome.Refused(var _, String text) ->
+          order instanceof NodeOrder.Change(var change)
+              ? Optional.of(pod + " refused " + change.text() + ": " + text)
+              : Optional.empty();
+      case CommandOutcome.Unknown(String why) ->
+          Optional.of(pod + " was told " + order.command().text() + " and did not answer: " + why);
+    };
   }
 }

@@ -28,7 +28,7 @@ public final class ReconcileLoop {
   private final Timekeeper time;
   private final PassJournal journal;
   private final WorkQueue queue;
-  private final Map<ClusterKey, PassMemory> memories = new TreeMap<>();
+  private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
   private boolean stopped;
 
   /** Creates a loop with the default delays. */
@@ -73,8 +73,8 @@ public final class ReconcileLoop {
   }
 
   /** How a pass of a cluster is to begin. */
-  public synchronized PassMemory memoryOf(ClusterKey key) {
-    return memories.getOrDefault(key, PassMemory.EMPTY);
+  public synchronized ReconcileMemory memoryOf(ClusterKey key) {
+    return memories.getOrDefault(key, ReconcileMemory.EMPTY);
   }
 
   /** Takes the end of a pass that was started. */

@@ -13,7 +13,6 @@ import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Course;
 import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Plan;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
@@ -69,7 +68,7 @@ class PlanClusterTest {
   void anUnchangedClusterHasNothingToDo() {
     Preview preview = preview(running(3, 3), Clusters.spec(3));
 
-    assertThat(preview.next().plan()).isEqualTo(Plan.EMPTY);
+    assertThat(preview.next().plan().steps()).isEmpty();
     assertThat(preview.pods()).extracting(PodOutlook::fate).containsOnly(Fate.STAYS);
     assertThat(preview.configuration()).isEmpty();
     assertThat(preview.dangers()).isEmpty();

@@ -80,7 +80,7 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
     forward();
     started.remove().run();
     assertThat(gone).containsExactly(Clusters.KEY);
-    assertThat(loop.memoryOf(Clusters.KEY)).isEqualTo(PassMemory.EMPTY);
+    assertThat(loop.memoryOf(Clusters.KEY)).isEqualTo(ReconcileMemory.EMPTY);
   }
 
   @Test
@@ -96,7 +96,7 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
     loop.changed(Clusters.KEY);
     forward();
     started.remove().run();
-    assertThat(loop.memoryOf(Clusters.KEY).watermark().written()).isNotEmpty();
+    assertThat(loop.memoryOf(Clusters.KEY).guard().written()).isNotEmpty();
   }
 
   private void forward() {

@@ -4,8 +4,8 @@ package io.acko.domain.decision;
  * Something to be told as an event on the cluster.
  *
  * @param reason CamelCase, as users filter by it
- * @param once equal for all tellings of one happening, so that a crash between telling and
- *     recording leaves one event and not two
+ * @param once the deduplication key. It determines the name of the Event, so the API server drops a
+ *     repetition with the same key.
  */
 public record Notice(Severity severity, String reason, String message, String once) {
 

@@ -1,16 +1,16 @@
 package io.acko.domain.decision;
 
-import java.util.stream.IntStream;
-import java.util.OptionalInt;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.ArrayList;
 import io.acko.domain.cluster.ObjectKind;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
- * The steps of one reconcile, in order. Disruptive steps come last, followed only by the deletion of
- * the disrupted pods' PVCs.
+ * The steps of one reconcile, in order. Disruptive steps come last, followed only by the deletion
+ * of the disrupted pods' PVCs.
  *
  * @param independent the steps that still run after an earlier step did not succeed
  */
@@ -41,7 +41,11 @@ public record Plan(List<Step> steps, List<Step> independent) {
   public List<Step> inRunOrder(List<StepOutcome> outcomes) {
     List<Step> ordered = new ArrayList<>(steps);
     firstBlocking(outcomes)
-        .ifPresent(i -> ordered.subList(Math.min(i + 1, steps.size()), steps.size()).sort(Comparator.comparing(step -> !independent.contains(step))));
+        .ifPresent(
+            i ->
+                ordered
+                    .subList(Math.min(i + 1, steps.size()), steps.size())
+                    .sort(Comparator.comparing(step -> !independent.contains(step))));
     return ordered;
   }
 

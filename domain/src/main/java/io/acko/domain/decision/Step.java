@@ -7,6 +7,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.server.info.NodeOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,15 @@ public sealed interface Step {
    */
   default boolean isAside() {
     return target().kind().isLookedUp();
+  }
+
+  /**
+   * Turns the failure of a best-effort step into a retry, so that the breaker does not count it.
+   */
+  default StepOutcome effectiveOutcome(StepOutcome outcome) {
+    return isAside() && outcome instanceof StepOutcome.Failed(var failure)
+        ? new StepOutcome.Postponed(target() + ": " + failure.message(), Duration.ofMinutes(1))
+        : outcome;
   }
 
   /** A write to the API server. */

@@ -6,7 +6,6 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** What the outcomes of the steps of a plan say together. */
 final class Outcomes {

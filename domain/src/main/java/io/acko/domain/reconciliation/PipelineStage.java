@@ -11,7 +11,8 @@ import java.util.Set;
  * @param blockedBy what keeps the stage's steps from running when it happens earlier in a reconcile
  * @param policies the policies, in evaluation order
  */
-record PipelineStage(String name, Set<Mode> modes, Set<BlockedBy> blockedBy, List<Concern> policies) {
+record PipelineStage(
+    String name, Set<Mode> modes, Set<BlockedBy> blockedBy, List<Concern> policies) {
 
   PipelineStage(String name, Set<Mode> modes, Set<BlockedBy> blockedBy, Concern... policies) {
     this(name, modes, blockedBy, List.of(policies));

@@ -45,7 +45,8 @@ final class PolicyResults {
   static PolicyResults evaluate(List<PipelineStage> stages, Mode mode, Situation situation) {
     PolicyResults results = new PolicyResults();
     for (PipelineStage stage : stages) {
-      boolean skipped = results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
+      boolean skipped =
+          results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
       if (stage.modes().contains(mode) && !skipped) {
         for (Concern policy : stage.policies()) {
           results.add(stage, policy.examine(situation));
@@ -101,7 +102,11 @@ final class PolicyResults {
   Optional<Ledger> stateAlways() {
     return exclusive
         .flatMap(Verdict.Act::remembered)
-        .or(() -> waits.isEmpty() || hasRequiredSteps() ? Optional.empty() : waits.getFirst().remembered());
+        .or(
+            () ->
+                waits.isEmpty() || hasRequiredSteps()
+                    ? Optional.empty()
+                    : waits.getFirst().remembered());
   }
 
   /** Returns the disruption state to persist if every step succeeds, if it changes. */

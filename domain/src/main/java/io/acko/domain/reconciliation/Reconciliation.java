@@ -1,25 +1,18 @@
 package io.acko.domain.reconciliation;
 
-import io.acko.domain.reconciliation.PipelineStage.Mode;
-import io.acko.domain.breaker.Transition;
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.Permit;
-import io.acko.domain.concern.Concern;
+import io.acko.domain.breaker.Transition;
 import io.acko.domain.concern.Situation;
-import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Course;
 import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Plan;
 import io.acko.domain.decision.Settlement;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.disruption.Bookkeeping;
 import io.acko.domain.disruption.Delays;
 import io.acko.domain.document.Digest;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.live.SettingsInquiry;
 import io.acko.domain.observation.ClusterResource;
@@ -27,6 +20,7 @@ import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateUse;
+import io.acko.domain.reconciliation.PipelineStage.Mode;
 import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
 import java.util.Collections;
@@ -94,12 +88,23 @@ public final class Reconciliation {
     }
     Permit permit = permit(resource, now);
     if (permit instanceof Permit.Refuse(Transition transition, Instant until)) {
-      // The nodes were queried only for the readiness gates, so the status must not use the answers.
-      Situation withoutNodes = new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays);
-      return decision(withoutNodes, new Course.Refused(until), evaluate(Mode.BREAKER_OPEN, situation), transition);
+      // The nodes were queried only for the readiness gates, so the status must not use the
+      // answers.
+      Situation withoutNodes =
+          new Situation(observed.withNodes(Collections.emptySortedMap()), now, delays);
+      return decision(
+          withoutNodes,
+          new Course.Refused(until),
+          evaluate(Mode.BREAKER_OPEN, situation),
+          transition);
     }
-    PolicyResults results = evaluate(situation.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, situation);
-    Course course = results.failure().<Course>map(Course.Rejected::new).orElseGet(() -> new Course.Pursued(results.waits()));
+    PolicyResults results =
+        evaluate(situation.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, situation);
+    Course course =
+        results
+            .failure()
+            .<Course>map(Course.Rejected::new)
+            .orElseGet(() -> new Course.Pursued(results.waits()));
     return decision(situation, course, results, permit.transition());
   }
 
@@ -112,7 +117,8 @@ public final class Reconciliation {
     return PolicyResults.evaluate(ReconcilePipeline.STAGES, mode, situation);
   }
 
-  private static Decision decision(Situation situation, Course course, PolicyResults results, Transition breaker) {
+  private static Decision decision(
+      Situation situation, Course course, PolicyResults results, Transition breaker) {
     ObservedCluster observed = situation.observed();
     Ledger current = Bookkeeping.withoutIdleWord(situation.ledger(), observed);
     Ledger always = results.stateAlways().orElse(current);

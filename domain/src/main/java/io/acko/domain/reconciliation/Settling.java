@@ -54,28 +54,21 @@ final class Settling {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
     Transition transition = transition(decision, outcomes, now);
-    List<Notice> deeds = deeds(decision, outcomes);
-    List<Notice> news = new ArrayList<>();
-    for (BreakerEvent event : transition.events()) {
-      // On an old view the breaker may have opened again long since (swarm 449).
-      (event instanceof BreakerEvent.ClosedAgain ? news : deeds)
-          .add(NoticePolicy.of(event, resource, decision.breaker().input().text()));
-    }
+    List<Notice> events = events(decision, outcomes, transition);
     if (decision.course() instanceof Course.Deleting(List<Awaited> awaited)) {
       Optional<ClusterStatus> told = StatusPolicy.leaving(resource.status(), awaited, now);
-      return new Settlement(deeds, news, told, List.of(), NextPass.ofDeletion(outcomes, now));
+      return new Settlement(events, told, List.of(), NextPass.ofDeletion(outcomes, now));
     }
     PassResult result = result(decision, outcomes, transition, now);
     ClusterStatus status = statusPolicy.compose(result);
-    news.addAll(NoticePolicy.of(resource, status));
+    events.addAll(NoticePolicy.of(resource, status));
     Requeue requeue =
         NextPass.of(decision, outcomes, transition.next(), status, now, delays)
             .or(new Requeue(StatusPolicy.overdueAt(status).filter(now::isBefore)));
     Duration patience = StatusPolicy.patience(resource.status(), status, result);
     boolean later = !status.equals(resource.status()) && patience.isPositive();
     return new Settlement(
-        deeds,
-        news,
+        events,
         later ? Optional.empty() : Optional.of(status),
         handledForce(decision),
         later ? requeue.or(Requeue.at(now.plus(patience))) : requeue);
@@ -173,7 +166,8 @@ final class Settling {
     return new Transition(breaker, List.of());
   }
 
-  private static List<Notice> deeds(Decision decision, List<StepOutcome> outcomes) {
+  private static List<Notice> events(
+      Decision decision, List<StepOutcome> outcomes, Transition transition) {
     List<Notice> notices = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
@@ -185,6 +179,9 @@ final class Settling {
         NoticePolicy.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
             .ifPresent(notices::add);
       }
+    }
+    for (BreakerEvent event : transition.events()) {
+      notices.add(NoticePolicy.of(event, resource, input));
     }
     return notices;
   }

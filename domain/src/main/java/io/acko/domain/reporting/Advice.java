@@ -1,12 +1,31 @@
 package io.acko.domain.reporting;
 
+import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.failure.FailureReason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** One sentence of advice for each reason to stop, and the command that forces a trial. */
 final class Advice {
   private Advice() {}
+
+  /** Returns the message for an open circuit breaker: cause, remedy and how to retry. */
+  static String breakerOpen(
+      String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
+    return failure
+        + ". Automatic retries have stopped. "
+        + on(reason)
+        + " Next trial at "
+        + nextTrial.truncatedTo(ChronoUnit.SECONDS)
+        + "; to try now: "
+        + force(key);
+  }
+
+  static String breakerOpen(Open open, ClusterKey key) {
+    return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
+  }
 
   static String on(FailureReason reason) {
     return switch (reason) {

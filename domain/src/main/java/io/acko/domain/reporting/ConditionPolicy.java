@@ -289,24 +289,14 @@ final class ConditionPolicy {
         };
     ClusterKey key = result.observed().resource().key();
     String reason = open.map(state -> state.cause().text()).orElse("Closed");
-    String message = open.map(state -> explain(state, key)).orElse("passes are tried as needed");
+    String message =
+        open.map(state -> Advice.breakerOpen(state, key)).orElse("passes are tried as needed");
     put(ConditionType.CIRCUIT_BREAKER_OPEN, Truth.of(open.isPresent()), reason, message);
     put(
         ConditionType.STALLED,
         Truth.of(open.isPresent()),
         open.isPresent() ? reason : "NotStalled",
         open.isPresent() ? message : "nothing keeps the operator from trying");
-  }
-
-  /** The detail, one sentence of advice, when the next trial is, and how to force one. */
-  static String explain(Open open, ClusterKey key) {
-    return open.message()
-        + ". Automatic retries have stopped. "
-        + Advice.on(open.reason())
-        + " Next trial at "
-        + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
-        + "; to try now: "
-        + Advice.force(key);
   }
 
   private void put(ConditionType type, Truth truth, String reason, String message) {

@@ -83,14 +83,7 @@ public final class NoticePolicy {
   }
 
   private static Notice opened(BreakerEvent.Opened opened, ClusterKey key) {
-    String message =
-        opened.message()
-            + ". Automatic retries have stopped. "
-            + Advice.on(opened.reason())
-            + " Next trial at "
-            + opened.nextTrial().truncatedTo(ChronoUnit.SECONDS)
-            + "; to try now: "
-            + Advice.force(key);
+    String message = Advice.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key);
     String reason =
         switch (opened.cause()) {
           case PERMANENT_ERROR -> OpenCause.PERMANENT_ERROR.text();

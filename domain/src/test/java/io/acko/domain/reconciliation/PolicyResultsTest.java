@@ -1,6 +1,7 @@
 package io.acko.domain.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.domain.Clusters;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
@@ -34,14 +35,20 @@ class PolicyResultsTest {
 
   @Test
   void runsAStageOnlyInItsModes() {
-    PipelineStage paused = new PipelineStage("Paused", Set.of(Mode.PAUSED), Set.of(), _ -> act(PDB));
+    PipelineStage paused =
+        new PipelineStage("Paused", Set.of(Mode.PAUSED), Set.of(), _ -> act(PDB));
 
     assertThat(evaluate(paused, stage(act(SERVICE))).plan().steps()).containsExactly(SERVICE);
   }
 
   @Test
   void anInvalidSpecSkipsOnlyTheStagesItBlocks() {
-    PolicyResults results = evaluate(stage(new Verdict.Reject(FAILURE)), stage(act(SERVICE)), stage(waitFor("Skipped")), despite(BlockedBy.INVALID_SPEC, act(PDB)));
+    PolicyResults results =
+        evaluate(
+            stage(new Verdict.Reject(FAILURE)),
+            stage(act(SERVICE)),
+            stage(waitFor("Skipped")),
+            despite(BlockedBy.INVALID_SPEC, act(PDB)));
 
     assertThat(results.failure()).contains(FAILURE);
     assertThat(results.waits()).isEmpty();
@@ -50,7 +57,13 @@ class PolicyResultsTest {
 
   @Test
   void aWaitDropsOnlyTheStepsOfStagesItBlocks() {
-    PolicyResults results = evaluate(stage(act(SERVICE)), stage(waitFor("First")), stage(act(CONFIG_MAP)), despite(BlockedBy.WAIT, act(PDB)), stage(waitFor("Second")));
+    PolicyResults results =
+        evaluate(
+            stage(act(SERVICE)),
+            stage(waitFor("First")),
+            stage(act(CONFIG_MAP)),
+            despite(BlockedBy.WAIT, act(PDB)),
+            stage(waitFor("Second")));
 
     assertThat(results.plan().steps()).containsExactly(SERVICE, PDB);
     assertThat(results.waits()).extracting(Awaited::reason).containsExactly("First", "Second");
@@ -58,7 +71,12 @@ class PolicyResultsTest {
 
   @Test
   void aFailedStepSkipsOnlyTheStagesItBlocks() {
-    Plan plan = evaluate(stage(act(SERVICE)), stage(act(CONFIG_MAP)), despite(BlockedBy.FAILED_STEP, act(PDB))).plan();
+    Plan plan =
+        evaluate(
+                stage(act(SERVICE)),
+                stage(act(CONFIG_MAP)),
+                despite(BlockedBy.FAILED_STEP, act(PDB)))
+            .plan();
     StepOutcome failed = new StepOutcome.Failed(FAILURE);
     StepOutcome done = new StepOutcome.Unchanged();
 
@@ -77,7 +95,8 @@ class PolicyResultsTest {
 
   @Test
   void aStateChangeEndsThePlan() {
-    PolicyResults results = evaluate(stage(act(BEST_EFFORT)), stage(EXCLUSIVE), despite(BlockedBy.WAIT, act(SERVICE)));
+    PolicyResults results =
+        evaluate(stage(act(BEST_EFFORT)), stage(EXCLUSIVE), despite(BlockedBy.WAIT, act(SERVICE)));
 
     assertThat(results.plan().steps()).containsExactly(BEST_EFFORT, PDB);
     assertThat(results.stateAlways()).isEqualTo(STATE);
@@ -95,7 +114,8 @@ class PolicyResultsTest {
 
   @Test
   void onlyTheFirstWaitPersistsStateAndOnlyWithoutRequiredSteps() {
-    PipelineStage persisting = stage(new Verdict.Hold(new Awaited("Confirming", "", Optional.empty()), STATE));
+    PipelineStage persisting =
+        stage(new Verdict.Hold(new Awaited("Confirming", "", Optional.empty()), STATE));
 
     assertThat(evaluate(stage(act(BEST_EFFORT)), persisting).stateAlways()).isEqualTo(STATE);
     assertThat(evaluate(stage(act(SERVICE)), persisting).stateAlways()).isEmpty();
@@ -103,7 +123,8 @@ class PolicyResultsTest {
   }
 
   private static PolicyResults evaluate(PipelineStage... stages) {
-    Situation situation = new Situation(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    Situation situation =
+        new Situation(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
     return PolicyResults.evaluate(List.of(stages), Mode.ACTIVE, situation);
   }
 
@@ -128,6 +149,7 @@ class PolicyResultsTest {
   }
 
   private static Step apply(ObjectKind kind) {
-    return new Step.Apply(new Manifest(new ObjectRef(kind, "demo"), MapValue.EMPTY), Optional.empty());
+    return new Step.Apply(
+        new Manifest(new ObjectRef(kind, "demo"), MapValue.EMPTY), Optional.empty());
   }
 }

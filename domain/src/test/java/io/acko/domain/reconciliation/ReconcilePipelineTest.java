@@ -1,6 +1,7 @@
 package io.acko.domain.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
@@ -48,16 +49,27 @@ class ReconcilePipelineTest {
   @CsvSource({"true,true", "false,false", ",false"})
   void pausesOnlyWhenTheSpecSaysSo(Boolean field, boolean paused) {
     MapValue spec = Clusters.specDocument(3);
-    ClusterSpec read = ClusterSpec.read(field == null ? spec : spec.with("paused", Value.of(field)));
+    ClusterSpec read =
+        ClusterSpec.read(field == null ? spec : spec.with("paused", Value.of(field)));
 
-    Course course = new Reconciliation("test", BreakerPolicy.DEFAULT).decide(Clusters.bare(Clusters.resource(read)), Clusters.NOON).course();
+    Course course =
+        new Reconciliation("test", BreakerPolicy.DEFAULT)
+            .decide(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
+            .course();
 
     assertThat(course instanceof Course.Paused).isEqualTo(paused);
   }
 
   private static String row(PipelineStage stage) {
-    List<String> policies = stage.policies().stream().map(policy -> policy.getClass().getSimpleName()).toList();
-    return String.join(" | ", stage.name(), names(stage.modes()), names(stage.blockedBy()), String.join(" ", policies)).replaceAll(" +", " ");
+    List<String> policies =
+        stage.policies().stream().map(policy -> policy.getClass().getSimpleName()).toList();
+    return String.join(
+            " | ",
+            stage.name(),
+            names(stage.modes()),
+            names(stage.blockedBy()),
+            String.join(" ", policies))
+        .replaceAll(" +", " ");
   }
 
   private static String names(Collection<? extends Enum<?>> values) {

@@ -55,16 +55,15 @@ class SettlingTest {
   }
 
   @Test
-  void thatATrialClosedTheBreakerIsToldOnlyByWhoIsSureOfTheStatus() {
+  void aSuccessfulTrialEmitsTheResetEvent() {
     world.withoutObject(world.view().resource().names().configMap(0));
     world.pass(
         new StepOutcome.Failed(new Failure.Refused(FailureReason.REFUSED_BY_API_SERVER, "no")));
     world.later(Duration.ofHours(1)).pass();
 
-    assertThat(world.settled().news()).extracting(Notice::reason).contains("CircuitBreakerReset");
-    assertThat(world.settled().deeds())
+    assertThat(world.settled().notices())
         .extracting(Notice::reason)
-        .doesNotContain("CircuitBreakerReset");
+        .contains("CircuitBreakerReset");
   }
 
   @Test
@@ -79,7 +78,7 @@ class SettlingTest {
 
   private static List<String> overdue(SmallWorld seen, int minutesLater) {
     seen.later(Duration.ofMinutes(minutesLater)).pass();
-    return seen.settled().news().stream()
+    return seen.settled().notices().stream()
         .filter(notice -> notice.reason().equals("DisruptionOverdue"))
         .map(Notice::once)
         .toList();

@@ -1,6 +1,5 @@
 package io.acko.domain.concern.address;
 
-import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.address.Advertising;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
@@ -11,6 +10,7 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.TemplateUse;
 import java.util.List;
 
 /** Tells pods that wait for them the addresses that are known. */

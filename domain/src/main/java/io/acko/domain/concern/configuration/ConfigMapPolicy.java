@@ -1,22 +1,17 @@
 package io.acko.domain.concern.configuration;
 
-import io.acko.domain.admission.JudgedSpec;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
-import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Step;
-import io.acko.domain.failure.Finding;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.FormerRacks;
 import io.acko.domain.manifest.ConfigMapManifest;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.sleep.Quorum;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.acko.domain.concern.template;
 
-import io.acko.domain.decision.Awaited;
-import java.time.Duration;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Amendment;
+import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateChoice;
 import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.template.TemplateSnapshot;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,11 +27,16 @@ public final class TemplatePolicy implements Concern {
     ClusterResource resource = situation.resource();
     // The template may add storage, and a StatefulSet cannot get more PVC templates later.
     if (resource.template() instanceof TemplateUse.Awaited(String name, String reason)) {
-      return new Verdict.Hold(new Awaited("TemplateUnknown",
-          "template '" + name + "' (spec.templateRef): " + reason
-            + "; nothing is applied without its values, and it goes on by itself once they are"
-            + " there; or write them into the spec and remove templateRef",
-          Optional.of(RECHECK)));
+      return new Verdict.Hold(
+          new Awaited(
+              "TemplateUnknown",
+              "template '"
+                  + name
+                  + "' (spec.templateRef): "
+                  + reason
+                  + "; nothing is applied without its values, and it goes on by itself once they are"
+                  + " there; or write them into the spec and remove templateRef",
+              Optional.of(RECHECK)));
     }
     boolean asked = resource.templateChoice().asked();
     return asked && isFulfilled(resource)

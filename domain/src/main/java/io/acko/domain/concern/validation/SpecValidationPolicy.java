@@ -11,7 +11,8 @@ public final class SpecValidationPolicy implements Concern {
 
   @Override
   public Verdict examine(Situation situation) {
-    List<Finding> violations = situation.judged().violations(isRunning(situation)).stream().distinct().toList();
+    List<Finding> violations =
+        situation.judged().violations(isRunning(situation)).stream().distinct().toList();
     return violations.isEmpty() ? new Verdict.Satisfied() : Verdict.reject(violations);
   }
 

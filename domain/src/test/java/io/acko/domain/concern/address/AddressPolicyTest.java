@@ -1,15 +1,11 @@
 package io.acko.domain.concern.address;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.decision.Course;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.Statuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
+import io.acko.domain.Statuses;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
@@ -17,8 +13,12 @@ import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.concern.Verdict;
+import io.acko.domain.decision.Course;
+import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Step;
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Value;
 import io.acko.domain.observation.HostAddresses;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Reading;
@@ -125,14 +125,19 @@ class AddressPolicyTest {
   void anEarlierWaitDoesNotKeepAPodFromItsAddress() {
     SmallWorld world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
     world.status(Statuses.applied(world.status(), world.spec().document()));
-    MapValue renamed = Clusters.config().list("namespaces").maps().getFirst().with("name", Value.of("other"));
+    MapValue renamed =
+        Clusters.config().list("namespaces").maps().getFirst().with("name", Value.of("other"));
     MapValue config = Clusters.config().with("namespaces", ListValue.of(renamed));
     world.wantingOnly(ClusterSpec.read(world.spec().document().with("aerospikeConfig", config)));
 
     Decision decision = world.pass();
 
-    assertThat(((Course.Pursued) decision.course()).awaited().getFirst().reason()).isEqualTo("RecordsLeftBehind");
-    assertThat(decision.plan().steps()).last().isInstanceOfSatisfying(Step.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
+    assertThat(((Course.Pursued) decision.course()).awaited().getFirst().reason())
+        .isEqualTo("RecordsLeftBehind");
+    assertThat(decision.plan().steps())
+        .last()
+        .isInstanceOfSatisfying(
+            Step.Annotate.class, step -> assertThat(step.value()).contains(OUTSIDE));
   }
 
   @Test

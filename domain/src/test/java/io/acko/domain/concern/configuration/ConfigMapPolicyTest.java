@@ -3,30 +3,17 @@ package io.acko.domain.concern.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
-import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
-import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.server.ConfigurationRules;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigMapPolicyTest {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
-import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.concern.Situation;
@@ -13,8 +12,6 @@ import io.acko.domain.decision.Amendment;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.reconciliation.Reconciliation;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -29,8 +26,8 @@ class DeletionPolicyTest {
   void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizer() {
     assertThat(amendment(Clusters.spec(3), false, List.of())).isEmpty();
     assertThat(amendment(onClaims("false"), false, List.of())).isEmpty();
-      assertThat(amendment(onClaims("true"), false, List.of()))
-          .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
+    assertThat(amendment(onClaims("true"), false, List.of()))
+        .contains(new Amendment.AddFinalizer(ObjectNames.FINALIZER));
   }
 
   private static ClusterSpec onClaims(String cascade) {

@@ -166,7 +166,7 @@ class HibernationPolicyTest {
                     && pod.name().equals("demo-0-1")
                     && annotation.equals(ObjectNames.CHANGED_IN)
                     && !process.equals("run-1"));
-    assertThat(world.settled().deeds())
+    assertThat(world.settled().notices())
         .as("what is told of it")
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()

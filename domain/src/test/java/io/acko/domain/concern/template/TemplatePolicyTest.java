@@ -1,8 +1,5 @@
 package io.acko.domain.concern.template;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.acko.domain.decision.Awaited;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +9,7 @@ import io.acko.domain.Statuses;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Amendment;
+import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Course;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Settlement;
@@ -31,6 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passes over clusters that take values from a template. */
 class TemplatePolicyTest {

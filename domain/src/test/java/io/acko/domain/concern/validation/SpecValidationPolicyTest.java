@@ -1,9 +1,9 @@
 package io.acko.domain.concern.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
-import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;

@@ -10,7 +10,7 @@ import io.acko.application.reconcile.Call;
 import io.acko.application.reconcile.PassEnd;
 import io.acko.application.reconcile.ReconcileCluster;
 import io.acko.application.reconcile.ReconcileLoop;
-import io.acko.application.reconcile.ReconcilePass;
+import io.acko.application.reconcile.ReconcileRun;
 import io.acko.application.survey.SurveyedClusters;
 import io.acko.application.template.TemplatedClusters;
 import io.acko.domain.cluster.ClusterKey;
@@ -114,7 +114,7 @@ final class OperatorLife implements Execution, PassJournal {
     world.note("operator", "forgot", key.toString());
   }
 
-  private void proceed(ClusterKey key, ReconcilePass pass) {
+  private void proceed(ClusterKey key, ReconcileRun pass) {
     Call call = pass.next();
     if (call instanceof Call.Finish finish) {
       finished(key, new PassEnd(finish, pass.memory()));
@@ -124,7 +124,7 @@ final class OperatorLife implements Execution, PassJournal {
     later(() -> send(key, pass, operator.sabotage().asked(call)));
   }
 
-  private void send(ClusterKey key, ReconcilePass pass, Call call) {
+  private void send(ClusterKey key, ReconcileRun pass, Call call) {
     decided.remove(key);
     CrashPlan.Moment moment =
         isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.Moment.NOT_NOW;
@@ -164,12 +164,12 @@ final class OperatorLife implements Execution, PassJournal {
         : Duration.ZERO;
   }
 
-  private void hear(ClusterKey key, ReconcilePass pass, Call call, Answer answer) {
+  private void hear(ClusterKey key, ReconcileRun pass, Call call, Answer answer) {
     try {
       pass.feed(answer, operator.clock().now());
     } catch (RuntimeException mistake) {
       world.note("operator", "mistake", call + " answered " + answer + ": " + mistake);
-      finished(key, pass.broken(String.valueOf(mistake), operator.clock().now()));
+      finished(key, pass.abort(String.valueOf(mistake), operator.clock().now()));
       return;
     }
     proceed(key, pass);

@@ -6,10 +6,13 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.ClusterObserver.Seen;
+import io.acko.application.port.LatestVersions.Unread;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +37,7 @@ public final class EventEconomy implements Oracle {
   private final Map<String, Integer> openings = new TreeMap<>();
   private final Map<String, Long> stateWhenTold = new TreeMap<>();
   private final Map<String, Deque<Instant>> lately = new TreeMap<>();
+  private final Map<ClusterKey, ResourceVersion> newestSeen = new TreeMap<>();
   private long state;
   private long generation;
   private int openingsSeen;
@@ -73,6 +77,24 @@ public final class EventEconomy implements Oracle {
       openingsSeen = view.resource().status().breaker().openings();
       state++;
     }
+    if (mayHaveOutdatedStatus(key, call, answer)) {
+      state++;
+    }
+  }
+
+  /**
+   * Events are best effort, so the operator may repeat one while its cached status may be outdated:
+   * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
+   */
+  private boolean mayHaveOutdatedStatus(ClusterKey key, Call call, Answer answer) {
+    if (answer instanceof Answer.Sighted(Seen(var view))) {
+      ResourceVersion seen = view.resource().version();
+      return !seen.equals(newestSeen.merge(key, seen, (a, b) -> b.isAtLeast(a) ? b : a));
+    }
+    if (call instanceof Call.Publish && answer instanceof Answer.Ran(StepOutcome outcome)) {
+      return !(outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Unchanged);
+    }
+    return answer instanceof Answer.Rechecked(Unread _);
   }
 
   /** What it told and did not come to write down, the next process tells again. */

@@ -6,8 +6,8 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.application.reconcile.PassMemory;
 import io.acko.application.reconcile.ReconcileCluster;
+import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.template.TemplatedClusters;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.ledger.Ledger;
@@ -77,7 +77,7 @@ class StandstillTest {
     OperatorProcess process =
         new OperatorProcess(stage.world(), stage.kubernetes(), stage.fabric(), () -> true, _ -> {});
     process.seeAtOnce();
-    PassMemory memory = PassMemory.EMPTY;
+    ReconcileMemory memory = ReconcileMemory.EMPTY;
     List<?> before;
     int words = 0;
     do {

@@ -8,11 +8,7 @@ import java.util.List;
 
 final class ReconcilePipeline {
   static final List<Concern> ALL =
-      List.of(
-          new QuietPolicy(),
-          new NosyPolicy(),
-          new TwicePolicy(),
-          new TwicePolicy());
+      List.of(new QuietPolicy(), new NosyPolicy(), new TwicePolicy(), new TwicePolicy());
 
   private ReconcilePipeline() {}
 }

@@ -28,14 +28,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the API server asks for is heeded although no status could be written that tells of it. */
-class PatienceTest {
+class RetryBackoffTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
   private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
   private final List<String> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
   private StepOutcome published = unreachable();
-  private PassMemory memory = PassMemory.EMPTY;
+  private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private Instant at = Clusters.NOON;
 
   @Test
@@ -57,7 +57,7 @@ class PatienceTest {
     pass(view);
 
     assertThat(asked).contains("Write", "Publish");
-    assertThat(memory.patience()).isEmpty();
+    assertThat(memory.backoff().retryAfter()).isEmpty();
   }
 
   /** Else it would wait a day after a clock that was a day ahead for a while. */
@@ -111,7 +111,7 @@ class PatienceTest {
     published = done();
     pass(view);
 
-    assertThat(memory.patience()).isEmpty();
+    assertThat(memory.backoff().retryAfter()).isEmpty();
   }
 
   @ParameterizedTest
@@ -168,7 +168,7 @@ class PatienceTest {
   /** Plays one pass and says when the next is due. */
   private Optional<Instant> pass(ObservedCluster seen) {
     asked.clear();
-    ReconcilePass pass = new ReconcilePass(Clusters.KEY, reconciliation, memory, at);
+    ReconcileRun pass = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
     while (true) {
       Call call = pass.next();
       asked.add(call.getClass().getSimpleName());

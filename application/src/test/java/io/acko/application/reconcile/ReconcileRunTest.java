@@ -14,7 +14,6 @@ import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -22,7 +21,6 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.Versions;
-import io.acko.domain.observation.Watermark;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
@@ -39,13 +37,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order of a pass's calls, for every way it can go. */
-class ReconcilePassTest {
+class ReconcileRunTest {
   private static final Instant NOON = Clusters.NOON;
   private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
   private final List<Call> asked = new ArrayList<>();
   private Instant at = NOON;
   private SortedMap<String, Reading<ObservedNode>> nodes = new TreeMap<>();
-  private PassMemory memory = PassMemory.EMPTY;
+  private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private Function<Step.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
 
   @Test
@@ -69,7 +67,7 @@ class ReconcilePassTest {
 
   @Test
   void asksNothingMoreOfAResourceThatIsGone() {
-    ReconcilePass pass = pass();
+    ReconcileRun pass = pass();
     pass.feed(new Answer.Sighted(new ClusterObserver.Gone()), NOON);
     Call.Finish end = (Call.Finish) pass.next();
     assertThat(end.requeue().at()).isEmpty();
@@ -78,16 +76,16 @@ class ReconcilePassTest {
   @Test
   void waitsForAViewThatShowsItsOwnLastWrite() {
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
-    memory = PassMemory.EMPTY.with(Watermark.NONE.after(set, new ResourceVersion("999")));
+    memory = withGuard(StaleCacheGuard.NONE.afterWrite(set, new ResourceVersion("999")));
     Call.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
     assertThat(names()).containsExactly("Observe", "Finish");
-    assertThat(end.requeue().at()).contains(NOON.plus(PassTimes.CATCHING_UP));
+    assertThat(end.requeue().at()).contains(NOON.plus(ReconcileTimeouts.CACHE_LAG));
   }
 
   @Test
   void remembersWhatItWrote() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(memory.watermark().written()).hasSize(5);
+    assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
@@ -109,7 +107,7 @@ class ReconcilePassTest {
     refusals = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(names()).contains("Rehearse", "Write");
-    assertThat(memory.watermark().written()).hasSize(5);
+    assertThat(memory.guard().written()).hasSize(5);
   }
 
   @Test
@@ -117,7 +115,7 @@ class ReconcilePassTest {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     List<Step.Apply> several = ((Call.Rehearse) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
-    assertThat(Rehearsal.of(List.of(several.getFirst()))).isEmpty();
+    assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
   }
 
   /** Its write may have been done: what this view says of announced disruptions is then old. */
@@ -129,7 +127,7 @@ class ReconcilePassTest {
     at = world.later(Duration.ofSeconds(6)).now();
     ObservedCluster restarting = world.view();
     nodes = restarting.nodes();
-    memory = PassMemory.EMPTY.unpublished(1);
+    memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
     run(restarting, _ -> new StepOutcome.Superseded("another version"));
     assertThat(names()).containsExactly("Observe", "Probe", "Recheck", "Publish", "Finish");
     assertThat(((Call.Publish) asked.get(3)).status()).isEqualTo(restarting.resource().status());
@@ -137,42 +135,36 @@ class ReconcilePassTest {
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(names()).startsWith("Observe", "Probe", "Recheck", "Publish", "Write");
     assertThat(((Call.Write) asked.get(4)).step().disrupts()).isTrue();
-    assertThat(memory.unpublished()).isZero();
+    assertThat(memory.guard().statusUncertain()).isFalse();
 
-    memory = memory.with(Watermark.NONE);
+    memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(names()).startsWith("Observe", "Probe", "Recheck", "Write");
-  }
-
-  /** Else an event that the lost write told of is told again from a view that does not know. */
-  @Test
-  void tellsNoNewsWhileItIsNotSureThatTheStatusSeenIsTheLastOne() {
-    MapValue wish = MapValue.build().put("kind", "PodRestart").put("id", "one").build();
-    SmallWorld world = SmallWorld.calm(3);
-    world.wanting(ClusterSpec.read(world.spec().document().with("operations", ListValue.of(wish))));
-    ObservedCluster asking = world.view();
-    at = world.now();
-    nodes = asking.nodes();
-
-    run(asking, _ -> done());
-    assertThat(names()).containsSubsequence("Tell", "Publish", "Finish");
-
-    memory = PassMemory.EMPTY.unpublished(1);
-    run(asking, step -> step instanceof Step.Apply ? done() : superseded());
-    assertThat(names()).contains("Publish").doesNotContain("Tell");
-    assertThat(memory.unpublished()).isEqualTo(2);
   }
 
   /** A client that sends a write again after a broken connection is told that it came too late. */
   @Test
   void isNotSureOfAStatusWriteThatWasSuperseded() {
     run(fresh(), step -> step instanceof Step.Remove ? superseded() : done());
-    assertThat(memory.unpublished()).isPositive();
+    assertThat(memory.guard().statusUncertain()).isTrue();
     run(fresh(), _ -> new StepOutcome.Unchanged());
-    assertThat(memory.unpublished()).as("until one was accepted").isPositive();
-    memory = memory.with(Watermark.NONE);
+    assertThat(memory.guard().statusUncertain()).as("until one was accepted").isTrue();
+    memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(fresh(), _ -> done());
-    assertThat(memory.unpublished()).isZero();
+    assertThat(memory.guard().statusUncertain()).isFalse();
+  }
+
+  @Test
+  void confirmsVersionsAndStatusAfterTheCacheRegressed() {
+    memory = withGuard(new StaleCacheGuard(new TreeMap<>(), new ResourceVersion("999"), false));
+
+    run(fresh(), _ -> superseded());
+
+    assertThat(names()).containsExactly("Observe", "Rehearse", "Recheck", "Publish", "Finish");
+  }
+
+  private ReconcileMemory withGuard(StaleCacheGuard guard) {
+    return new ReconcileMemory(guard, memory.backoff(), memory.usedTokens());
   }
 
   private static StepOutcome superseded() {
@@ -207,25 +199,29 @@ class ReconcilePassTest {
   @Test
   void triesOnceAlthoughTheForceCannotBeTakenAway() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
-    Call.Finish first = run(forced, ReconcilePassTest::refusingToTakeAway);
+    Call.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
     ClusterStatus told = published();
     assertThat(told.breaker().openings()).isEqualTo(1);
-    assertThat(first.requeue().at()).contains(NOON.plus(PassTimes.TAKE_AWAY_AGAIN));
+    assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
 
-    memory = memory.with(Watermark.NONE);
-    run(forcedWithXdr(told), ReconcilePassTest::refusingToTakeAway);
+    memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
+    run(forcedWithXdr(told), ReconcileRunTest::refusingToTakeAway);
     assertThat(names()).containsExactly("Observe", "Write", "Finish");
     run(forcedWithXdr(told), _ -> new StepOutcome.Done(new ResourceVersion("300")));
-    assertThat(memory.handled()).isEmpty();
+    assertThat(memory.usedTokens()).isEmpty();
   }
 
   @Test
   void aForceThatHadItsTrialIsLeftOutWhereServersAreAskedToo() {
     ObservedCluster forced = SmallWorld.calm(3).annotate(RetryToken.ANNOTATION, "true").view();
     nodes = forced.nodes();
-    memory = memory.handled(new RetryToken(RetryToken.ANNOTATION, "true"), true);
+    memory =
+        new ReconcileMemory(
+            memory.guard(),
+            memory.backoff(),
+            List.of(new RetryToken(RetryToken.ANNOTATION, "true")));
 
-    run(forced, ReconcilePassTest::refusingToTakeAway);
+    run(forced, ReconcileRunTest::refusingToTakeAway);
 
     assertThat(names()).containsOnlyOnce("Probe", "Write");
   }
@@ -328,13 +324,13 @@ class ReconcilePassTest {
     return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
-  private ReconcilePass pass() {
-    return new ReconcilePass(Clusters.KEY, reconciliation, memory, at);
+  private ReconcileRun pass() {
+    return new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
   }
 
   private Call.Finish run(ObservedCluster view, Function<Step, StepOutcome> world) {
     asked.clear();
-    ReconcilePass pass = pass();
+    ReconcileRun pass = pass();
     while (true) {
       Call call = pass.next();
       asked.add(call);

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads settings of running servers, each part of them once. */
-public final class Settings {
-  private Settings() {}
+/** Reads the current configuration of running Aerospike nodes with get-config. */
+public final class RuntimeConfigReader {
+  private RuntimeConfigReader() {}
 
-  /** Within this time for each part. */
+  /** Sends one request per configuration context, each with the timeout {@code within}. */
   public static ObservedSettings read(
       NodeControl control, SettingsInquiry inquiry, Duration within) {
     SortedMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();

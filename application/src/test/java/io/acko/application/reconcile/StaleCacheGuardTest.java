@@ -27,14 +27,17 @@ import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two looks are as far apart as the servers' answers, however slow all the rest was. */
-class LookTest {
+class StaleCacheGuardTest {
+  private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+
   private final SmallWorld world = SmallWorld.calm(3);
   private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
   private final List<Call> asked = new ArrayList<>();
@@ -145,7 +148,7 @@ class LookTest {
 
   @Test
   void whoUsesAllTheTimeThereIsAnswersInTime() {
-    answering = PassTimes.PROBE_TIME.plusMillis(100);
+    answering = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isTrue();
@@ -190,8 +193,8 @@ class LookTest {
 
   private void pass(ObservedCluster view) {
     Instant at = world.now();
-    ReconcilePass pass =
-        new ReconcilePass(view.resource().key(), reconciliation, PassMemory.EMPTY, at);
+    ReconcileRun pass =
+        new ReconcileRun(view.resource().key(), reconciliation, ReconcileMemory.EMPTY, at);
     for (Call call = pass.next(); !(call instanceof Call.Finish); call = pass.next()) {
       asked.add(call);
       at = at.plus(call instanceof Call.Probe ? answering : Duration.ZERO);
@@ -212,5 +215,38 @@ class LookTest {
       case Call.Tell _ -> new Answer.Told();
       case Call.Consult _, Call.Finish _ -> throw new IllegalStateException(call.toString());
     };
+  }
+
+  @Test
+  void aWriteIsSeenOnceTheCacheReachesItsVersion() {
+    StaleCacheGuard guard = StaleCacheGuard.NONE.afterWrite(SET, new ResourceVersion("100"));
+    assertThat(guard.unseenWrite(view("99"))).contains(SET);
+    assertThat(guard.unseenWrite(view("100"))).isEmpty();
+    assertThat(guard.unseenWrite(view("1000"))).isEmpty();
+  }
+
+  @Test
+  void aNonNumericVersionShowsNoWrite() {
+    StaleCacheGuard guard = StaleCacheGuard.NONE.afterWrite(SET, new ResourceVersion("100"));
+    assertThat(guard.unseenWrite(view("abc"))).contains(SET);
+  }
+
+  @Test
+  void forgetsOnlyTheWritesThatWereSeen() {
+    ObjectRef service = new ObjectRef(ObjectKind.SERVICE, "demo");
+    StaleCacheGuard guard =
+        StaleCacheGuard.NONE
+            .afterWrite(SET, new ResourceVersion("150"))
+            .afterWrite(service, new ResourceVersion("90"));
+    assertThat(guard.afterObserving(view("100")).written()).containsOnlyKeys(SET);
+  }
+
+  private static ObservedCluster view(String seenUpTo) {
+    Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
+    for (ObjectKind kind : ObjectKind.followed()) {
+      seen.put(kind, new ResourceVersion(seenUpTo));
+    }
+    return new ObservedCluster(
+        Clusters.resource(Clusters.spec(3)), new TreeMap<>(), List.of(), new TreeMap<>(), seen);
   }
 }

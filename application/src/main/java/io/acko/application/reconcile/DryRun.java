@@ -3,28 +3,18 @@ package io.acko.application.reconcile;
 import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Several objects are first tried without effect, so that what the API server refuses for good is
- * told at once and whole, and leaves no half-made cluster behind.
- *
- * <p>A single object needs none: its own write has all or no effect. What may heal by itself, or
- * what nobody could tell, holds up nothing; the write itself will show.
+ * Checks the objects of a plan with a server-side dry run before the first write, so that a
+ * permanent rejection names every object and leaves no partly created cluster.
  */
-final class Rehearsal {
-  /**
-   * How long all tries of a plan may take. What answers dry runs slowly or never, such as
-   * somebody's webhook, would else use up the pass, and no write of it would ever be reached.
-   */
-  static final Duration TIME = Duration.ofSeconds(30);
+final class DryRun {
+  private DryRun() {}
 
-  private Rehearsal() {}
-
-  /** What of a plan is to be tried; what nothing rests on is no reason to write nothing. */
+  /** Returns the steps to check. A single object needs no dry run, because its write is atomic. */
   static List<Step.Apply> of(List<Step> plan) {
     List<Step.Apply> objects =
         plan.stream()
@@ -35,7 +25,7 @@ final class Rehearsal {
     return objects.size() > 1 ? objects : List.of();
   }
 
-  /** All that is refused for good, as one failure that names every object. */
+  /** Combines the permanent rejections. Transient ones are left for the real write to report. */
   static Optional<Failure> permanent(List<Answer.Refusal> refusals) {
     List<Answer.Refusal> permanent =
         refusals.stream()

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** An API server that answers dry runs slowly or never holds no cluster up. */
-class RehearsalTimeTest {
+class DryRunTimeoutTest {
   private static final Duration ONE_TRY = Duration.ofSeconds(10);
 
   private Instant now = Clusters.NOON;
@@ -33,7 +33,7 @@ class RehearsalTimeTest {
   void triesThatDragOnAreGivenUpSoThatTheWritesComeToTheirTurn() {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
-    ReconcilePass pass = useCase.begin(Clusters.KEY, PassMemory.EMPTY);
+    ReconcileRun pass = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
     while (!(pass.next() instanceof Call.Rehearse)) {
       pass.feed(useCase.perform(Clusters.KEY, pass.next()), now);
     }
@@ -45,7 +45,7 @@ class RehearsalTimeTest {
     assertThat(answer).isEqualTo(new Answer.Rehearsed(List.of()));
     assertThat(tries).isPositive();
     assertThat(Duration.between(Clusters.NOON, now))
-        .isLessThan(Rehearsal.TIME.plus(ONE_TRY.multipliedBy(2)));
+        .isLessThan(ReconcileTimeouts.DRY_RUN.plus(ONE_TRY.multipliedBy(2)));
   }
 
   private ReconcileCluster useCase(ObservedCluster cluster) {

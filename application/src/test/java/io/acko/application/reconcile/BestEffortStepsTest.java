@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** F160: what only watches or reports never stops what the database needs. */
-class AsideTest {
+class BestEffortStepsTest {
   private static final StepOutcome FORBIDDEN =
       new StepOutcome.Failed(new Failure.Refused(FailureReason.FORBIDDEN, "not for you"));
 
@@ -36,7 +36,7 @@ class AsideTest {
   @Tag("F160")
   void theirFailureIsTriedAgainAndCountsForNothing() {
     for (Step step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
-      assertThat(Aside.outcome(step, FORBIDDEN))
+      assertThat(step.effectiveOutcome(FORBIDDEN))
           .isInstanceOfSatisfying(
               StepOutcome.Postponed.class,
               postponed -> assertThat(postponed.why()).contains("demo", "not for you"));
@@ -46,14 +46,14 @@ class AsideTest {
   @Test
   void everyOtherOutcomeIsWhatItIs() {
     StepOutcome done = new StepOutcome.Done(new ResourceVersion("7"));
-    assertThat(Aside.outcome(vouch(), done)).isEqualTo(done);
-    assertThat(Aside.outcome(apply(ObjectKind.SERVICE), FORBIDDEN)).isEqualTo(FORBIDDEN);
+    assertThat(vouch().effectiveOutcome(done)).isEqualTo(done);
+    assertThat(apply(ObjectKind.SERVICE).effectiveOutcome(FORBIDDEN)).isEqualTo(FORBIDDEN);
   }
 
   @Test
   void theyAreNoReasonToWriteNothing() {
     assertThat(
-            Rehearsal.of(
+            DryRun.of(
                 List.of(
                     apply(ObjectKind.SERVICE),
                     apply(ObjectKind.CONFIG_MAP),

@@ -1,0 +1,96 @@
+package io.acko.application.reconcile;
+
+import io.acko.domain.breaker.Backoff;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.observation.ClusterResource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Delays the next reconcile when the circuit breaker cannot, because the breaker's state is in the
+ * status and the status was not written.
+ *
+ * @param failures the number of consecutive reconciles that could not write the status
+ * @param retryAfter the API server's Retry-After deadline, if one is in effect
+ */
+record RetryBackoff(int failures, Optional<RetryAfter> retryAfter) {
+  static final RetryBackoff NONE = new RetryBackoff(0, Optional.empty());
+
+  private static final Backoff DELAY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
+
+  /** The breaker has the same limit. A longer Retry-After is assumed to be an error. */
+  private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+
+  /** A bug is likely to recur, so its backoff skips this many of the short delays. */
+  private static final int SKIPPED_AFTER_BUG = 4;
+
+  /** Why the status was not written. */
+  enum Cause {
+    CONFLICT,
+    WRITE_FAILED,
+    BUG
+  }
+
+  /** A deadline that was received at {@code since}, while reconciling {@code resource}. */
+  record RetryAfter(Instant since, Instant until, ClusterResource resource) {
+
+    /**
+     * The deadline ends early if the clock was set back or the user changed the resource. The
+     * resource version cannot show the latter, because a throttled write may have been applied.
+     */
+    boolean appliesTo(ClusterResource current, Instant now) {
+      return !now.isBefore(since)
+          && now.isBefore(until)
+          && current.generation() == resource.generation()
+          && current.annotations().equals(resource.annotations())
+          && current.deleting() == resource.deleting();
+    }
+  }
+
+  RetryBackoff afterFailure() {
+    return new RetryBackoff(failures + 1, retryAfter);
+  }
+
+  RetryBackoff afterStatusWrite() {
+    return new RetryBackoff(0, retryAfter);
+  }
+
+  /** Remembers the longest Retry-After among the outcomes, if there is one. */
+  RetryBackoff withRetryAfter(List<StepOutcome> outcomes, ClusterResource resource, Instant now) {
+    Optional<RetryAfter> longest =
+        outcomes.stream()
+            .flatMap(outcome -> requestedDelay(outcome).stream())
+            .max(Comparator.naturalOrder())
+            .map(delay -> delay.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : delay)
+            .map(delay -> new RetryAfter(now, now.plus(delay), resource));
+    return new RetryBackoff(failures, longest.or(() -> retryAfter));
+  }
+
+  RetryBackoff withoutExpiredRetryAfter(ClusterResource resource, Instant now) {
+    return new RetryBackoff(failures, retryAfter.filter(wait -> wait.appliesTo(resource, now)));
+  }
+
+  /** Returns the time of the next reconcile. Call {@link #afterFailure} first. */
+  Instant retryAt(Cause cause, ClusterKey key, Instant now) {
+    Duration delay =
+        switch (cause) {
+          // Repeated conflicts mean a lagging cache, whose updates trigger a reconcile anyway.
+          case CONFLICT ->
+              failures == 1 ? ReconcileTimeouts.CACHE_LAG : DELAY.jittered(1, key.toString());
+          case WRITE_FAILED -> DELAY.jittered(failures, key.toString());
+          case BUG -> DELAY.jittered(failures + SKIPPED_AFTER_BUG, key.toString());
+        };
+    Instant earliest = now.plus(delay);
+    return retryAfter.map(RetryAfter::until).filter(earliest::isBefore).orElse(earliest);
+  }
+
+  private static Optional<Duration> requestedDelay(StepOutcome outcome) {
+    return outcome instanceof StepOutcome.Failed(var failure)
+        ? failure.retryAfter()
+        : Optional.empty();
+  }
+}

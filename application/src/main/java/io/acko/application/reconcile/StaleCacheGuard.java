@@ -1,0 +1,131 @@
+package io.acko.application.reconcile;
+
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.decision.Step;
+import io.acko.domain.document.Table;
+import io.acko.domain.growth.Growth;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Keeps a reconcile from acting on outdated input, which could take down two pods at once or delete
+ * the last replica (ADR 0036). There are four checks, in the order in which they run:
+ *
+ * <ol>
+ *   <li>{@link #unseenWrite}: the caches must show the operator's own writes (KEP-5647).
+ *   <li>{@link #isTooSlow}: a pod is removed only on fresh answers from the Aerospike nodes.
+ *   <li>{@link #requiresLiveRead}: before an irreversible step, the cached resource versions must
+ *       equal those of an uncached read.
+ *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, a conditional
+ *       write of that same status must succeed as well.
+ * </ol>
+ *
+ * @param written the versions of the operator's writes that the caches have not shown yet
+ * @param newest the newest version of the cluster resource that any observation has shown
+ * @param statusUncertain whether the last status write may have been applied without a response
+ */
+record StaleCacheGuard(
+    SortedMap<ObjectRef, ResourceVersion> written,
+    ResourceVersion newest,
+    boolean statusUncertain) {
+  static final StaleCacheGuard NONE =
+      new StaleCacheGuard(Collections.emptySortedMap(), ResourceVersion.ZERO, false);
+
+  /**
+   * With this limit, two readings whose answers are 5 s apart were requested at least 2.9 s apart.
+   * That is how long Aerospike 8.1.2 nodes keep reporting the old cluster after a node has left.
+   */
+  private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
+
+  StaleCacheGuard {
+    written = Table.copyOf(written);
+  }
+
+  StaleCacheGuard afterWrite(ObjectRef ref, ResourceVersion version) {
+    if (ref.kind().isLookedUp()) {
+      return this; // This kind is read without a cache.
+    }
+    SortedMap<ObjectRef, ResourceVersion> all = new TreeMap<>(written);
+    all.put(ref, version);
+    return new StaleCacheGuard(all, newest, statusUncertain);
+  }
+
+  /** Forgets the writes that the observation shows. */
+  StaleCacheGuard afterObserving(ObservedCluster cluster) {
+    SortedMap<ObjectRef, ResourceVersion> unseen = new TreeMap<>(written);
+    unseen.entrySet().removeIf(write -> shows(cluster, write));
+    return new StaleCacheGuard(
+        unseen, hasRegressed(cluster) ? newest : cluster.resource().version(), statusUncertain);
+  }
+
+  StaleCacheGuard withStatusUncertain(boolean uncertain) {
+    return new StaleCacheGuard(written, newest, uncertain);
+  }
+
+  /** Returns an object whose last write the observation does not show yet. */
+  Optional<ObjectRef> unseenWrite(ObservedCluster cluster) {
+    return written.entrySet().stream()
+        .filter(write -> !shows(cluster, write))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** Returns whether reading the nodes took too long for these steps to rely on the answers. */
+  static boolean isTooSlow(Duration readTime, List<Step> steps) {
+    return readTime.compareTo(MAX_READ_TIME) > 0
+        && steps.stream().anyMatch(StaleCacheGuard::removesPod);
+  }
+
+  boolean requiresLiveRead(ObservedCluster cluster, List<Step> steps) {
+    return steps.stream()
+        .anyMatch(
+            step ->
+                hasRegressed(cluster)
+                    || step.restsOnTheView()
+                    || (step instanceof Step.Apply apply
+                        && Growth.takesSharedRoom(
+                            cluster, apply.target(), apply.manifest().body())));
+  }
+
+  /** An outdated status could hide a pending disruption or a lost node. */
+  boolean requiresStatusConfirmation(ObservedCluster cluster) {
+    return statusUncertain || hasRegressed(cluster);
+  }
+
+  /**
+   * A cache regresses when it is refilled from a lagging API server. Waiting for it is not an
+   * option, because versions stay lower permanently after etcd was restored from a backup.
+   */
+  private boolean hasRegressed(ObservedCluster cluster) {
+    return !cluster.resource().version().isAtLeast(newest);
+  }
+
+  /** Includes a pod whose server is not running, because the server may start at any moment. */
+  private static boolean removesPod(Step step) {
+    return step.disrupts()
+        || (step instanceof Step.Remove && step.target().kind() == ObjectKind.POD);
+  }
+
+  private static boolean shows(
+      ObservedCluster cluster, Map.Entry<ObjectRef, ResourceVersion> write) {
+    ObjectRef ref = write.getKey();
+    Optional<ResourceVersion> cached =
+        ref.kind() == ObjectKind.AEROSPIKE_CLUSTER
+            ? Optional.of(cluster.resource().version())
+            : cluster.object(ref).map(ObservedObject::version);
+    return cluster
+            .seenUpTo()
+            .getOrDefault(ref.kind(), ResourceVersion.ZERO)
+            .isAtLeast(write.getValue())
+        || cached.filter(version -> version.isAtLeast(write.getValue())).isPresent();
+  }
+}
