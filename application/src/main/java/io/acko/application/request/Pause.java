@@ -1,8 +1,8 @@
 package io.acko.application.request;
 
+import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import java.util.Optional;
 
 /** Nothing of the cluster is changed until it is resumed. */
 public record Pause() implements Wish {
@@ -18,6 +18,6 @@ public record Pause() implements Wish {
   }
 
   static boolean isPaused(MapValue stored) {
-    return stored.text("spec", PAUSED).equals(Optional.of("true"));
+    return ClusterSpec.read(stored.map("spec")).paused();
   }
 }

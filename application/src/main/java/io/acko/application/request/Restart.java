@@ -1,5 +1,8 @@
 package io.acko.application.request;
 
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.OnDemandOperation;
+import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import java.util.List;
@@ -23,7 +26,7 @@ public record Restart(String id, List<String> pods) implements Wish {
 
   @Override
   public Intent on(MapValue stored) {
-    Optional<MapValue> last = stored.map("spec").list(OPERATIONS).maps().stream().findFirst();
+    Optional<OnDemandOperation> last = ClusterSpec.read(stored.map("spec")).operation();
     if (last.filter(operation -> !hasEnded(operation, stored)).isPresent()) {
       return running(last.get(), stored);
     }
@@ -39,26 +42,26 @@ public record Restart(String id, List<String> pods) implements Wish {
 
   private MapValue operation() {
     return MapValue.build()
-        .put("kind", "PodRestart")
+        .put("kind", OperationKind.POD_RESTART.text())
         .put("id", id)
         .putUnlessEmpty("podList", ListValue.ofTexts(pods))
         .build();
   }
 
-  private static boolean hasEnded(MapValue operation, MapValue stored) {
+  private static boolean hasEnded(OnDemandOperation operation, MapValue stored) {
     MapValue progress = stored.map("status").map("operationStatus");
-    return progress.text("id").equals(operation.text("id"))
+    return progress.text("id").equals(Optional.of(operation.id()))
         && progress.text("phase").filter(ENDED::contains).isPresent();
   }
 
-  private static Intent running(MapValue operation, MapValue stored) {
+  private static Intent running(OnDemandOperation operation, MapValue stored) {
     MapValue progress = stored.map("status").map("operationStatus");
-    boolean begun = progress.text("id").equals(operation.text("id"));
+    boolean begun = progress.text("id").equals(Optional.of(operation.id()));
     return new Refuse(
         "another operation is not done: "
-            + operation.text("kind").orElse("")
+            + operation.kind().text()
             + " "
-            + operation.text("id").orElse("")
+            + operation.id()
             + (begun
                 ? ", done on "
                     + progress.list("completedPods").items().size()

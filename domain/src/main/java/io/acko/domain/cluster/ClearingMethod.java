@@ -37,8 +37,13 @@ public enum ClearingMethod {
   static ClearingMethod read(String text, boolean block) {
     return Arrays.stream(values())
         .filter(method -> method.text.equals(text))
-        .filter(method -> block ? method.forDevices : method.forDirectories)
+        .filter(method -> method.supports(block))
         .findFirst()
         .orElse(NONE);
+  }
+
+  /** Returns whether the method works on a block volume, or else on a filesystem volume. */
+  public boolean supports(boolean block) {
+    return block ? forDevices : forDirectories;
   }
 }

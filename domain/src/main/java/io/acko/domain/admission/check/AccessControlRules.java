@@ -1,5 +1,11 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifEmptyList;
+import static io.acko.domain.admission.rule.FieldCheck.ifMissing;
+import static io.acko.domain.admission.rule.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rule.FieldCheck.ifSet;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
@@ -50,17 +56,13 @@ final class AccessControlRules {
                   + " server may read and write",
               "remove it, or leave it for servers that have users; say with spec.networkPolicyConfig who"
                   + " reaches these",
-              subject -> acl(subject).ifPresent().map(Part::spot)),
+              ifSet()),
           Rule.refusing(
               "acl-name-missing",
               PATH + ".*[*].name",
               "the name is empty",
               "give it a name",
-              subject ->
-                  Stream.concat(roles(subject), users(subject))
-                      .map(owner -> owner.at("name"))
-                      .filter(name -> name.text().isEmpty())
-                      .map(Part::missing)),
+              ifMissing().in(subject -> Stream.concat(roles(subject), users(subject)), "name")),
           Rule.refusing(
               "acl-user-repeated",
               PATH + ".users[*].name",
@@ -106,7 +108,7 @@ final class AccessControlRules {
               PRIVILEGE,
               "a privilege is empty",
               "write a code such as read, or leave it out",
-              subject -> privileges(subject, String::isBlank).map(Part::spot)),
+              ifMissingOr(String::isBlank)),
           Rule.refusing(
               "acl-privilege-blanks",
               PRIVILEGE,
@@ -130,19 +132,19 @@ final class AccessControlRules {
               PATH + ".users[*].roles",
               "names no role",
               "write at least one role",
-              subject -> emptyLists(users(subject), "roles")),
+              ifEmptyList()),
           Rule.refusing(
               "acl-role-without-privilege",
               PATH + ".roles[*].privileges",
               "names no privilege",
               "write at least one privilege, such as read",
-              subject -> emptyLists(roles(subject), "privileges")),
+              ifEmptyList()),
           Rule.refusing(
               "acl-timeout-out-of-range",
               PATH + ".adminPolicy.timeout",
               "'{}' is no timeout in milliseconds from 100 to 30000",
               "write 2000, or remove it",
-              AccessControlRules::timeoutOutOfRange));
+              ifNotInRange(MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS)));
 
   private AccessControlRules() {}
 
@@ -193,26 +195,5 @@ final class AccessControlRules {
   /** Returns the first part of {@code code[.namespace[.set]]}. */
   private static String code(String privilege) {
     return privilege.split("\\.", 2)[0];
-  }
-
-  private static Stream<Spot> emptyLists(Stream<Part> owners, String field) {
-    return owners
-        .map(owner -> owner.at(field))
-        .filter(list -> list.value().asList().isEmpty())
-        .map(Part::missing);
-  }
-
-  private static Stream<Spot> timeoutOutOfRange(Subject subject) {
-    return acl(subject)
-        .at("adminPolicy", "timeout")
-        .ifPresent()
-        .filter(
-            timeout ->
-                timeout
-                    .value()
-                    .asInteger()
-                    .filter(millis -> millis >= MIN_TIMEOUT_MILLIS && millis <= MAX_TIMEOUT_MILLIS)
-                    .isEmpty())
-        .map(Part::spot);
   }
 }

@@ -1,5 +1,8 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifField;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotInRange;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
@@ -13,8 +16,6 @@ import java.util.stream.Stream;
 /** When retries stop for this cluster. */
 final class BreakerRules {
   private static final String BREAKER = "spec.circuitBreaker.";
-  private static final List<String> TIMES =
-      List.of("initialBackoff", "maxBackoff", "openFor", "maxOpenFor");
   private static final int MOST_FAILURES = 100;
 
   static final List<Rule> ALL =
@@ -24,27 +25,19 @@ final class BreakerRules {
               BREAKER + "failureThreshold",
               "'{}' is no number of failures from 1 to 100",
               "write 10, or remove it",
-              subject ->
-                  breaker(subject)
-                      .at("failureThreshold")
-                      .ifPresent()
-                      .filter(
-                          part ->
-                              part.value()
-                                  .asInteger()
-                                  .filter(n -> n >= 1 && n <= MOST_FAILURES)
-                                  .isEmpty())
-                      .map(Part::spot)),
+              ifNotInRange(1, MOST_FAILURES)),
           Rule.refusing(
               "breaker-time-malformed",
               BREAKER + "*",
               "'{}' is no length of time above zero",
               "write such as 45s, 5m or 1h30m",
-              subject ->
-                  TIMES.stream()
-                      .map(breaker(subject)::at)
-                      .filter(part -> part.isPresent() && time(part).isEmpty())
-                      .map(Part::spot)),
+              ifField(field -> field.isPresent() && time(field).isEmpty())
+                  .in(
+                      subject -> Stream.of(breaker(subject)),
+                      "initialBackoff",
+                      "maxBackoff",
+                      "openFor",
+                      "maxOpenFor")),
           Rule.refusing(
               "breaker-times-inverted",
               BREAKER + "*",

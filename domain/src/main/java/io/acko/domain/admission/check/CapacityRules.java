@@ -63,6 +63,7 @@ final class CapacityRules {
     for (Stanza engine : store.engines()) {
       for (RackStores.Place file : store.places(engine, "file")) {
         store
+            .storage()
             .holding(file.name())
             .ifPresent(
                 volume -> {

@@ -1,17 +1,23 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotOneOf;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.ClearingMethod;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Quantity;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.cluster.Volume;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Claims: how large they are, how they are attached, and what is done to them. */
@@ -20,11 +26,7 @@ final class ClaimRules {
   private static final Set<String> MODES = Set.of("Filesystem", "Block");
   private static final Set<String> ACCESS_MODES =
       Set.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod");
-  private static final List<String> METHODS = List.of("initMethod", "wipeMethod");
-  private static final Set<String> OF_FILES = Set.of("none", "deleteFiles");
-  private static final Set<String> OF_DEVICES =
-      Set.of("none", "dd", "blkdiscard", "headerCleanup", "blkdiscardWithHeaderCleanup");
-  private static final String WIPE_ONLY = "blkdiscardWithHeaderCleanup";
+  private static final String[] METHODS = {"initMethod", "wipeMethod"};
 
   static final List<Rule> ALL =
       List.of(
@@ -33,31 +35,19 @@ final class ClaimRules {
               CLAIM + ".size",
               "'{}' is no size of a volume",
               "write a size above zero, such as 10Gi",
-              subject ->
-                  claims(subject)
-                      .map(claim -> claim.at("size"))
-                      .filter(size -> size.text().filter(ClaimRules::isSize).isEmpty())
-                      .map(size -> size.isPresent() ? size.spot() : size.missing(""))),
+              ifMissingOr(size -> !isSize(size)).in(ClaimRules::claims, "size")),
           Rule.refusing(
               "volume-mode-unknown",
               CLAIM + ".volumeMode",
               "'{}' is no mode of a volume",
               "write Filesystem or Block",
-              subject ->
-                  claims(subject)
-                      .map(claim -> claim.at("volumeMode"))
-                      .filter(not(MODES))
-                      .map(Part::spot)),
+              ifNotOneOf(MODES).in(ClaimRules::claims, "volumeMode")),
           Rule.refusing(
               "volume-access-mode-unknown",
               CLAIM + ".accessModes[*]",
               "'{}' is no access mode of a volume",
               "write ReadWriteOnce",
-              subject ->
-                  claims(subject)
-                      .flatMap(claim -> claim.at("accessModes").items())
-                      .filter(not(ACCESS_MODES))
-                      .map(Part::spot)),
+              ifNotOneOf(ACCESS_MODES).in(ClaimRules::claims, "accessModes[*]")),
           Rule.refusing(
               "volume-method-unknown",
               "spec.storage.**.*Method",
@@ -75,13 +65,8 @@ final class ClaimRules {
               "spec.storage.volumes[*].*Method",
               "'{}' has no effect: only of a claim is it known whether it is new",
               "remove it, or take a persistentVolume",
-              subject ->
-                  StorageRules.maps(subject)
-                      .filter(volume -> !volume.at("source", "persistentVolume").isPresent())
-                      .flatMap(volume -> METHODS.stream().map(volume::at))
-                      .filter(
-                          method -> method.text().filter(text -> !text.equals("none")).isPresent())
-                      .map(Part::spot)),
+              ifNotOneOf(List.of(ClearingMethod.NONE.text()))
+                  .in(StorageRules::volumesWithoutClaim, METHODS)),
           Rule.telling(
               "volume-method-late",
               "spec.storage",
@@ -94,12 +79,7 @@ final class ClaimRules {
               "spec.storage.cleanupThreads",
               "is {}, which would clean up nothing",
               "write 1 or more, or remove it",
-              subject ->
-                  subject
-                      .storages()
-                      .flatMap(storage -> storage.at("cleanupThreads").ifPresent())
-                      .filter(part -> part.value().asInteger().filter(n -> n >= 1).isEmpty())
-                      .map(Part::spot)));
+              ifNotAtLeast(1).in(Subject::storages, "cleanupThreads")));
 
   private ClaimRules() {}
 
@@ -112,37 +92,34 @@ final class ClaimRules {
     return Quantity.parse(text).filter(size -> size.signum() > 0).isPresent();
   }
 
-  private static Predicate<Part> not(Set<String> known) {
-    return part -> part.text().filter(text -> !known.contains(text)).isPresent();
-  }
-
-  /** Every method: of a volume, and of the policies for volumes that tell none. */
+  /** Returns the method fields of all volumes and of the default volume policies. */
   private static Stream<Part> methods(Subject subject) {
-    return Stream.concat(
-            StorageRules.maps(subject),
-            subject
-                .storages()
-                .flatMap(
-                    storage ->
-                        Stream.of(
-                            storage.at("filesystemVolumePolicy"), storage.at("blockVolumePolicy"))))
-        .flatMap(owner -> METHODS.stream().map(owner::at));
+    Stream<Part> policies =
+        subject
+            .storages()
+            .flatMap(storage -> storage.select("filesystemVolumePolicy", "blockVolumePolicy"));
+    return Stream.concat(StorageRules.maps(subject), policies)
+        .flatMap(owner -> owner.select(METHODS));
   }
 
-  private static boolean isUnknown(Part method) {
-    boolean wipes = method.path().endsWith("wipeMethod");
-    return method
-        .text()
+  /** Parses a method field; {@code blkdiscardWithHeaderCleanup} is valid only as a wipe method. */
+  private static Optional<ClearingMethod> method(Part field) {
+    return Stream.of(ClearingMethod.values())
+        .filter(method -> field.is(method.text()))
         .filter(
-            text ->
-                (!OF_FILES.contains(text) && !OF_DEVICES.contains(text))
-                    || (text.equals(WIPE_ONLY) && !wipes))
-        .isPresent();
+            method ->
+                method != ClearingMethod.BLKDISCARD_WITH_HEADER_CLEANUP
+                    || field.path().endsWith("wipeMethod"))
+        .findFirst();
+  }
+
+  private static boolean isUnknown(Part field) {
+    return field.text().isPresent() && method(field).isEmpty();
   }
 
   private static Stream<Spot> late(Subject before, Subject after) {
-    ClusterSpec was = ClusterSpec.read(before.spec().map());
-    ClusterSpec is = ClusterSpec.read(after.spec().map());
+    ClusterSpec was = before.cluster();
+    ClusterSpec is = after.cluster();
     TreeSet<String> late = new TreeSet<>();
     for (Rack rack : is.racks()) {
       was.rack(rack.id()).stream()
@@ -177,15 +154,17 @@ final class ClaimRules {
   }
 
   private static Stream<Spot> unfit(Part owner, boolean block) {
-    Set<String> fitting = block ? OF_DEVICES : OF_FILES;
-    return METHODS.stream()
-        .map(owner::at)
-        .filter(not(fitting))
-        .filter(method -> !isUnknown(method))
-        .map(
-            method ->
-                method.spot(
-                    block ? "Block" : "Filesystem",
-                    String.join(", ", fitting.stream().sorted().toList())));
+    return owner
+        .select(METHODS)
+        .filter(field -> method(field).filter(method -> !method.supports(block)).isPresent())
+        .map(field -> field.spot(block ? "Block" : "Filesystem", supportedMethods(block)));
+  }
+
+  private static String supportedMethods(boolean block) {
+    return Stream.of(ClearingMethod.values())
+        .filter(method -> method.supports(block))
+        .map(ClearingMethod::text)
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 }

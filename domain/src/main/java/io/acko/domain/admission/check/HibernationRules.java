@@ -1,10 +1,12 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.admission.rule.Part;
+import static io.acko.domain.admission.rule.FieldCheck.ifTrue;
+
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.cluster.PodSettings;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.PodSettings.ManagementPolicy;
 import io.acko.domain.disruption.Consent;
 import io.acko.domain.sleep.Forgetful;
 import java.util.List;
@@ -28,32 +30,28 @@ final class HibernationRules {
               "cannot be undone with podManagementPolicy OrderedReady: no server may take clients"
                   + " before all are back, and no pod would be made before the one before it does",
               "leave it out",
-              subject ->
-                  hibernated(subject).filter(_ -> isInOrder(subject)).map(one -> one.missing())));
+              ifTrue().when(HibernationRules::startsPodsInOrder)));
 
   private HibernationRules() {}
 
-  private static Stream<Part> hibernated(Subject subject) {
-    return Stream.of(subject.written().at("lifecycle", "hibernated")).filter(Part::isTrue);
-  }
-
-  /** Of a cluster that never ran, or sleeps already, nothing can be lost. */
+  /** Applies only to the change into hibernation: no other change can lose records this way. */
   private static Stream<Spot> forgotten(Subject before, Subject after) {
+    if (before.cluster().lifecycle().isHibernated()
+        || !after.cluster().lifecycle().isHibernated()) {
+      return Stream.empty();
+    }
     Consent consent = Consent.in(after.object().map("metadata").map("annotations").texts());
     List<String> lost =
-        hibernated(after).findAny().isEmpty() || hibernated(before).findAny().isPresent()
-            ? List.of()
-            : Forgetful.namespaces(before.cluster(), before.names()).stream()
-                .filter(name -> !consent.covers(name))
-                .toList();
+        Forgetful.namespaces(before.cluster(), before.names()).stream()
+            .filter(name -> !consent.covers(name))
+            .toList();
     return lost.isEmpty()
         ? Stream.empty()
-        : hibernated(after).map(one -> one.missing(String.join(", ", lost)));
+        : Stream.of(Spot.missing(HIBERNATED, String.join(", ", lost)));
   }
 
-  private static boolean isInOrder(Subject subject) {
-    return subject.cluster().pod().podManagementPolicy()
-            == PodSettings.ManagementPolicy.ORDERED_READY
-        && subject.cluster().rackSizes().stream().anyMatch(size -> size > 1);
+  private static boolean startsPodsInOrder(ClusterSpec spec) {
+    return spec.pod().podManagementPolicy() == ManagementPolicy.ORDERED_READY
+        && spec.rackSizes().stream().anyMatch(size -> size > 1);
   }
 }

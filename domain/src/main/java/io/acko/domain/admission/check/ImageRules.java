@@ -1,5 +1,7 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
@@ -28,7 +30,7 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is no reference of an image",
                   "write registry/path:tag, such as aerospike:ce-8.1.1.1",
-                  texts(Syntax.IMAGE::isBrokenBy))
+                  ifText(Syntax.IMAGE::isBrokenBy).in(Subject::specAndOverrides, "image"))
               .ofBothKinds(),
           Rule.refusing(
                   "image-enterprise",
@@ -74,29 +76,14 @@ final class ImageRules {
 
   private ImageRules() {}
 
-  /** Where an image may be written; in a cluster also the one that a template gives. */
-  private static Stream<Part> parts(Subject subject) {
-    return Stream.concat(
-        switch (subject.kind()) {
-          case CLUSTER -> Stream.of(subject.spec().at("image"));
-          case TEMPLATE -> Stream.<Part>empty();
-        },
-        subject.templateContents().map(content -> content.at("image")));
-  }
-
   private static Function<Subject, Stream<Spot>> images(Predicate<ImageReference> isBroken) {
-    return texts(text -> Syntax.IMAGE.fits(text) && isBroken.test(ImageReference.of(text)));
-  }
-
-  private static Function<Subject, Stream<Spot>> texts(Predicate<String> isBroken) {
-    return subject ->
-        parts(subject).filter(part -> part.text().filter(isBroken).isPresent()).map(Part::spot);
+    return ifText(text -> Syntax.IMAGE.fits(text) && isBroken.test(ImageReference.of(text)))
+        .in(Subject::specAndOverrides, "image");
   }
 
   private static Stream<Spot> missing(Subject subject) {
     Part image = subject.spec().at("image");
-    boolean none = image.text().filter(text -> !text.isBlank()).isEmpty();
-    return none && subject.isWhole()
+    return subject.cluster().image().isBlank() && subject.isWhole()
         ? Stream.of(image.missing(subject.isTemplated() ? ", and the template has none" : ""))
         : Stream.empty();
   }

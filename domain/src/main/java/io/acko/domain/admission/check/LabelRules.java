@@ -1,19 +1,17 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifEntry;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.DocumentPath;
-import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Labels and annotations that users add to the operator's objects. */
@@ -34,61 +32,36 @@ final class LabelRules {
               POD_LABELS,
               "'{}' stands on a label by which the operator finds its pods",
               "remove it",
-              subject ->
-                  podLabels(subject)
-                      .filter(label -> SELECTING.contains(label.getKey()))
-                      .map(LabelRules::podLabel)),
+              subject -> conflictingPodLabels(subject, SELECTING::contains)),
           Rule.telling(
               "pod-label-overridden",
               POD_LABELS,
               "'{}' has no effect, the operator's own value stands there",
               "remove it, or take a label of your own",
-              subject ->
-                  podLabels(subject)
-                      .filter(label -> !SELECTING.contains(label.getKey()))
-                      .map(LabelRules::podLabel)),
+              subject -> conflictingPodLabels(subject, key -> !SELECTING.contains(key))),
           Rule.refusing(
               "pod-annotation-reserved",
               "spec.podSpec.metadata.annotations.*",
               "'{}' stands on an annotation by which the operator tells a pod's state",
               "remove it",
-              subject ->
-                  OWN_ANNOTATIONS.stream()
-                      .sorted()
-                      .flatMap(
-                          key ->
-                              subject
-                                  .spec()
-                                  .at("podSpec", "metadata", "annotations", key)
-                                  .ifPresent())
-                      .map(Part::spot)),
+              ifEntry((key, _) -> OWN_ANNOTATIONS.contains(key))
+                  .at("podSpec.metadata.annotations")),
           Rule.refusing(
               "label-malformed",
               "spec.**.labels.*",
               "'{}' on '{}' is no label",
               "write a key such as team or example.org/team, and a value of at most 63 letters,"
                   + " digits, '-', '_' and '.'",
-              subject ->
-                  maps(subject, "labels")
-                      .flatMap(
-                          labels ->
-                              spots(
-                                  labels,
-                                  (key, text) ->
-                                      isNoKey(key) || Syntax.LABEL_VALUE.isBrokenBy(text)))),
+              ifEntry((key, value) -> isNoKey(key) || Syntax.LABEL_VALUE.isBrokenBy(value))
+                  .in(LabelRules::labelOwners, "labels")),
           Rule.refusing(
               "annotation-malformed",
               "spec.**.annotations.*",
               "'{}' on '{}' is no annotation",
               "write a key such as note or example.org/note",
-              subject ->
-                  maps(subject, "annotations")
-                      .flatMap(
-                          annotations ->
-                              // The API server looks at annotations without regard to case.
-                              spots(
-                                  annotations,
-                                  (key, _) -> isNoKey(key.toLowerCase(Locale.ROOT))))));
+              // The API server validates annotation keys case-insensitively.
+              ifEntry((key, _) -> isNoKey(key.toLowerCase(Locale.ROOT)))
+                  .in(LabelRules::metadata, "annotations")));
 
   private LabelRules() {}
 
@@ -96,49 +69,35 @@ final class LabelRules {
     return Syntax.LABEL_KEY.isBrokenBy(key);
   }
 
-  private static Stream<Map.Entry<String, Value>> podLabels(Subject subject) {
-    SortedMap<String, String> own = subject.names().labels();
-    return subject.spec().at("podSpec", "metadata", "labels").map().entries().entrySet().stream()
+  /** Reports the user's pod labels that the operator sets to another value. */
+  private static Stream<Spot> conflictingPodLabels(Subject subject, Predicate<String> keys) {
+    Map<String, String> own = subject.names().labels();
+    Map<String, String> labels = subject.cluster().pod().metadata().labels();
+    return labels.keySet().stream()
+        .filter(keys)
         .filter(
-            label ->
-                label.getKey().equals(ObjectNames.RACK_LABEL)
-                    || Optional.ofNullable(own.get(label.getKey()))
-                        .filter(value -> !label.getValue().asText().equals(Optional.of(value)))
-                        .isPresent());
+            key ->
+                key.equals(ObjectNames.RACK_LABEL)
+                    || (own.containsKey(key) && !own.get(key).equals(labels.get(key))))
+        .map(key -> subject.spec().at("podSpec", "metadata", "labels", key).spot());
   }
 
-  private static Spot podLabel(Map.Entry<String, Value> label) {
-    return Spot.of(
-        DocumentPath.entry("spec.podSpec.metadata.labels", label.getKey()), label.getValue());
+  /** Returns every section whose labels and annotations are copied to an object. */
+  private static Stream<Part> metadata(Subject subject) {
+    return Stream.concat(
+        subject
+            .spec()
+            .select(
+                "podSpec.metadata",
+                "headlessService.metadata",
+                "podService.metadata",
+                "seedsFinderServices.loadBalancer"),
+        ClaimRules.claims(subject).map(claim -> claim.at("metadata")));
   }
 
-  /** Every map of this kind that becomes part of an object. */
-  private static Stream<Part> maps(Subject subject, String kind) {
-    Part spec = subject.spec();
-    Stream<Part> fixed =
-        Stream.of(
-            spec.at("podSpec", "metadata", kind),
-            spec.at("headlessService", "metadata", kind),
-            spec.at("podService", "metadata", kind),
-            spec.at("seedsFinderServices", "loadBalancer", kind));
-    Stream<Part> claims = ClaimRules.claims(subject).map(claim -> claim.at("metadata", kind));
-    Stream<Part> monitoring =
-        kind.equals("labels")
-            ? Stream.of(
-                spec.at("monitoring", "serviceMonitor", kind),
-                spec.at("monitoring", "prometheusRule", kind))
-            : Stream.empty();
-    return Stream.of(fixed, claims, monitoring).flatMap(parts -> parts);
-  }
-
-  private static Stream<Spot> spots(Part map, BiPredicate<String, String> isBroken) {
-    return map.map().entries().entrySet().stream()
-        .filter(entry -> isBroken.test(entry.getKey(), entry.getValue().asText().orElse("{}")))
-        .map(
-            entry ->
-                Spot.of(
-                    DocumentPath.entry(map.path(), entry.getKey()),
-                    entry.getValue(),
-                    entry.getKey()));
+  private static Stream<Part> labelOwners(Subject subject) {
+    return Stream.concat(
+        metadata(subject),
+        subject.spec().select("monitoring.serviceMonitor", "monitoring.prometheusRule"));
   }
 }

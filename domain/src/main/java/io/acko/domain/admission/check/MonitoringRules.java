@@ -1,18 +1,22 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifEntry;
+import static io.acko.domain.admission.rule.FieldCheck.ifField;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+import static io.acko.domain.admission.rule.FieldCheck.ifTrue;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.document.DocumentPath;
+import io.acko.domain.cluster.Monitoring;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.template.MonitoringDefaults;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The exporter and the Prometheus objects: of a cluster, of a template, and of overrides. */
@@ -27,14 +31,7 @@ final class MonitoringRules {
                   MONITORING + "port",
                   "'{}' is no port",
                   "write 9145, or another number from 1 to 65535",
-                  subject ->
-                      enabled(subject)
-                          .map(monitoring -> monitoring.at("port"))
-                          .filter(port -> port.isPresent() && !port.is("0"))
-                          .filter(
-                              port ->
-                                  port.value().asInteger().filter(NetworkRules::isPort).isEmpty())
-                          .map(Part::spot))
+                  ifNotInRange(0, NetworkRules.MAX_PORT).in(MonitoringRules::enabled, "port"))
               .ofBothKinds(),
           Rule.refusing(
               "monitoring-port-taken",
@@ -47,108 +44,83 @@ final class MonitoringRules {
                   MONITORING + "exporterImage",
                   "'{}' is another exporter whenever its tag moves",
                   "write a tag with the version, such as " + MonitoringDefaults.IMAGE,
-                  subject ->
-                      enabled(subject)
-                          .map(monitoring -> monitoring.at("exporterImage"))
-                          .filter(image -> image.text().filter(MonitoringRules::moves).isPresent())
-                          .map(Part::spot))
+                  ifText(MonitoringRules::moves).in(MonitoringRules::enabled, "exporterImage"))
               .ofBothKinds(),
           Rule.refusing(
                   "metric-label-reserved",
                   MONITORING + "metricLabels.*",
                   "'{}' on '{}' has '=' or ',', which part labels from each other",
                   "leave both characters out of names and values",
-                  subject -> enabled(subject).flatMap(MonitoringRules::reserved))
+                  ifEntry(MonitoringRules::isReserved).in(MonitoringRules::enabled, "metricLabels"))
               .ofBothKinds(),
           Rule.refusing(
                   "metric-label-malformed",
                   MONITORING + "metricLabels.*",
                   "'{}' on '{}' breaks the line in which the exporter reads its labels",
                   "name it with letters, digits and '_', and leave line ends out of its value",
-                  subject -> enabled(subject).flatMap(MonitoringRules::malformed))
+                  ifEntry(MonitoringRules::isMalformed)
+                      .in(MonitoringRules::enabled, "metricLabels"))
               .ofBothKinds(),
           Rule.refusing(
                   "alert-group-malformed",
                   MONITORING + "prometheusRule.customRules[*]",
                   "'{}' is no group of rules",
                   "write a map with name and rules",
-                  subject ->
-                      enabled(subject)
-                          .flatMap(
-                              monitoring -> monitoring.at("prometheusRule", "customRules").items())
-                          .filter(Predicate.not(MonitoringRules::isGroup))
-                          .map(Part::spot))
+                  ifField(group -> !isGroup(group))
+                      .in(MonitoringRules::enabled, "prometheusRule.customRules[*]"))
               .ofBothKinds(),
           Rule.refusing(
                   "scrape-interval-malformed",
                   MONITORING + "serviceMonitor.interval",
                   "'{}' is no length of time",
                   "write such as 30s or 1m",
-                  subject ->
-                      enabled(subject)
-                          .map(monitoring -> monitoring.at("serviceMonitor", "interval"))
-                          .filter(
-                              one ->
-                                  one.text().filter(Syntax.SCRAPE_INTERVAL::isBrokenBy).isPresent())
-                          .map(Part::spot))
+                  ifText(Syntax.SCRAPE_INTERVAL::isBrokenBy)
+                      .in(MonitoringRules::enabled, "serviceMonitor.interval"))
               .ofBothKinds(),
           Rule.telling(
                   "service-monitor-without-exporter",
                   MONITORING + "serviceMonitor.enabled",
                   "is {} while monitoring is not enabled, so there is nothing to scrape",
                   "set monitoring.enabled, or remove it",
-                  subject -> withoutExporter(subject, "serviceMonitor"))
+                  ifTrue().in(MonitoringRules::disabled, "serviceMonitor.enabled"))
               .ofBothKinds(),
           Rule.telling(
                   "alerts-without-exporter",
                   MONITORING + "prometheusRule.enabled",
                   "is {} while monitoring is not enabled, so there are no metrics to judge",
                   "set monitoring.enabled, or remove it",
-                  subject -> withoutExporter(subject, "prometheusRule"))
+                  ifTrue().in(MonitoringRules::disabled, "prometheusRule.enabled"))
               .ofBothKinds());
 
   private MonitoringRules() {}
 
   private static Stream<Part> sections(Subject subject) {
-    Stream<Part> own =
-        switch (subject.kind()) {
-          case CLUSTER -> Stream.of(subject.spec());
-          case TEMPLATE -> Stream.<Part>empty();
-        };
-    return Stream.concat(own, subject.templateContents()).map(spec -> spec.at("monitoring"));
+    return subject.specAndOverrides().map(spec -> spec.at("monitoring"));
   }
 
   private static Stream<Part> enabled(Subject subject) {
     return sections(subject).filter(monitoring -> monitoring.at("enabled").isTrue());
   }
 
-  private static Stream<Spot> withoutExporter(Subject subject, String object) {
-    return sections(subject)
-        .filter(monitoring -> !monitoring.at("enabled").isTrue())
-        .map(monitoring -> monitoring.at(object, "enabled"))
-        .filter(Part::isTrue)
-        .map(Part::spot);
+  private static Stream<Part> disabled(Subject subject) {
+    return sections(subject).filter(monitoring -> !monitoring.at("enabled").isTrue());
   }
 
   private static Stream<Spot> taken(Subject subject) {
-    Part monitoring = subject.spec().at("monitoring");
-    Part port = monitoring.at("port");
-    int number =
-        port.value().asInteger().filter(given -> given != 0).orElse(MonitoringDefaults.PORT);
-    return monitoring.at("enabled").isTrue()
-        ? RackStores.of(subject)
-            .flatMap(store -> listener(store, number).stream())
-            .distinct()
-            .map(listener -> Spot.of(port.path(), Value.of(number), listener))
-        : Stream.empty();
+    Monitoring monitoring = subject.cluster().monitoring();
+    return RackStores.of(subject)
+        .filter(_ -> monitoring.isEnabled())
+        .flatMap(store -> listener(store, monitoring.port()).stream())
+        .distinct()
+        .map(listener -> Spot.of(MONITORING + "port", Value.of(monitoring.port()), listener));
   }
 
   private static Optional<String> listener(RackStores store, int port) {
     return LISTENERS.stream()
         .filter(
             listener ->
-                store.root().stanzas("network").stream()
-                    .flatMap(network -> network.stanzas(listener).stream())
+                store
+                    .network(listener)
                     .flatMap(one -> one.number("port").stream())
                     .anyMatch(number -> number.equals(BigInteger.valueOf(port))))
         .findFirst();
@@ -159,33 +131,14 @@ final class MonitoringRules {
     return !reference.hasDigest() && (reference.tag().isEmpty() || reference.isLatest());
   }
 
-  private static Stream<Spot> reserved(Part monitoring) {
-    return labels(monitoring, MonitoringRules::isReserved);
-  }
-
-  private static Stream<Spot> malformed(Part monitoring) {
-    return labels(
-        monitoring,
-        (name, value) ->
-            !isReserved(name, value)
-                && (Syntax.METRIC_LABEL.isBrokenBy(name)
-                    || value.chars().anyMatch(Character::isISOControl)));
+  private static boolean isMalformed(String name, String value) {
+    return !isReserved(name, value)
+        && (Syntax.METRIC_LABEL.isBrokenBy(name)
+            || value.chars().anyMatch(Character::isISOControl));
   }
 
   private static boolean isReserved(String name, String value) {
     return (name + value).chars().anyMatch(c -> c == '=' || c == ',');
-  }
-
-  private static Stream<Spot> labels(Part monitoring, BiPredicate<String, String> broken) {
-    Part labels = monitoring.at("metricLabels");
-    return labels.map().entries().entrySet().stream()
-        .filter(label -> broken.test(label.getKey(), label.getValue().asText().orElse("")))
-        .map(
-            label ->
-                Spot.of(
-                    DocumentPath.entry(labels.path(), label.getKey()),
-                    label.getValue(),
-                    label.getKey()));
   }
 
   private static boolean isGroup(Part group) {

@@ -1,9 +1,19 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rule.FieldCheck.ifNotOneOf;
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+import static io.acko.domain.admission.rule.FieldCheck.ifTrue;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.Advertised;
+import io.acko.domain.cluster.Advertised.Origin;
+import io.acko.domain.cluster.Channel;
+import io.acko.domain.cluster.Networking.ServiceType;
 import io.acko.domain.cluster.Quantity;
 import io.acko.domain.document.Value;
 import io.acko.domain.server.ServerPort;
@@ -19,8 +29,7 @@ final class NetworkRules {
   private static final String BALANCER = "spec.seedsFinderServices.loadBalancer.";
   private static final Set<String> ADDRESSES =
       Set.of("pod", "hostInternal", "hostExternal", "configuredIP");
-  private static final Set<String> SERVICE_TYPES = Set.of("ClusterIP", "NodePort", "LoadBalancer");
-  private static final List<String> DIRECTIONS = List.of("ingress", "egress");
+  static final int MAX_PORT = 65_535;
   private static final BigDecimal LEAST_BANDWIDTH = new BigDecimal("1e3");
   private static final BigDecimal MOST_BANDWIDTH = new BigDecimal("1e15");
 
@@ -31,20 +40,19 @@ final class NetworkRules {
               ACCESS + "*Type",
               "'{}' is no kind of address",
               "write pod, hostInternal, hostExternal or configuredIP",
-              subject ->
-                  Stream.of("accessType", "alternateAccessType", "fabricType")
-                      .map(subject.spec().at("aerospikeNetworkPolicy")::at)
-                      .flatMap(part -> PodRules.notOneOf(part, ADDRESSES))),
+              ifNotOneOf(ADDRESSES)
+                  .in(
+                      subject -> subject.spec().select("aerospikeNetworkPolicy"),
+                      "accessType",
+                      "alternateAccessType",
+                      "fabricType")),
           Rule.telling(
               "access-address-missing",
               ACCESS + "*Type",
               "is {}, and network.service of aerospikeConfig has no {}, so each pod waits until its host"
                   + " bears one",
               "annotate the hosts with acko.io/access-address and acko.io/alternate-access-address",
-              subject ->
-                  Stream.concat(
-                      configured(subject, "accessType", "access-address"),
-                      configured(subject, "alternateAccessType", "alternate-access-address"))),
+              NetworkRules::addressMissing),
           Rule.telling(
               "host-address-leads-nowhere",
               ACCESS + "*Type",
@@ -56,11 +64,7 @@ final class NetworkRules {
               "spec.networkPolicyConfig.enabled",
               "is {}, and pods with hostNetwork are guarded by no network policy",
               "guard the hosts by other means, or remove podSpec.hostNetwork",
-              subject ->
-                  Stream.of(subject.spec().at("networkPolicyConfig", "enabled"))
-                      .filter(Part::isTrue)
-                      .filter(_ -> subject.spec().at("podSpec", "hostNetwork").isTrue())
-                      .map(Part::spot)),
+              ifTrue().when(spec -> spec.pod().hostNetwork())),
           Rule.telling(
               "service-port-unusual",
               "spec.aerospikeConfig.network.service.port",
@@ -73,74 +77,66 @@ final class NetworkRules {
               "spec.networkPolicyConfig.type",
               "'{}' is no kind of network policy",
               "write kubernetes or cilium",
-              subject ->
-                  PodRules.notOneOf(
-                      subject.spec().at("networkPolicyConfig", "type"),
-                      Set.of("kubernetes", "cilium"))),
+              ifNotOneOf(Set.of("kubernetes", "cilium"))),
           Rule.refusing(
               "service-type-unknown",
               "spec.podService.serviceType",
               "'{}' is no type of Service",
               "write ClusterIP, NodePort or LoadBalancer",
-              subject ->
-                  PodRules.notOneOf(subject.spec().at("podService", "serviceType"), SERVICE_TYPES)),
+              ifNotOneOf(ServiceType.values(), ServiceType::text)),
           Rule.refusing(
               "load-balancer-port",
               BALANCER + "*ort",
               "'{}' is no port",
               "write 3000, or another number from 1 to 65535",
-              subject ->
-                  Stream.of(balancer(subject).at("port"), balancer(subject).at("targetPort"))
-                      .flatMap(Part::ifPresent)
-                      .filter(
-                          port -> port.value().asInteger().filter(NetworkRules::isPort).isEmpty())
-                      .map(Part::spot)),
+              ifNotInRange(1, MAX_PORT)
+                  .at(
+                      "seedsFinderServices.loadBalancer.port",
+                      "seedsFinderServices.loadBalancer.targetPort")),
           Rule.refusing(
               "load-balancer-traffic-unknown",
               BALANCER + "externalTrafficPolicy",
               "'{}' is no traffic policy",
               "write Cluster or Local",
-              subject ->
-                  PodRules.notOneOf(
-                      balancer(subject).at("externalTrafficPolicy"), Set.of("Cluster", "Local"))),
+              ifNotOneOf(Set.of("Cluster", "Local"))),
           Rule.refusing(
               "load-balancer-range-malformed",
               BALANCER + "loadBalancerSourceRanges[*]",
               "'{}' is no range of addresses",
               "write such as 10.0.0.0/8",
-              subject ->
-                  balancer(subject)
-                      .at("loadBalancerSourceRanges")
-                      .items()
-                      .filter(range -> range.text().filter(Syntax.ADDRESS_RANGE::fits).isEmpty())
-                      .map(Part::spot)),
+              ifMissingOr(Syntax.ADDRESS_RANGE::isBrokenBy)),
           Rule.refusing(
               "bandwidth-malformed",
               "spec.bandwidthConfig.*",
               "'{}' is no bandwidth, and no pod with it would start",
               "write bits per second from 1k to 1P, such as 100M or 1G",
-              subject ->
-                  DIRECTIONS.stream()
-                      .map(subject.spec().at("bandwidthConfig")::at)
-                      .filter(part -> part.text().filter(NetworkRules::isNoBandwidth).isPresent())
-                      .map(Part::spot)));
+              ifText(NetworkRules::isNoBandwidth)
+                  .at("bandwidthConfig.ingress", "bandwidthConfig.egress")));
 
   private NetworkRules() {}
 
   private static Stream<Spot> leadsNowhere(Subject subject) {
-    Part spec = subject.spec();
-    Part via = spec.at("podService", "serviceType");
-    boolean led = via.is("NodePort") || spec.at("podSpec", "hostNetwork").isTrue();
-    return Stream.of("accessType", "alternateAccessType")
-        .map(spec.at("aerospikeNetworkPolicy")::at)
+    return subject.cluster().networking().advertised().stream()
         .filter(
-            part -> part.is("hostInternal") || (part.is("hostExternal") && !via.is("LoadBalancer")))
-        .filter(_ -> !led)
-        .map(Part::spot);
+            address -> address.origin() == Origin.HOST || address.origin() == Origin.HOST_EXTERNAL)
+        .filter(address -> !address.nodePort() && !subject.cluster().pod().hostNetwork())
+        .map(address -> accessType(subject, address.channel()).spot());
   }
 
-  static boolean isPort(int number) {
-    return number >= 1 && number <= 65_535;
+  private static Stream<Spot> addressMissing(Subject subject) {
+    return subject.cluster().networking().advertised().stream()
+        .filter(address -> address.origin() == Origin.HOST_CONFIGURED)
+        .map(Advertised::channel)
+        .filter(channel -> RackStores.of(subject).anyMatch(rack -> !hasAddress(rack, channel)))
+        .map(channel -> accessType(subject, channel).spot(channel.addressSetting()));
+  }
+
+  private static boolean hasAddress(RackStores rack, Channel channel) {
+    return rack.network("service").anyMatch(service -> service.has(channel.addressSetting()));
+  }
+
+  private static Part accessType(Subject subject, Channel channel) {
+    return subject.spec().at("aerospikeNetworkPolicy", channel.field());
   }
 
   private static boolean isNoBandwidth(String text) {
@@ -149,29 +145,13 @@ final class NetworkRules {
         .isEmpty();
   }
 
-  private static Part balancer(Subject subject) {
-    return subject.spec().at("seedsFinderServices", "loadBalancer");
-  }
-
-  private static Stream<Spot> configured(Subject subject, String field, String address) {
-    Part type = subject.spec().at("aerospikeNetworkPolicy", field);
-    boolean missing =
-        RackStores.of(subject)
-            .anyMatch(
-                store ->
-                    store.root().stanzas("network").stream()
-                        .flatMap(network -> network.stanzas("service").stream())
-                        .noneMatch(service -> service.has(address)));
-    return type.is("configuredIP") && missing ? Stream.of(type.spot(address)) : Stream.empty();
-  }
-
   private static Stream<Spot> unusualPort(Subject subject) {
     BigInteger usual = BigInteger.valueOf(ServerPort.SERVICE.number());
     return RackStores.of(subject)
         .flatMap(
             store ->
-                store.root().stanzas("network").stream()
-                    .flatMap(network -> network.stanzas("service").stream())
+                store
+                    .network("service")
                     .flatMap(service -> service.entry("port").stream())
                     .filter(port -> !port.canonical().equals(usual.toString()))
                     .map(port -> Spot.of(store.path(port.path()), Value.of(port.text()))))

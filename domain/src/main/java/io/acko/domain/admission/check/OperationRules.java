@@ -1,9 +1,12 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.admission.rule.Part;
+import static io.acko.domain.admission.rule.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.OperationKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +15,6 @@ import java.util.stream.Stream;
 /** Operations on demand. */
 final class OperationRules {
   private static final String OPERATION = "spec.operations[*]";
-  private static final Set<String> KINDS = Set.of("WarmRestart", "PodRestart");
   private static final int LONGEST_ID = 20;
 
   static final List<Rule> ALL =
@@ -31,31 +33,19 @@ final class OperationRules {
               OPERATION + ".kind",
               "'{}' is no operation",
               "write PodRestart",
-              subject ->
-                  operations(subject)
-                      .map(one -> one.at("kind"))
-                      .filter(kind -> kind.text().filter(KINDS::contains).isEmpty())
-                      .map(kind -> kind.isPresent() ? kind.spot() : kind.missing(""))),
+              ifMissingOr(kind -> OperationKind.of(kind).isEmpty())),
           Rule.refusing(
               "operation-id-malformed",
               OPERATION + ".id",
               "'{}' has not 1 to 20 characters",
               "write a short name that no earlier operation had",
-              subject ->
-                  operations(subject)
-                      .map(one -> one.at("id"))
-                      .filter(id -> id.text().filter(text -> text.length() <= LONGEST_ID).isEmpty())
-                      .map(id -> id.isPresent() ? id.spot() : id.missing(""))),
+              ifMissingOr(id -> id.length() > LONGEST_ID)),
           Rule.telling(
               "operation-warm-restart",
               OPERATION + ".kind",
               "is {}, and the Community Edition has no warm restart: the pods are replaced",
               "write PodRestart",
-              subject ->
-                  operations(subject)
-                      .map(one -> one.at("kind"))
-                      .filter(kind -> kind.is("WarmRestart"))
-                      .map(Part::spot)),
+              ifText(OperationKind.WARM_RESTART.text()::equals)),
           Rule.telling(
               "operation-pod-unknown",
               OPERATION + ".podList[*]",
@@ -64,10 +54,6 @@ final class OperationRules {
               OperationRules::unknownPods));
 
   private OperationRules() {}
-
-  private static Stream<Part> operations(Subject subject) {
-    return subject.spec().at("operations").items();
-  }
 
   private static Stream<Spot> unknownPods(Subject subject) {
     if (subject.size().filter(size -> size <= 8).isEmpty()) {
@@ -81,8 +67,9 @@ final class OperationRules {
       }
     }
     String example = subject.names().pod(subject.cluster().racks().getFirst().id(), 0);
-    return operations(subject)
-        .flatMap(one -> one.at("podList").items())
+    return subject
+        .spec()
+        .select("operations[*].podList[*]")
         .filter(pod -> pod.text().filter(pods::contains).isEmpty())
         .map(pod -> pod.spot(example));
   }

@@ -54,7 +54,7 @@ final class PlacementRules {
                       .flatMap(
                           store ->
                               store.places("file").stream()
-                                  .filter(file -> store.holding(file.name()).isEmpty()))
+                                  .filter(file -> store.storage().holding(file.name()).isEmpty()))
                       .map(file -> spot(file))
                       .distinct()),
           Rule.telling(
@@ -81,10 +81,7 @@ final class PlacementRules {
 
   /** A privileged container sees the devices of its host. */
   private static boolean isPrivileged(Subject subject) {
-    return subject
-        .spec()
-        .at("podSpec", "aerospikeContainer", "securityContext", "privileged")
-        .isTrue();
+    return subject.cluster().pod().serverSecurityContext().isTrue("privileged");
   }
 
   private static Spot spot(RackStores.Place place, Object... more) {
@@ -93,19 +90,20 @@ final class PlacementRules {
 
   private static Optional<Spot> onDevice(RackStores store, RackStores.Place file) {
     return store
+        .storage()
         .holding(file.name())
         .filter(Volume::isBlock)
         .map(volume -> spot(file, volume.name()));
   }
 
   private static Stream<Spot> directoryWithoutVolume(Subject subject) {
-    return subject.spec().at("validationPolicy", "skipWorkDirValidate").isTrue()
+    return subject.cluster().skipWorkDirValidate()
         ? Stream.empty()
         : stores(subject)
             .flatMap(
                 store ->
                     directory(store)
-                        .filter(entry -> store.holding(entry.text()).isEmpty())
+                        .filter(entry -> store.storage().holding(entry.text()).isEmpty())
                         .map(entry -> Spot.of(store.path(entry.path()), Value.of(entry.text())))
                         .stream())
             .distinct();
@@ -123,20 +121,11 @@ final class PlacementRules {
             .toList();
     return subject
         .storages()
-        .flatMap(
-            storage ->
-                storage
-                    .at("volumes")
-                    .items()
-                    .map(volume -> volume.at("aerospike", "path"))
-                    .filter(
-                        path ->
-                            path.text()
-                                .filter(
-                                    mount ->
-                                        directories.stream()
-                                            .anyMatch(one -> Volume.isAbove(mount, one)))
-                                .isPresent()))
+        .flatMap(storage -> storage.select("volumes[*].aerospike.path"))
+        .filter(
+            path ->
+                directories.stream()
+                    .anyMatch(directory -> Volume.isAbove(path.text().orElse(""), directory)))
         .map(path -> path.spot(path.text().orElse("")));
   }
 }

@@ -1,17 +1,21 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifSet;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** How many pods of a rack go at once. */
 final class RackBatchRules {
   private static final String CONFIG = "spec.rackConfig.";
-  private static final List<String> BATCHES =
-      List.of("scaleDownBatchSize", "rollingUpdateBatchSize");
+  private static final String[] BATCHES = {
+    "rackConfig.scaleDownBatchSize", "rackConfig.rollingUpdateBatchSize"
+  };
 
   static final List<Rule> ALL =
       List.of(
@@ -20,11 +24,7 @@ final class RackBatchRules {
               CONFIG + "*BatchSize",
               "'{}' is no number of pods and no percentage of a rack",
               "write a number from 1, or a percentage from 1% to 100% such as \"50%\"",
-              subject ->
-                  batches(subject)
-                      .filter(
-                          part -> Share.read(part.value()).filter(one -> one.isFrom(1)).isEmpty())
-                      .map(Part::spot)),
+              PodShares.ifMalformed(1).at(BATCHES)),
           Rule.refusing(
               "rack-batch-below-one-pod",
               CONFIG + "*BatchSize",
@@ -44,73 +44,40 @@ final class RackBatchRules {
               CONFIG + "maxIgnorablePods",
               "'{}' is no number of pods and no percentage of a rack",
               "write a number from 0, or a percentage from 0% to 100% such as \"25%\"",
-              subject ->
-                  ignorable(subject)
-                      .filter(
-                          part -> Share.read(part.value()).filter(one -> one.isFrom(0)).isEmpty())
-                      .map(Part::spot)),
+              PodShares.ifMalformed(0)),
           Rule.telling(
               "ignorable-pods-everything",
               CONFIG + "maxIgnorablePods",
               "is {}, so a cluster with every pod down counts as well",
               "write as many as may fail without loss: less than the replication factor",
-              RackBatchRules::everything));
+              ifSet()
+                  .when(
+                      spec ->
+                          PodShares.coversAllPods(spec.rackConfig().maxIgnorablePods(), spec))));
 
   private RackBatchRules() {}
 
-  private static Stream<Part> batches(Subject subject) {
-    return BATCHES.stream().flatMap(name -> subject.spec().at("rackConfig", name).ifPresent());
-  }
-
-  private static Stream<Part> ignorable(Subject subject) {
-    return subject.spec().at("rackConfig", "maxIgnorablePods").ifPresent();
-  }
-
   private static Stream<Spot> severalLeaving(Subject subject) {
-    int largest = largestRack(subject);
-    return subject
-        .spec()
-        .at("rackConfig", "scaleDownBatchSize")
-        .ifPresent()
-        .filter(
-            part ->
-                Share.read(part.value())
-                    .filter(one -> one.isPercentage() ? one.of(largest) > 1 : one.number() > 1)
-                    .isPresent())
-        .map(Part::spot);
+    Part batch = subject.spec().at("rackConfig", "scaleDownBatchSize");
+    return PodShares.valid(batch, 1).stream()
+        .filter(share -> share.of(largestRack(subject)) > 1)
+        .map(_ -> batch.spot());
   }
 
-  /** How many pods it has; 0 where the size is not known. */
+  /** Returns the number of pods in the largest rack; 0 if the cluster size is not known. */
   private static int largestRack(Subject subject) {
-    return subject.size().isEmpty()
-        ? 0
-        : subject.cluster().rackSizes().stream().mapToInt(size -> size).max().orElse(0);
+    return Collections.max(subject.cluster().rackSizes());
   }
 
   private static Stream<Spot> belowOne(Subject subject) {
     int largest = largestRack(subject);
-    return largest == 0
-        ? Stream.empty()
-        : batches(subject)
-            .filter(
-                part ->
-                    Share.read(part.value())
-                        .filter(one -> one.isPercentage() && one.isFrom(1) && one.of(largest) < 1)
-                        .isPresent())
-            .map(part -> part.spot(largest, Math.ceilDiv(100, largest)));
-  }
-
-  private static Stream<Spot> everything(Subject subject) {
-    return ignorable(subject)
+    return subject
+        .spec()
+        .select(BATCHES)
         .filter(
-            part ->
-                Share.read(part.value())
-                    .filter(
-                        one ->
-                            one.isPercentage()
-                                ? one.number() == 100
-                                : subject.size().filter(size -> one.number() >= size).isPresent())
-                    .isPresent())
-        .map(Part::spot);
+            batch ->
+                largest > 0
+                    && PodShares.valid(batch, 1).filter(share -> share.of(largest) < 1).isPresent())
+        .map(batch -> batch.spot(largest, Math.ceilDiv(100, largest)));
   }
 }

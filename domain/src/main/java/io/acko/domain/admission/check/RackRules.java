@@ -1,5 +1,8 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifField;
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
@@ -12,7 +15,6 @@ import java.util.stream.Stream;
 /** Racks: groups of pods that are scheduled together. */
 final class RackRules {
   private static final String RACK = "spec.rackConfig.racks[*]";
-  private static final List<String> PLACES = List.of("zone", "region", "nodeName", "rackLabel");
 
   static final List<Rule> ALL =
       List.of(
@@ -33,17 +35,13 @@ final class RackRules {
               RACK,
               "'{}' is no rack",
               "write a map with an id",
-              subject -> subject.racks().filter(rack -> !rack.isMap()).map(Part::spot)),
+              ifField(rack -> !rack.isMap())),
           Rule.refusing(
               "rack-id-not-positive",
               RACK + ".id",
               "'{}' is no id of a rack, and 0 is the rack of a cluster without any",
               "write a whole number from 1",
-              subject ->
-                  maps(subject)
-                      .map(rack -> rack.at("id"))
-                      .filter(id -> id.value().asInteger().filter(n -> n >= 1).isEmpty())
-                      .map(Part::spot)),
+              ifField(id -> !id.isInRange(1, Integer.MAX_VALUE)).in(RackRules::maps, "id")),
           Rule.refusing(
               "rack-id-repeated",
               RACK + ".id",
@@ -61,12 +59,8 @@ final class RackRules {
               RACK + ".*",
               "'{}' can be no label of a Kubernetes node, so no pod of the rack would find a place",
               "write letters, digits, '-', '_' and '.', at most 63 of them",
-              subject ->
-                  maps(subject)
-                      .flatMap(rack -> PLACES.stream().map(rack::at))
-                      .filter(
-                          place -> place.text().filter(Syntax.LABEL_VALUE::isBrokenBy).isPresent())
-                      .map(Part::spot)),
+              ifText(Syntax.LABEL_VALUE::isBrokenBy)
+                  .in(RackRules::maps, "zone", "region", "nodeName", "rackLabel")),
           Rule.telling(
               "racks-without-pods",
               "spec.rackConfig.racks",
@@ -79,10 +73,7 @@ final class RackRules {
               "names {}, and the Community Edition places no copies by rack: both copies of a"
                   + " record may be in one rack",
               "remove it; racks decide only where pods are scheduled",
-              subject ->
-                  Stream.of(subject.spec().at("rackConfig", "namespaces"))
-                      .filter(names -> !names.value().isEmpty())
-                      .map(Part::spot)));
+              ifField(names -> !names.value().isEmpty())));
 
   private RackRules() {}
 
@@ -107,7 +98,7 @@ final class RackRules {
   }
 
   private static Stream<Spot> empty(Subject subject) {
-    long racks = maps(subject).count();
+    int racks = subject.cluster().racks().size();
     return subject.size().filter(size -> size < racks).stream()
         .map(size -> subject.spec().at("rackConfig", "racks").missing(racks, size));
   }

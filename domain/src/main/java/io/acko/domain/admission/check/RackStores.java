@@ -1,6 +1,7 @@
 package io.acko.domain.admission.check;
 
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.Storage;
 import io.acko.domain.cluster.Volume;
 import io.acko.domain.cluster.VolumeSource;
 import io.acko.domain.failure.Finding;
@@ -8,7 +9,6 @@ import io.acko.domain.server.review.Entry;
 import io.acko.domain.server.review.Stanza;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param rack the rack's place in the list
  * @param root the rack's configuration as it is read
  */
-record RackStores(Subject subject, int rack, Stanza root, List<Volume> volumes) {
+record RackStores(Subject subject, int rack, Stanza root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
   /** A file, a device, or a directory that the configuration names. */
@@ -35,12 +35,12 @@ record RackStores(Subject subject, int rack, Stanza root, List<Volume> volumes) 
                     subject,
                     i,
                     subject.configuration().reviews().get(i).stanza(),
-                    subject.cluster().storageOf(subject.cluster().racks().get(i)).volumes()));
+                    subject.cluster().storageOf(subject.cluster().racks().get(i))));
   }
 
   /** Whether the volumes are all there: a template that is not known may add one. */
   boolean isKnown() {
-    return !volumes.isEmpty() || subject.isWhole();
+    return !storage.volumes().isEmpty() || subject.isWhole();
   }
 
   /** The storage engines of all namespaces. */
@@ -83,17 +83,16 @@ record RackStores(Subject subject, int rack, Stanza root, List<Volume> volumes) 
         .noneMatch(one -> one.path().equals(path(entry.path())));
   }
 
-  /** The volume that holds a file: the one mounted nearest above it. */
-  Optional<Volume> holding(String file) {
-    return volumes.stream()
-        .filter(volume -> volume.isAbove(file))
-        .max(Comparator.comparingInt(volume -> volume.mount().length()));
+  /** Returns the subsections of {@code network} with this name, such as {@code service}. */
+  Stream<Stanza> network(String name) {
+    return root.stanzas("network").stream().flatMap(network -> network.stanzas(name).stream());
   }
 
   /** Whether the server finds a raw device under a name. */
   boolean hasDevice(String name) {
-    return volumes.stream().anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
-        || holding(name).filter(RackStores::isOfHost).isPresent();
+    return storage.volumes().stream()
+            .anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
+        || storage.holding(name).filter(RackStores::isOfHost).isPresent();
   }
 
   private static boolean isOfHost(Volume volume) {

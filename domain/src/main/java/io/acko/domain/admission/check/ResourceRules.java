@@ -56,17 +56,13 @@ final class ResourceRules {
     Stream<Part> own =
         switch (subject.kind()) {
           case CLUSTER ->
-              Stream.of(
-                  subject.spec().at("podSpec", "aerospikeContainer", "resources"),
-                  subject.spec().at("monitoring", "resources"));
+              subject.spec().select("podSpec.aerospikeContainer.resources", "monitoring.resources");
           case TEMPLATE -> Stream.<Part>empty();
         };
     Stream<Part> templates =
         subject
             .templateContents()
-            .flatMap(
-                content ->
-                    Stream.of(content.at("resources"), content.at("monitoring", "resources")));
+            .flatMap(content -> content.select("resources", "monitoring.resources"));
     return Stream.concat(own, templates);
   }
 

@@ -1,15 +1,17 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rule.FieldCheck.ifSet;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
 import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.PodShare;
 import io.acko.domain.live.Factors;
 import java.util.List;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** How many pods a cluster has, and how many of them may go at once. */
@@ -26,15 +28,13 @@ final class SizeRules {
               SIZE,
               "'{}' is no number of pods",
               "write 1 to 8",
-              size(
-                  size ->
-                      size.isPresent() && size.value().asInteger().filter(n -> n >= 0).isEmpty())),
+              ifNotAtLeast(0)),
           Rule.refusing(
               "cluster-size-above-limit",
               SIZE,
               "is {}, a Community Edition cluster has at most 8 nodes",
               "write 8 or less",
-              size(size -> size.value().asInteger().filter(n -> n > MOST).isPresent())),
+              ifSet().when(spec -> spec.size() > MOST)),
           Rule.refusing(
               "cluster-size-missing",
               SIZE,
@@ -56,13 +56,7 @@ final class SizeRules {
               BATCH,
               "is {}, which restarts nothing",
               "write 1 or more, or remove it",
-              subject ->
-                  subject
-                      .spec()
-                      .at("rollingUpdateBatchSize")
-                      .ifPresent()
-                      .filter(batch -> batch.value().asInteger().filter(n -> n >= 1).isEmpty())
-                      .map(Part::spot)),
+              ifNotAtLeast(1)),
           Rule.telling(
               "restart-batch-above-size",
               BATCH,
@@ -75,19 +69,18 @@ final class SizeRules {
               UNAVAILABLE,
               "'{}' is no number of pods and no percentage of them",
               "write a number such as 1, or a percentage from 0% to 100% such as \"25%\"",
-              unavailable((share, _) -> !share.isFrom(0), true)),
+              PodShares.ifMalformed(0)),
           Rule.telling(
               "max-unavailable-everything",
               UNAVAILABLE,
               "is {}, which asks that a drain of hosts may take every pod at once",
               "write less than the number of pods, at best 1",
-              unavailable(
-                  (share, subject) ->
-                      share.isFrom(0)
-                          && (share.isPercentage()
-                              ? share.number() == 100
-                              : subject.size().filter(size -> share.number() >= size).isPresent()),
-                  false)),
+              ifSet()
+                  .when(
+                      spec ->
+                          maxUnavailable(spec)
+                              .filter(share -> PodShares.coversAllPods(share, spec))
+                              .isPresent())),
           Rule.telling(
               "max-unavailable-above-copies",
               UNAVAILABLE,
@@ -99,22 +92,18 @@ final class SizeRules {
               UNAVAILABLE,
               "is {}, so no host with a pod of this cluster can be drained",
               "write 1, or move the pods yourself before every drain",
-              unavailable((share, _) -> share.number() == 0, false)),
+              ifSet()
+                  .when(
+                      spec ->
+                          maxUnavailable(spec).filter(share -> share.number() == 0).isPresent())),
           Rule.telling(
               "disruption-budget-disabled",
               UNAVAILABLE,
               "is {} and has no effect, because disablePDB is true",
               "remove one of the two",
-              subject ->
-                  subject.spec().at("disablePDB").isTrue()
-                      ? subject.spec().at("maxUnavailable").ifPresent().map(Part::spot)
-                      : Stream.empty()));
+              ifSet().when(ClusterSpec::disruptionBudgetDisabled)));
 
   private SizeRules() {}
-
-  private static Function<Subject, Stream<Spot>> size(Predicate<Part> isBroken) {
-    return subject -> Stream.of(subject.spec().at("size")).filter(isBroken).map(Part::spot);
-  }
 
   private static Stream<Spot> missing(Subject subject) {
     Part size = subject.spec().at("size");
@@ -135,24 +124,13 @@ final class SizeRules {
   }
 
   private static Stream<Spot> batchAboveSize(Subject subject) {
-    Part batch = subject.spec().at("rollingUpdateBatchSize");
+    Optional<PodShare> batch = subject.cluster().rollingUpdateBatchSize();
     return subject.size().stream()
-        .filter(size -> batch.value().asInteger().filter(n -> n > size).isPresent())
-        .map(batch::spot);
+        .filter(size -> batch.filter(pods -> !pods.percent() && pods.number() > size).isPresent())
+        .map(subject.spec().at("rollingUpdateBatchSize")::spot);
   }
 
-  private static Function<Subject, Stream<Spot>> unavailable(
-      BiPredicate<Share, Subject> isBroken, boolean otherwise) {
-    return subject ->
-        subject
-            .spec()
-            .at("maxUnavailable")
-            .ifPresent()
-            .filter(
-                part ->
-                    Share.read(part.value())
-                        .map(share -> isBroken.test(share, subject))
-                        .orElse(otherwise))
-            .map(Part::spot);
+  private static Optional<PodShare> maxUnavailable(ClusterSpec spec) {
+    return PodShare.read(Optional.of(spec.maxUnavailable()));
   }
 }

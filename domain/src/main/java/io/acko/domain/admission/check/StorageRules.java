@@ -1,12 +1,17 @@
 package io.acko.domain.admission.check;
 
+import static io.acko.domain.admission.rule.FieldCheck.ifEmptyList;
+import static io.acko.domain.admission.rule.FieldCheck.ifField;
+import static io.acko.domain.admission.rule.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rule.FieldCheck.ifText;
+import static io.acko.domain.admission.rule.FieldCheck.ifTrue;
+
 import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The volumes of a cluster, of a rack and of a template: their names and where they live. */
@@ -24,22 +29,19 @@ final class StorageRules {
               VOLUME,
               "'{}' is no volume",
               "write a map with name and source",
-              subject -> volumes(subject).filter(volume -> !volume.isMap()).map(Part::spot)),
+              ifField(volume -> !volume.isMap()).in(Subject::storages, "volumes[*]")),
           Rule.refusing(
               "volume-name-malformed",
               VOLUME + ".name",
               "'{}' cannot be the name of a volume",
               "write lower case letters, digits and dashes, at most 63 of them",
-              subject ->
-                  names(subject)
-                      .filter(name -> name.text().filter(Syntax.LABEL::fits).isEmpty())
-                      .map(StorageRules::spot)),
+              ifMissingOr(Syntax.LABEL::isBrokenBy).in(StorageRules::maps, "name")),
           Rule.refusing(
               "volume-name-reserved",
               VOLUME + ".name",
               "'{}' is the name of a volume that the operator adds to every pod",
               "take another name",
-              subject -> names(subject).filter(is(RESERVED::contains)).map(Part::spot)),
+              ifText(RESERVED::contains).in(StorageRules::maps, "name")),
           Rule.refusing(
               "volume-name-repeated",
               VOLUME + ".name",
@@ -84,23 +86,21 @@ final class StorageRules {
               VOLUME + ".cascadeDelete",
               "has no effect: the volume has no claim that could be deleted",
               "remove it",
-              subject ->
-                  maps(subject)
-                      .filter(volume -> !volume.at("source", "persistentVolume").isPresent())
-                      .map(volume -> volume.at("cascadeDelete"))
-                      .filter(Part::isTrue)
-                      .map(Part::missing)),
+              ifTrue().in(StorageRules::volumesWithoutClaim, "cascadeDelete")),
           Rule.refusing(
               "local-classes-missing",
               "spec.storage.localStorageClasses",
               "names no class, and deleteLocalStorageOnRestart is true",
               "list the storage classes whose claims may be deleted, or set it to false",
-              subject ->
-                  Stream.of(subject.spec().at("storage"))
-                      .filter(storage -> storage.at("deleteLocalStorageOnRestart").isTrue())
-                      .map(storage -> storage.at("localStorageClasses"))
-                      .filter(classes -> classes.value().asList().isEmpty())
-                      .map(Part::missing)),
+              ifEmptyList()
+                  .in(
+                      subject ->
+                          subject
+                              .spec()
+                              .select("storage")
+                              .filter(
+                                  storage -> storage.at("deleteLocalStorageOnRestart").isTrue()),
+                      "localStorageClasses")),
           Rule.telling(
               "local-classes-unused",
               "spec.storage.localStorageClasses",
@@ -118,37 +118,19 @@ final class StorageRules {
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",
               "has no effect here, only spec.storage is looked at",
               "move it to spec.storage",
-              subject ->
-                  subject
-                      .racks()
-                      .map(rack -> rack.at("storage", "deleteLocalStorageOnRestart"))
-                      .filter(Part::isTrue)
-                      .map(Part::missing)));
+              ifTrue()));
 
   private StorageRules() {}
 
-  static Stream<Part> volumes(Subject subject) {
-    return subject.storages().flatMap(storage -> storage.at("volumes").items());
-  }
-
   static Stream<Part> maps(Subject subject) {
-    return volumes(subject).filter(Part::isMap);
+    return subject.storages().flatMap(storage -> storage.at("volumes").items()).filter(Part::isMap);
   }
 
-  private static Stream<Part> names(Subject subject) {
-    return maps(subject).map(volume -> volume.at("name"));
+  static Stream<Part> volumesWithoutClaim(Subject subject) {
+    return maps(subject).filter(volume -> !volume.at("source", "persistentVolume").isPresent());
   }
 
   private static List<String> sources(Part source) {
     return SOURCES.stream().filter(name -> source.at(name).isPresent()).toList();
-  }
-
-  private static Predicate<Part> is(Predicate<String> test) {
-    return part -> part.text().filter(test).isPresent();
-  }
-
-  /** A wrong text, or none at all. */
-  private static Spot spot(Part part) {
-    return part.isPresent() ? part.spot() : part.missing("");
   }
 }

@@ -1,9 +1,10 @@
 package io.acko.domain.admission.check;
 
-import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
+import io.acko.domain.cluster.PodSettings.ManagementPolicy;
+import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Set;
@@ -74,20 +75,14 @@ final class UpdateRules {
             .text("status", "operationStatus", "phase")
             .filter("InProgress"::equals)
             .isPresent();
-    Part wanted = after.spec().at("operations");
-    String then = operations(before);
-    return running && !wanted.value().isEmpty() && !operations(after).equals(then)
-        ? Stream.of(wanted.missing(then))
+    String then = operation(before);
+    return running && after.cluster().operation().isPresent() && !operation(after).equals(then)
+        ? Stream.of(Spot.missing(OPERATIONS, then))
         : Stream.empty();
   }
 
-  private static String operations(Subject subject) {
-    return subject
-        .spec()
-        .at("operations")
-        .items()
-        .map(one -> one.at("kind").text().orElse("") + " " + one.at("id").text().orElse(""))
-        .collect(Collectors.joining(", "));
+  private static String operation(Subject subject) {
+    return subject.cluster().operation().map(one -> one.kind().text() + " " + one.id()).orElse("");
   }
 
   private static Stream<Spot> addedAndRemoved(Subject before, Subject after) {
@@ -103,10 +98,11 @@ final class UpdateRules {
         : Stream.empty();
   }
 
+  /** Returns the ids of the racks that the spec lists. */
   private static Set<String> racks(Subject subject) {
-    return subject
-        .racks()
-        .flatMap(rack -> rack.at("id").text().stream())
+    return subject.cluster().racks().stream()
+        .filter(rack -> rack.id() != Rack.IMPLICIT.id())
+        .map(rack -> String.valueOf(rack.id()))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -115,7 +111,7 @@ final class UpdateRules {
     SortedMap<Integer, Integer> have = pods(after);
     boolean sameRacks = had.keySet().equals(have.keySet()) && before.size().equals(after.size());
     return sameRacks && !had.equals(have)
-        ? Stream.of(after.spec().at("rackConfig", "racks").missing("from " + had + " to " + have))
+        ? Stream.of(Spot.missing(RACKS, "from " + had + " to " + have))
         : Stream.empty();
   }
 
@@ -137,10 +133,12 @@ final class UpdateRules {
         : Stream.of(Spot.missing("spec.rackConfig", has ? "new" : "gone"));
   }
 
+  /** Reads the JSON, so that a malformed stored value can be corrected to either policy. */
   private static Stream<Spot> podManagement(Subject before, Subject after) {
     String then = before.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
     String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
-    boolean ran = PodRules.MANAGEMENT.contains(then);
+    boolean ran =
+        Stream.of(ManagementPolicy.values()).anyMatch(policy -> policy.text().equals(then));
     return then.equals(now) || !ran || !before.isWhole() || !after.isWhole()
         ? Stream.empty()
         : Stream.of(Spot.of("spec.podSpec.podManagementPolicy", Value.of(now), then));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /** A part of a document that knows its path; what is not there is a part with null. */
 public record Part(String path, Value value) {
+  private static final String EACH = "[*]";
 
   /** The part under a name, and a name below that. */
   public Part at(String... names) {
@@ -22,6 +23,30 @@ public record Part(String path, Value value) {
               part.value.asMap().get(name).orElse(NullValue.NULL));
     }
     return part;
+  }
+
+  /**
+   * Returns the parts at dotted paths below this one, such as {@code users[*].name}. {@code [*]}
+   * selects every item of a list.
+   */
+  public Stream<Part> select(String... paths) {
+    return Stream.of(paths).flatMap(this::select);
+  }
+
+  private Stream<Part> select(String dottedPath) {
+    Stream<Part> parts = Stream.of(this);
+    for (String step : dottedPath.split("\\.", -1)) {
+      parts =
+          step.endsWith(EACH)
+              ? parts.flatMap(part -> part.at(step.replace(EACH, "")).items())
+              : parts.map(part -> part.at(step));
+    }
+    return parts;
+  }
+
+  /** Returns whether this is an integer in the inclusive range. */
+  public boolean isInRange(int min, int max) {
+    return value.asInteger().filter(number -> number >= min && number <= max).isPresent();
   }
 
   /** Every item of a list; none of anything else. */

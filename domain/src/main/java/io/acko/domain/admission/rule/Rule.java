@@ -42,6 +42,24 @@ public record Rule(
     return ofClusters(RuleText.telling(id, path, message, fix), check);
   }
 
+  /** Creates a rule for clusters that rejects the field at its path. */
+  public static Rule refusing(
+      String id, String path, String message, String fix, FieldCheck check) {
+    return refusing(id, path, message, fix, check.at(belowSpec(path)));
+  }
+
+  /** Creates a rule for clusters that warns about the field at its path. */
+  public static Rule telling(String id, String path, String message, String fix, FieldCheck check) {
+    return telling(id, path, message, fix, check.at(belowSpec(path)));
+  }
+
+  private static String belowSpec(String path) {
+    if (!path.startsWith("spec.") || path.replace("[*]", "").contains("*")) {
+      throw new IllegalArgumentException("not the path of one field of the spec: " + path);
+    }
+    return path.substring("spec.".length());
+  }
+
   /** Creates a rule for clusters that selects its findings, by id, from another validator's. */
   public static Rule selecting(RuleText text, Function<Subject, List<Finding>> validator) {
     return new Rule(

@@ -85,6 +85,13 @@ public record Subject(
     };
   }
 
+  /** The effective spec of a cluster followed by its overrides, or the spec of a template. */
+  public Stream<Part> specAndOverrides() {
+    return kind == ResourceKind.CLUSTER
+        ? Stream.concat(Stream.of(spec()), templateContents())
+        : templateContents();
+  }
+
   /** A finding that says where its value comes from, if its author did not write it here. */
   Finding attributed(Finding finding) {
     DocumentPath path = DocumentPath.parse(finding.path());

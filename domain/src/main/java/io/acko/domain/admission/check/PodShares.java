@@ -1,0 +1,40 @@
+package io.acko.domain.admission.check;
+
+import static io.acko.domain.admission.rule.FieldCheck.ifField;
+
+import io.acko.domain.admission.rule.FieldCheck;
+import io.acko.domain.admission.rule.Part;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.PodShare;
+import io.acko.domain.document.NumberValue;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Checks of fields that hold a number of pods or a percentage, such as {@code maxUnavailable}. */
+final class PodShares {
+  private static final Pattern PERCENTAGE = Pattern.compile("[0-9]{1,9}%");
+
+  private PodShares() {}
+
+  /** Reports anything but a number of at least {@code min} or a percentage from that to 100. */
+  static FieldCheck ifMalformed(int min) {
+    return ifField(field -> field.isPresent() && valid(field, min).isEmpty());
+  }
+
+  /** Parses the field strictly: Kubernetes rejects a quoted number without a percent sign. */
+  static Optional<PodShare> valid(Part field, int min) {
+    return Optional.of(field.value())
+        .filter(
+            value ->
+                value instanceof NumberValue
+                    || PERCENTAGE.matcher(field.text().orElse("")).matches())
+        .flatMap(value -> PodShare.read(Optional.of(value)))
+        .filter(share -> share.number() >= min && (!share.percent() || share.number() <= 100));
+  }
+
+  static boolean coversAllPods(PodShare share, ClusterSpec spec) {
+    return share.percent()
+        ? share.number() == 100
+        : spec.size() > 0 && share.number() >= spec.size();
+  }
+}
