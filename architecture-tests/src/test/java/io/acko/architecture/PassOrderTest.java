@@ -4,7 +4,6 @@ import static io.acko.domain.Clusters.KEY;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
@@ -18,6 +17,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.reconciliation.Reconciliation;
@@ -51,7 +51,7 @@ class PassOrderTest {
       calls.add(call);
       pass.feed(
           switch (call) {
-            case Call.Observe _ -> new Answer.Sighted(new Seen(view));
+            case Call.Observe _ -> new Answer.Sighted(new ReadResult.Found<>(view));
             case Call.Probe _ -> new Answer.Probed(new TreeMap<>());
             case Call.Tell _ -> new Answer.Told();
             case Call.Rehearse _ -> new Answer.Rehearsed(List.of());

@@ -13,14 +13,13 @@ import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Such a template is unknown to the command line, and must be judged as an unknown one.
  */
 class CommandLineAgreesTest {
-  private static final Reading<Optional<MapValue>> NOT_GIVEN =
-      new Reading.Unknown<>("it is not among the given files (add it with -f)");
+  private static final ReadResult<MapValue> NOT_GIVEN =
+      new ReadResult.Unknown<>("it is not among the given files (add it with -f)");
 
   @TempDir private Path folder = Path.of("");
 
@@ -65,13 +64,13 @@ class CommandLineAgreesTest {
   }
 
   private static AdmissionRequest withTemplatesOfFiles(AdmissionRequest request) {
-    Map<String, Reading<Optional<MapValue>>> templates = new TreeMap<>();
+    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
     request.templateNames().forEach(name -> templates.put(name, NOT_GIVEN));
     request
         .templates()
         .forEach(
             (name, reading) -> {
-              if (reading.known().filter(Optional::isPresent).isPresent()) {
+              if (reading.found().isPresent()) {
                 templates.put(name, reading);
               }
             });
@@ -85,8 +84,7 @@ class CommandLineAgreesTest {
         .forEach(
             (name, reading) ->
                 reading
-                    .known()
-                    .flatMap(found -> found)
+                    .found()
                     .ifPresent(
                         template ->
                             text.append(

@@ -18,7 +18,7 @@ import io.acko.domain.decision.Manifest;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class EffectsAreTrueTest {
             reconciliation,
             new ClusterKey("n", "c"),
             ClusterSpec.read(spec),
-            _ -> new Reading.Known<>(Optional.empty()),
+            _ -> new ReadResult.NotFound<>(),
             Instant.EPOCH);
     return blueprint.rejection().isPresent()
         ? Optional.empty()

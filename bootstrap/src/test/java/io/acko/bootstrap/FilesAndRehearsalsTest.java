@@ -7,7 +7,6 @@ import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
 import io.acko.adapters.simulation.story.Rehearsal;
 import io.acko.application.plan.Blueprint;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
@@ -69,9 +68,12 @@ class FilesAndRehearsalsTest {
     rehearsal.create(given.object().map("spec"));
 
     ObservedCluster applied =
-        ((ClusterObserver.Seen)
-                rehearsal.onlooker().observer().observe(new ClusterKey("data", given.name())))
-            .cluster();
+        rehearsal
+            .onlooker()
+            .observer()
+            .observe(new ClusterKey("data", given.name()))
+            .found()
+            .orElseThrow();
     // What is rendered belongs to a cluster that has no UID yet.
     String rendered =
         new Acko()

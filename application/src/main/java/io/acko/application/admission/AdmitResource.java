@@ -9,10 +9,10 @@ import io.acko.domain.admission.Defaulting;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -43,15 +43,14 @@ public final class AdmitResource {
   /** Whether a cluster may have another size, as the scale subresource asks. */
   public Admission scale(ClusterKey key, int size) {
     return switch (clusters.observe(key)) {
-      case ClusterObserver.Seen(var cluster) ->
-          judge(AdmissionRequest.scale(cluster.resource(), size));
-      case ClusterObserver.Gone _ -> new Admission.Allowed(List.of());
-      case ClusterObserver.Unclear(String why) -> Admission.unknown("spec.size", why);
+      case ReadResult.Found(var cluster) -> judge(AdmissionRequest.scale(cluster.resource(), size));
+      case ReadResult.NotFound<ObservedCluster> _ -> new Admission.Allowed(List.of());
+      case ReadResult.Unknown(String why) -> Admission.unknown("spec.size", why);
     };
   }
 
   private AdmissionRequest sighted(AdmissionRequest request) {
-    Map<String, Reading<Optional<MapValue>>> found = new TreeMap<>(request.templates());
+    Map<String, ReadResult<MapValue>> found = new TreeMap<>(request.templates());
     request.templateNames().forEach(name -> found.computeIfAbsent(name, templates::template));
     return request.withTemplates(found);
   }

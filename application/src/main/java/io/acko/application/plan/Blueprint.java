@@ -16,6 +16,7 @@ import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.reconciliation.Reconciliation;
@@ -49,7 +50,7 @@ public record Blueprint(
       ClusterSpec spec,
       TemplateCatalog templates,
       Instant now) {
-    ClusterObserver none = _ -> new ClusterObserver.Gone();
+    ClusterObserver none = _ -> new ReadResult.NotFound<>();
     ClusterResource created =
         new TemplatedClusters(none, templates, () -> now)
             .completed(fresh(key, NOT_CREATED_YET, spec));

@@ -11,6 +11,7 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
@@ -53,9 +54,9 @@ public final class PlanCluster {
   /** What would follow if this spec were stored in the place of the one that is. */
   public Outlook plan(ClusterKey key, ClusterSpec wanted) {
     return switch (clusters.observe(key)) {
-      case ClusterObserver.Unclear(String why) -> new Outlook.Unseen(why);
-      case ClusterObserver.Gone _ -> new Outlook.Foreseen(creation(key, wanted));
-      case ClusterObserver.Seen(ObservedCluster seen) -> new Outlook.Foreseen(change(seen, wanted));
+      case ReadResult.Unknown(String why) -> new Outlook.Unseen(why);
+      case ReadResult.NotFound<ObservedCluster> _ -> new Outlook.Foreseen(creation(key, wanted));
+      case ReadResult.Found(ObservedCluster seen) -> new Outlook.Foreseen(change(seen, wanted));
     };
   }
 

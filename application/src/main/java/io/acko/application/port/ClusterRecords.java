@@ -3,6 +3,7 @@ package io.acko.application.port;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +16,7 @@ public interface ClusterRecords {
    * The whole object of a cluster, or nothing if there is none of that name; unknown with the
    * reason while the API server cannot tell. Never throws.
    */
-  Reading<Optional<MapValue>> stored(ClusterKey key);
+  ReadResult<MapValue> stored(ClusterKey key);
 
   /** What was told about a cluster as events, the oldest first. Never throws. */
   Reading<List<Told>> events(ClusterKey key);

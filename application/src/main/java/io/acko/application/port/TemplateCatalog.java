@@ -1,8 +1,7 @@
 package io.acko.application.port;
 
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
-import java.util.Optional;
+import io.acko.domain.failure.ReadResult;
 
 /** Knows the templates, from a cache. */
 public interface TemplateCatalog {
@@ -11,5 +10,5 @@ public interface TemplateCatalog {
    * The whole object of a template, or nothing if there is none of that name; unknown while the
    * cache cannot tell. Never throws.
    */
-  Reading<Optional<MapValue>> template(String name);
+  ReadResult<MapValue> template(String name);
 }

@@ -3,6 +3,7 @@ package io.acko.application.port;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.Table;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.SortedMap;
 public interface WebhookRegistry {
 
   /** The keys; nothing if none are kept; unknown if that cannot be told. */
-  Reading<Optional<Keys>> keys();
+  ReadResult<Keys> keys();
 
   /** Keeps keys, unless others have been kept since these were read. */
   StepOutcome keep(Keys keys);

@@ -1,10 +1,11 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.ClusterObserver.Sighting;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedSettings;
 import io.acko.domain.observation.Reading;
@@ -13,7 +14,7 @@ import java.util.SortedMap;
 
 /** What the world answered to a call. */
 public sealed interface Answer {
-  record Sighted(Sighting sighting) implements Answer {}
+  record Sighted(ReadResult<ObservedCluster> sighting) implements Answer {}
 
   record Probed(SortedMap<String, Reading<ObservedNode>> nodes) implements Answer {}
 

@@ -1,8 +1,5 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.ClusterObserver.Gone;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.application.port.PassJournal.PassReport;
@@ -22,6 +19,7 @@ import io.acko.domain.decision.Settlement;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
@@ -119,9 +117,10 @@ public final class ReconcileRun {
 
   private void observe(Answer.Sighted response) {
     switch (response.sighting()) {
-      case Gone _ -> finish(Requeue.ON_CHANGE, "the resource is gone, or another operator's");
-      case Unclear(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
-      case Seen(ObservedCluster cluster) -> checkPreconditions(cluster);
+      case ReadResult.NotFound<ObservedCluster> _ ->
+          finish(Requeue.ON_CHANGE, "the resource is gone, or another operator's");
+      case ReadResult.Unknown(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
+      case ReadResult.Found(ObservedCluster cluster) -> checkPreconditions(cluster);
     }
   }
 

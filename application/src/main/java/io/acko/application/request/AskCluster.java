@@ -11,7 +11,7 @@ import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.Optional;
 
 /**
@@ -45,14 +45,13 @@ public final class AskCluster {
   /** Nothing if somebody else was first. */
   private Optional<Reply> attempt(ClusterKey key, Wish wish) {
     return switch (records.stored(key)) {
-      case Reading.Unknown<Optional<MapValue>>(String why) ->
+      case ReadResult.Unknown<MapValue>(String why) ->
           Optional.of(new Reply.Refused("cannot be read: " + why, "nothing was changed"));
-      case Reading.Known<Optional<MapValue>>(Optional<MapValue> stored) ->
-          stored.isEmpty()
-              ? Optional.of(
-                  new Reply.Refused(
-                      "does not exist", "look for it with: kubectl get asc --all-namespaces"))
-              : pursue(key, stored.get(), wish.on(stored.get()));
+      case ReadResult.NotFound<MapValue> _ ->
+          Optional.of(
+              new Reply.Refused(
+                  "does not exist", "look for it with: kubectl get asc --all-namespaces"));
+      case ReadResult.Found(MapValue stored) -> pursue(key, stored, wish.on(stored));
     };
   }
 

@@ -2,6 +2,8 @@ package io.acko.application.shard;
 
 import io.acko.application.port.ClusterObserver;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
 import java.util.function.Predicate;
 
 /** Sees the clusters of one shard; for its passes there are no others. */
@@ -18,9 +20,11 @@ public final class ShardedClusters implements ClusterObserver {
   }
 
   @Override
-  public Sighting observe(ClusterKey key) {
-    Sighting sighting = clusters.observe(key);
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
+    ReadResult<ObservedCluster> sighting = clusters.observe(key);
     // After the look, so that no cluster is seen that had been given away before.
-    return sighting instanceof Seen && !shard.test(key) ? new Gone() : sighting;
+    return sighting instanceof ReadResult.Found && !shard.test(key)
+        ? new ReadResult.NotFound<>()
+        : sighting;
   }
 }

@@ -3,6 +3,7 @@ package io.acko.application.survey;
 import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.Surveyor;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.SurroundingsInquiry;
 
@@ -17,12 +18,8 @@ public final class SurveyedClusters implements ClusterObserver {
   }
 
   @Override
-  public Sighting observe(ClusterKey key) {
-    return switch (clusters.observe(key)) {
-      case Seen(ObservedCluster cluster) -> new Seen(surveyed(cluster));
-      case Gone gone -> gone;
-      case Unclear unclear -> unclear;
-    };
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
+    return clusters.observe(key).map(this::surveyed);
   }
 
   private ObservedCluster surveyed(ObservedCluster cluster) {

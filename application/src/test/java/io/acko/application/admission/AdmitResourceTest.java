@@ -3,10 +3,6 @@ package io.acko.application.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserver.Gone;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Sighting;
-import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
@@ -16,7 +12,8 @@ import io.acko.domain.admission.Operation;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,18 +23,18 @@ import org.junit.jupiter.api.Test;
 class AdmitResourceTest {
   private final List<String> asked = new ArrayList<>();
 
-  private AdmitResource withTemplate(Reading<Optional<MapValue>> template) {
+  private AdmitResource withTemplate(ReadResult<MapValue> template) {
     TemplateCatalog catalog =
         name -> {
           asked.add(name);
           return template;
         };
-    return new AdmitResource(catalog, _ -> new Gone());
+    return new AdmitResource(catalog, _ -> new ReadResult.NotFound<>());
   }
 
-  private static AdmitResource withCluster(Sighting sighting) {
+  private static AdmitResource withCluster(ReadResult<ObservedCluster> sighting) {
     ClusterObserver observer = _ -> sighting;
-    return new AdmitResource(_ -> new Reading.Known<>(Optional.empty()), observer);
+    return new AdmitResource(_ -> new ReadResult.NotFound<>(), observer);
   }
 
   private static AdmissionRequest create(MapValue spec) {
@@ -55,8 +52,8 @@ class AdmitResourceTest {
     return Clusters.specDocument(3).without("size").overlaidBy(Doc.of("{templateRef: {name: t}}"));
   }
 
-  private static Reading<Optional<MapValue>> template(String spec) {
-    return new Reading.Known<>(Optional.of(MapValue.build().put("spec", Doc.of(spec)).build()));
+  private static ReadResult<MapValue> template(String spec) {
+    return new ReadResult.Found<>(MapValue.build().put("spec", Doc.of(spec)).build());
   }
 
   @Test
@@ -89,9 +86,9 @@ class AdmitResourceTest {
 
   @Test
   void aTemplateThatCannotBeSeenIsToldAndRefusesNothing() {
-    for (Reading<Optional<MapValue>> reading :
-        List.<Reading<Optional<MapValue>>>of(
-            new Reading.Unknown<>("the cache is empty"), new Reading.Known<>(Optional.empty()))) {
+    for (ReadResult<MapValue> reading :
+        List.<ReadResult<MapValue>>of(
+            new ReadResult.Unknown<>("the cache is empty"), new ReadResult.NotFound<>())) {
       Admission admission = withTemplate(reading).judge(create(templated()));
       assertThat(admission).isInstanceOf(Admission.Allowed.class);
       assertThat(admission.warnings())
@@ -112,7 +109,8 @@ class AdmitResourceTest {
   @Test
   @Tag("F054")
   void aScaleIsJudgedLikeEveryOtherUpdate() {
-    AdmitResource admit = withCluster(new Seen(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
+    AdmitResource admit =
+        withCluster(new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
     assertThat(admit.scale(Clusters.KEY, 2)).isInstanceOf(Admission.Allowed.class);
     assertThat(admit.scale(Clusters.KEY, 1)).isInstanceOf(Admission.Denied.class);
     assertThat(admit.scale(Clusters.KEY, 9)).isInstanceOf(Admission.Denied.class);
@@ -122,13 +120,13 @@ class AdmitResourceTest {
   /** Unknown permits nothing: the autoscaler asks again. */
   @Test
   void aScaleOfAClusterThatCannotBeSeenIsRefusedForNow() {
-    assertThat(withCluster(new Unclear("the caches are cold")).scale(Clusters.KEY, 2))
+    assertThat(withCluster(new ReadResult.Unknown<>("the caches are cold")).scale(Clusters.KEY, 2))
         .isInstanceOfSatisfying(
             Admission.Denied.class,
             denied ->
                 assertThat(denied.findings().getFirst().text())
                     .contains("the caches are cold", "try again"));
-    assertThat(withCluster(new Gone()).scale(Clusters.KEY, 2))
+    assertThat(withCluster(new ReadResult.NotFound<>()).scale(Clusters.KEY, 2))
         .isInstanceOf(Admission.Allowed.class);
   }
 }

@@ -17,15 +17,14 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.Reading;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.server.change.ChangeClass;
 import io.acko.domain.server.change.LiveCommand;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -33,13 +32,13 @@ import org.junit.jupiter.api.Test;
 class PlanClusterTest {
   private static final Reconciliation RECONCILIATION =
       new Reconciliation("tested", BreakerPolicy.DEFAULT);
-  private static final TemplateCatalog NO_TEMPLATES = _ -> new Reading.Known<>(Optional.empty());
+  private static final TemplateCatalog NO_TEMPLATES = _ -> new ReadResult.NotFound<>();
   private static final NodeProbe MUTE = (_, _) -> new TreeMap<>();
 
   @Test
   void ofANewClusterTheFirstPassIsTold() {
     Preview preview =
-        preview(_ -> new ClusterObserver.Gone(), ClusterSpec.read(Clusters.specDocument(3)));
+        preview(_ -> new ReadResult.NotFound<>(), ClusterSpec.read(Clusters.specDocument(3)));
 
     assertThat(preview.seen()).isEmpty();
     assertThat(preview.pods()).extracting(PodOutlook::fate).containsOnly(Fate.MADE).hasSize(3);
@@ -258,7 +257,7 @@ class PlanClusterTest {
     assertThat(
             new PlanCluster(
                     RECONCILIATION,
-                    _ -> new ClusterObserver.Unclear("403"),
+                    _ -> new ReadResult.Unknown<>("403"),
                     NO_TEMPLATES,
                     MUTE,
                     new ObedientServers(),
@@ -268,7 +267,7 @@ class PlanClusterTest {
   }
 
   private static Preview preview(ObservedCluster running, ClusterSpec wanted) {
-    return preview(_ -> new ClusterObserver.Seen(running), wanted);
+    return preview(_ -> new ReadResult.Found<>(running), wanted);
   }
 
   private static Preview preview(ClusterObserver observer, ClusterSpec wanted) {

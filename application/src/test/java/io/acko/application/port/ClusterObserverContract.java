@@ -2,13 +2,11 @@ package io.acko.application.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver.Gone;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Sighting;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Precondition;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -38,10 +36,10 @@ public abstract class ClusterObserverContract {
     sees(cluster, _ -> true);
     ClusterKey missing = new ClusterKey(cluster.key().namespace(), "missing");
 
-    assertThat(observer().observe(missing)).isInstanceOf(Gone.class);
+    assertThat(observer().observe(missing)).isInstanceOf(ReadResult.NotFound.class);
     world().deleteCluster(cluster.key());
 
-    eventually(cluster, Gone.class::isInstance);
+    eventually(cluster, ReadResult.NotFound.class::isInstance);
   }
 
   @Test
@@ -136,15 +134,17 @@ public abstract class ClusterObserverContract {
   }
 
   private ObservedCluster sees(ClusterResource cluster, Predicate<ObservedCluster> what) {
-    return ((Seen)
-            eventually(
-                cluster,
-                sighting -> sighting instanceof Seen(ObservedCluster view) && what.test(view)))
-        .cluster();
+    return eventually(
+            cluster,
+            sighting ->
+                sighting instanceof ReadResult.Found(ObservedCluster view) && what.test(view))
+        .found()
+        .orElseThrow();
   }
 
-  private Sighting eventually(ClusterResource cluster, Predicate<Sighting> what) {
-    Sighting sighting = observer().observe(cluster.key());
+  private ReadResult<ObservedCluster> eventually(
+      ClusterResource cluster, Predicate<ReadResult<ObservedCluster>> what) {
+    ReadResult<ObservedCluster> sighting = observer().observe(cluster.key());
     for (int i = 0; i < PATIENCE && !what.test(sighting); i++) {
       world().letTimePass();
       sighting = observer().observe(cluster.key());

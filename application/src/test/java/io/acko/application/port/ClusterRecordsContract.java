@@ -6,6 +6,7 @@ import io.acko.application.port.ClusterRecords.Told;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Reading;
 import io.acko.domain.status.ClusterStatus;
@@ -76,7 +77,9 @@ public abstract class ClusterRecordsContract {
   }
 
   private Optional<MapValue> stored(ClusterKey key) {
-    return known(records().stored(key));
+    ReadResult<MapValue> result = records().stored(key);
+    assertThat(result).isNotInstanceOf(ReadResult.Unknown.class);
+    return result.found();
   }
 
   private static <T> T known(Reading<T> reading) {

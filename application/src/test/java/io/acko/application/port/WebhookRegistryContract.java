@@ -6,6 +6,7 @@ import io.acko.application.port.WebhookRegistry.Keys;
 import io.acko.application.port.WebhookRegistry.Registration;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public abstract class WebhookRegistryContract {
   }
 
   private Keys kept() {
-    return known(registry().keys()).orElseThrow();
+    return registry().keys().found().orElseThrow();
   }
 
   private List<Registration> registrations() {
@@ -75,7 +76,7 @@ public abstract class WebhookRegistryContract {
 
   @Test
   void whereNoKeysAreKeptThatIsKnown() {
-    assertThat(known(registry().keys())).isEmpty();
+    assertThat(registry().keys()).isInstanceOf(ReadResult.NotFound.class);
   }
 
   @Test

@@ -2,13 +2,13 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.server.info.NodeOrder;
@@ -50,7 +50,7 @@ class DeposedLeaderTest {
   private ReconcileCluster leadingForOneOrder() {
     return new ReconcileCluster(
         new Reconciliation("test", BreakerPolicy.DEFAULT),
-        _ -> new ClusterObserver.Gone(),
+        _ -> new ReadResult.NotFound<>(),
         (_, _) -> {
           throw new AssertionError("not asked for");
         },

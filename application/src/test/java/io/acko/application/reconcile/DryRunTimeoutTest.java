@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ClusterWriter;
 import io.acko.application.port.LatestVersions;
 import io.acko.domain.Clusters;
@@ -10,6 +9,7 @@ import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
@@ -51,7 +51,7 @@ class DryRunTimeoutTest {
   private ReconcileCluster useCase(ObservedCluster cluster) {
     return new ReconcileCluster(
         new Reconciliation("test", BreakerPolicy.DEFAULT),
-        _ -> new ClusterObserver.Seen(cluster),
+        _ -> new ReadResult.Found<>(cluster),
         (_, _) -> new LatestVersions.Stored(Versions.of(cluster)),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),

@@ -13,6 +13,7 @@ import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Instant;
@@ -35,7 +36,7 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
   private boolean leads = true;
   private int writes;
   private ClusterObserver observer =
-      _ -> new ClusterObserver.Seen(Clusters.bare(Clusters.resource(Clusters.spec(3))));
+      _ -> new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))));
   private final ReconcileLoop loop = loop();
 
   @Test
@@ -75,7 +76,7 @@ class ReconcileLoopLifeTest implements Execution, PassJournal {
 
   @Test
   void forgetsAClusterThatIsGone() {
-    observer = _ -> new ClusterObserver.Gone();
+    observer = _ -> new ReadResult.NotFound<>();
     loop.changed(Clusters.KEY);
     forward();
     started.remove().run();

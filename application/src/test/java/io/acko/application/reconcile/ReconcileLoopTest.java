@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.Execution;
 import io.acko.application.port.LatestVersions;
 import io.acko.application.port.PassJournal;
@@ -13,6 +12,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Versions;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
@@ -138,7 +138,7 @@ class ReconcileLoopTest {
     return new ReconcileCluster(
         new Reconciliation("test", BreakerPolicy.DEFAULT),
         _ ->
-            new ClusterObserver.Seen(
+            new ReadResult.Found<>(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), 3, 3)),
         (_, _) -> new LatestVersions.Stored(Versions.NONE),
         (_, _) -> new TreeMap<>(),

@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
@@ -17,6 +16,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.Reading;
@@ -68,7 +68,7 @@ class ReconcileRunTest {
   @Test
   void asksNothingMoreOfAResourceThatIsGone() {
     ReconcileRun pass = pass();
-    pass.feed(new Answer.Sighted(new ClusterObserver.Gone()), NOON);
+    pass.feed(new Answer.Sighted(new ReadResult.NotFound<>()), NOON);
     Call.Finish end = (Call.Finish) pass.next();
     assertThat(end.requeue().at()).isEmpty();
   }
@@ -335,7 +335,7 @@ class ReconcileRunTest {
       Call call = pass.next();
       asked.add(call);
       switch (call) {
-        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ClusterObserver.Seen(view)), at);
+        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ReadResult.Found<>(view)), at);
         case Call.Probe _ -> pass.feed(new Answer.Probed(nodes), at);
         case Call.Consult _ -> throw new IllegalStateException();
         case Call.Recheck _ -> pass.feed(new Answer.Rechecked(new Stored(Versions.of(view))), at);

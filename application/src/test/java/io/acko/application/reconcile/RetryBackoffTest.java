@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -11,6 +10,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.Versions;
@@ -173,7 +173,7 @@ class RetryBackoffTest {
       Call call = pass.next();
       asked.add(call.getClass().getSimpleName());
       switch (call) {
-        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ClusterObserver.Seen(seen)), at);
+        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ReadResult.Found<>(seen)), at);
         case Call.Rehearse _ -> pass.feed(new Answer.Rehearsed(List.of()), at);
         case Call.Recheck _ -> pass.feed(new Answer.Rechecked(new Stored(Versions.of(seen))), at);
         case Call.Write _ -> pass.feed(new Answer.Ran(written), at);

@@ -2,7 +2,6 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.LatestVersions.Latest;
 import io.acko.application.port.LatestVersions.Stored;
 import io.acko.application.port.LatestVersions.Unread;
@@ -20,6 +19,7 @@ import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Versions;
@@ -206,7 +206,7 @@ class StaleCacheGuardTest {
 
   private Answer answer(Call call, ObservedCluster view) {
     return switch (call) {
-      case Call.Observe _ -> new Answer.Sighted(new ClusterObserver.Seen(view));
+      case Call.Observe _ -> new Answer.Sighted(new ReadResult.Found<>(view));
       case Call.Probe _ -> new Answer.Probed(view.nodes());
       case Call.Rehearse _ -> new Answer.Rehearsed(List.of());
       case Call.Recheck _ -> new Answer.Rechecked(latest.apply(view));

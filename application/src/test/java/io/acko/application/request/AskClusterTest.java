@@ -13,6 +13,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -114,8 +115,8 @@ class AskClusterTest {
     private final List<Precondition> seen = new ArrayList<>();
 
     @Override
-    public Reading<Optional<MapValue>> stored(ClusterKey key) {
-      return blind ? new Reading.Unknown<>("no answer") : new Reading.Known<>(stored);
+    public ReadResult<MapValue> stored(ClusterKey key) {
+      return blind ? new ReadResult.Unknown<>("no answer") : ReadResult.of(stored);
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.acko.domain.admission.rule.Subjects;
 import io.acko.domain.cluster.Lifecycle;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Severity;
-import io.acko.domain.observation.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +16,7 @@ import java.util.stream.Collectors;
 
 /** Judges a request by every rule; a pure function that answers for any document. */
 public final class AdmissionPolicy {
-  private static final Reading<Optional<MapValue>> NO_TEMPLATE =
-      new Reading.Known<>(Optional.empty());
+  private static final ReadResult<MapValue> NO_TEMPLATE = new ReadResult.NotFound<>();
 
   private static final Finding PROTECTED =
       new Finding(
@@ -75,7 +74,7 @@ public final class AdmissionPolicy {
     };
   }
 
-  private static Reading<Optional<MapValue>> template(AdmissionRequest request, MapValue object) {
+  private static ReadResult<MapValue> template(AdmissionRequest request, MapValue object) {
     return AdmissionRequest.templateName(object).map(request::template).orElse(NO_TEMPLATE);
   }
 

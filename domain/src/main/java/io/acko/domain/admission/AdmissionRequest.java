@@ -3,8 +3,8 @@ package io.acko.domain.admission;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.Reading;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public record AdmissionRequest(
     ResourceKind kind,
     Optional<MapValue> before,
     MapValue after,
-    Map<String, Reading<Optional<MapValue>>> templates) {
+    Map<String, ReadResult<MapValue>> templates) {
 
   public AdmissionRequest {
     templates = Map.copyOf(templates);
@@ -63,7 +63,7 @@ public record AdmissionRequest(
     return object.text("spec", "templateRef", "name").filter(name -> !name.isEmpty());
   }
 
-  public AdmissionRequest withTemplates(Map<String, Reading<Optional<MapValue>>> found) {
+  public AdmissionRequest withTemplates(Map<String, ReadResult<MapValue>> found) {
     return new AdmissionRequest(operation, kind, before, after, found);
   }
 
@@ -72,7 +72,7 @@ public record AdmissionRequest(
   }
 
   /** What is known of a template. */
-  Reading<Optional<MapValue>> template(String name) {
-    return templates.getOrDefault(name, new Reading.Unknown<>("not looked for"));
+  ReadResult<MapValue> template(String name) {
+    return templates.getOrDefault(name, new ReadResult.Unknown<>("not looked for"));
   }
 }

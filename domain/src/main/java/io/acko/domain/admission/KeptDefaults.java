@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,7 +44,11 @@ final class KeptDefaults {
     MapValue overrides = request.after().map("spec").map("overrides");
     return AdmissionRequest.templateName(request.after())
         .map(request::template)
-        .map(reading -> reading.known().map(found -> found.orElse(MapValue.EMPTY)))
+        .map(
+            result ->
+                result instanceof ReadResult.NotFound
+                    ? Optional.of(MapValue.EMPTY)
+                    : result.found())
         .orElse(Optional.of(MapValue.EMPTY))
         .map(object -> object.map("spec").overlaidBy(overrides))
         .map(spec -> MapValue.build().put("spec", spec).build());

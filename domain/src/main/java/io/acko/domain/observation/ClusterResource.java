@@ -133,7 +133,7 @@ public record ClusterResource(
 
   /** The resource with what it has of its template under its own values. */
   public ClusterResource with(TemplateUse use) {
-    MapValue below = use.values().known().flatMap(values -> values).orElse(MapValue.EMPTY);
+    MapValue below = use.values().found().orElse(MapValue.EMPTY);
     MapValue effective = EffectiveSpec.of(written, below, names());
     ClusterSpec laid = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
     return copy(finalizers, annotations, laid, laidUnder(status), use);

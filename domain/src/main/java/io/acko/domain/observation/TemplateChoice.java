@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,13 +31,13 @@ public record TemplateChoice(MapValue spec, Optional<TemplateSnapshot> kept, boo
    *
    * @param live the whole object of the template as it is now, or that there is none
    */
-  public TemplateUse with(Reading<Optional<MapValue>> live, Instant now) {
+  public TemplateUse with(ReadResult<MapValue> live, Instant now) {
     return nameIn(spec).map(name -> named(name, live, now)).orElse(TemplateUse.NONE);
   }
 
-  private TemplateUse named(String name, Reading<Optional<MapValue>> live, Instant now) {
+  private TemplateUse named(String name, ReadResult<MapValue> live, Instant now) {
     Optional<TemplateSnapshot> own = kept.filter(copy -> copy.name().equals(name));
-    Optional<MapValue> found = live.known().flatMap(template -> template);
+    Optional<MapValue> found = live.found();
     if (own.isPresent() && (!asked || isPaused() || found.isEmpty())) {
       return new TemplateUse.Applied(compared(own.get(), live));
     }
@@ -50,10 +51,12 @@ public record TemplateChoice(MapValue spec, Optional<TemplateSnapshot> kept, boo
     return spec.isTrue("paused");
   }
 
-  private static TemplateSnapshot compared(TemplateSnapshot own, Reading<Optional<MapValue>> live) {
-    return live.known()
-        .map(found -> own.synced(found.filter(one -> values(one).equals(own.spec())).isPresent()))
-        .orElse(own);
+  private static TemplateSnapshot compared(TemplateSnapshot own, ReadResult<MapValue> live) {
+    return switch (live) {
+      case ReadResult.Found(MapValue template) -> own.synced(values(template).equals(own.spec()));
+      case ReadResult.NotFound<MapValue> _ -> own.synced(false);
+      case ReadResult.Unknown<MapValue> _ -> own;
+    };
   }
 
   /** The same copy if it says the same: nothing is to be written because somebody asked twice. */
@@ -75,13 +78,11 @@ public record TemplateChoice(MapValue spec, Optional<TemplateSnapshot> kept, boo
     return template.map("spec");
   }
 
-  private static TemplateUse awaited(String name, Reading<Optional<MapValue>> live) {
+  private static TemplateUse awaited(String name, ReadResult<MapValue> live) {
     return new TemplateUse.Awaited(
         name,
-        switch (live) {
-          case Reading.Known<Optional<MapValue>> _ ->
-              "there is no AerospikeClusterTemplate " + name;
-          case Reading.Unknown<Optional<MapValue>>(String why) -> why;
-        });
+        live instanceof ReadResult.Unknown<MapValue>(String reason)
+            ? reason
+            : "there is no AerospikeClusterTemplate " + name);
   }
 }

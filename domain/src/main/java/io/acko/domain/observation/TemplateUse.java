@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.template.TemplateSnapshot;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ public sealed interface TemplateUse {
   TemplateUse NONE = new None();
 
   /** The values that lie under the cluster's own; nothing where there is no template. */
-  Reading<Optional<MapValue>> values();
+  ReadResult<MapValue> values();
 
   /** The copy to be kept in the status, given the one that is there. */
   Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before);
@@ -18,8 +19,8 @@ public sealed interface TemplateUse {
   /** The cluster's spec refers to no template. */
   record None() implements TemplateUse {
     @Override
-    public Reading<Optional<MapValue>> values() {
-      return new Reading.Known<>(Optional.empty());
+    public ReadResult<MapValue> values() {
+      return new ReadResult.NotFound<>();
     }
 
     @Override
@@ -31,8 +32,8 @@ public sealed interface TemplateUse {
   /** The values of a copy, which the status has already or is to have after this pass. */
   record Applied(TemplateSnapshot snapshot) implements TemplateUse {
     @Override
-    public Reading<Optional<MapValue>> values() {
-      return new Reading.Known<>(Optional.of(snapshot.spec()));
+    public ReadResult<MapValue> values() {
+      return new ReadResult.Found<>(snapshot.spec());
     }
 
     @Override
@@ -44,8 +45,8 @@ public sealed interface TemplateUse {
   /** It refers to one that cannot be had now; nothing may be done without its values. */
   record Awaited(String name, String why) implements TemplateUse {
     @Override
-    public Reading<Optional<MapValue>> values() {
-      return new Reading.Unknown<>(why);
+    public ReadResult<MapValue> values() {
+      return new ReadResult.Unknown<>(why);
     }
 
     @Override

@@ -6,9 +6,8 @@ import io.acko.domain.Clusters;
 import io.acko.domain.admission.check.Rules;
 import io.acko.domain.admission.rule.Subjects;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,7 @@ class AccessControlRulesTest {
         Example.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
     return Rules.findings(
             Subjects.ofCluster(
-                Clusters.KEY, request.after().map("spec"), new Reading.Known<>(Optional.empty())))
+                Clusters.KEY, request.after().map("spec"), new ReadResult.NotFound<>()))
         .stream()
         .filter(finding -> finding.rule().startsWith("acl-"))
         .toList();

@@ -6,7 +6,7 @@ import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,16 +42,15 @@ class AnyDocumentTest {
     }
   }
 
-  private static Map<String, Reading<Optional<MapValue>>> templates(
+  private static Map<String, ReadResult<MapValue>> templates(
       Random random, RandomDocuments documents) {
     return switch (random.nextInt(3)) {
       case 0 -> Map.of();
-      case 1 -> Map.of("t", new Reading.Known<>(Optional.empty()));
+      case 1 -> Map.of("t", new ReadResult.NotFound<>());
       default ->
           Map.of(
               "t",
-              new Reading.Known<>(
-                  Optional.of(MapValue.build().put("spec", documents.value(4)).build())));
+              new ReadResult.Found<>(MapValue.build().put("spec", documents.value(4)).build()));
     };
   }
 }

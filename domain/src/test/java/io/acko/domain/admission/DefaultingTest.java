@@ -10,7 +10,7 @@ import io.acko.domain.document.Json;
 import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.template.EffectiveSpec;
 import java.util.List;
 import java.util.Map;
@@ -105,10 +105,10 @@ class DefaultingTest {
         AdmissionRequest.of(Operation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after);
     assertThat(Defaulting.patch(request)).isEqualTo(JsonPatch.EMPTY);
     MapValue template = object("{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
-    Reading<Optional<MapValue>> known = new Reading.Known<>(Optional.of(template));
+    ReadResult<MapValue> known = new ReadResult.Found<>(template);
     assertThat(Defaulting.patch(request.withTemplates(Map.of("t", known))))
         .isEqualTo(JsonPatch.EMPTY);
-    Reading<Optional<MapValue>> other = new Reading.Known<>(Optional.of(object("{}")));
+    ReadResult<MapValue> other = new ReadResult.Found<>(object("{}"));
     assertThat(Defaulting.patch(request.withTemplates(Map.of("t", other))).steps()).hasSize(1);
   }
 
@@ -151,8 +151,8 @@ class DefaultingTest {
             {aerospikeConfig: {service: {proto-fd-max: 4096}, network: {heartbeat: {mode: mesh, interval: 200}}},
               monitoring: {enabled: true, port: 9999, exporterImage: "own:1"}}
             """);
-    Reading<Optional<MapValue>> known =
-        new Reading.Known<>(Optional.of(MapValue.build().put("spec", template).build()));
+    ReadResult<MapValue> known =
+        new ReadResult.Found<>(MapValue.build().put("spec", template).build());
     for (String before : List.of("{}", "{aerospikeConfig: {service: {proto-fd-max: 15000}}}")) {
       AdmissionRequest request =
           update(before, "{templateRef: {name: t}, podSpec: {hostNetwork: true}}")

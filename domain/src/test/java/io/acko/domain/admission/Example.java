@@ -6,7 +6,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.TextValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.server.Placed;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +102,7 @@ public record Example(String rule, boolean fine, String text, AdmissionRequest r
     return rest;
   }
 
-  private static Map<String, Reading<Optional<MapValue>>> templates(MapValue example) {
+  private static Map<String, ReadResult<MapValue>> templates(MapValue example) {
     Optional<Value> template = example.get("template");
     if (template.isEmpty()) {
       return Map.of();
@@ -110,11 +110,9 @@ public record Example(String rule, boolean fine, String text, AdmissionRequest r
     return Map.of(
         "t",
         switch (template.get()) {
-          case MapValue spec ->
-              new Reading.Known<>(Optional.of(MapValue.build().put("spec", spec).build()));
-          case TextValue(String word) when word.equals("missing") ->
-              new Reading.Known<>(Optional.empty());
-          default -> new Reading.Unknown<>("the cache is empty");
+          case MapValue spec -> new ReadResult.Found<>(MapValue.build().put("spec", spec).build());
+          case TextValue(String word) when word.equals("missing") -> new ReadResult.NotFound<>();
+          default -> new ReadResult.Unknown<>("the cache is empty");
         });
   }
 

@@ -14,8 +14,8 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.TemplateChoice;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.status.ClusterStatus;
@@ -69,15 +69,15 @@ class ReconcileAgreesTest {
   }
 
   /** That a template does not exist is admission's to tell, and a pass's to wait for. */
-  private static Map<String, Reading<Optional<MapValue>>> templates(Example example) {
-    Map<String, Reading<Optional<MapValue>>> templates = new TreeMap<>();
-    templates.put("t", new Reading.Unknown<>("not listed yet"));
+  private static Map<String, ReadResult<MapValue>> templates(Example example) {
+    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
+    templates.put("t", new ReadResult.Unknown<>("not listed yet"));
     example
         .request()
         .templates()
         .forEach(
             (name, reading) -> {
-              if (reading.known().filter(Optional::isPresent).isPresent()) {
+              if (reading.found().isPresent()) {
                 templates.put(name, reading);
               }
             });
@@ -87,10 +87,10 @@ class ReconcileAgreesTest {
   /** The resource as a pass sees it, with its template. */
   private static ClusterResource templated(Example example) {
     ClusterResource raw = resource(example.request().after());
-    Reading<Optional<MapValue>> live =
+    ReadResult<MapValue> live =
         TemplateChoice.nameIn(raw.written())
-            .map(name -> templates(example).getOrDefault(name, new Reading.Unknown<>("none")))
-            .orElseGet(() -> new Reading.Known<>(Optional.empty()));
+            .map(name -> templates(example).getOrDefault(name, new ReadResult.Unknown<>("none")))
+            .orElseGet(() -> new ReadResult.NotFound<>());
     return raw.with(raw.templateChoice().with(live, Clusters.NOON));
   }
 

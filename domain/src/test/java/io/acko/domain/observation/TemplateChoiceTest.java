@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -18,20 +19,19 @@ class TemplateChoiceTest {
   private static final MapValue OLD = Doc.of("{size: 3}");
   private static final MapValue NEW = Doc.of("{size: 5}");
   private static final TemplateSnapshot COPY = new TemplateSnapshot("small", "7", THEN, true, OLD);
-  private static final Reading<Optional<MapValue>> ABSENT = new Reading.Known<>(Optional.empty());
-  private static final Reading<Optional<MapValue>> UNREAD = new Reading.Unknown<>("not listed yet");
+  private static final ReadResult<MapValue> ABSENT = new ReadResult.NotFound<>();
+  private static final ReadResult<MapValue> UNREAD = new ReadResult.Unknown<>("not listed yet");
 
-  private static Reading<Optional<MapValue>> live(MapValue spec) {
-    return new Reading.Known<>(
-        Optional.of(
-            MapValue.build()
-                .put("metadata", Doc.of("{resourceVersion: \"9\"}"))
-                .put("spec", spec)
-                .build()));
+  private static ReadResult<MapValue> live(MapValue spec) {
+    return new ReadResult.Found<>(
+        MapValue.build()
+            .put("metadata", Doc.of("{resourceVersion: \"9\"}"))
+            .put("spec", spec)
+            .build());
   }
 
   private static TemplateUse use(
-      Optional<TemplateSnapshot> kept, boolean asked, Reading<Optional<MapValue>> live) {
+      Optional<TemplateSnapshot> kept, boolean asked, ReadResult<MapValue> live) {
     return new TemplateChoice(SPEC, kept, asked).with(live, NOW);
   }
 

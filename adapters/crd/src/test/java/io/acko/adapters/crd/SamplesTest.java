@@ -14,7 +14,7 @@ import io.acko.domain.admission.Operation;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class SamplesTest {
   }
 
   private static AdmissionRequest request(
-      MapValue sample, Map<String, Reading<Optional<MapValue>>> templates) {
+      MapValue sample, Map<String, ReadResult<MapValue>> templates) {
     ResourceKind kind =
         sample.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text()))
             ? ResourceKind.TEMPLATE
@@ -85,14 +85,13 @@ class SamplesTest {
   @Tag("B122")
   void applyUnchanged() throws IOException, UnreadableTextException {
     List<MapValue> samples = samples();
-    Map<String, Reading<Optional<MapValue>>> templates = new TreeMap<>();
+    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
     samples.stream()
         .filter(one -> one.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text())))
         .forEach(
             one ->
                 templates.put(
-                    one.text("metadata", "name").orElseThrow(),
-                    new Reading.Known<>(Optional.of(one))));
+                    one.text("metadata", "name").orElseThrow(), new ReadResult.Found<>(one)));
     Map<String, List<String>> told = new TreeMap<>();
     for (MapValue sample : samples) {
       Admission admission = AdmissionPolicy.judge(request(sample, templates));

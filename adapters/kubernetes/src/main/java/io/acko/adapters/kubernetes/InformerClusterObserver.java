@@ -6,6 +6,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -38,29 +39,29 @@ final class InformerClusterObserver implements ClusterObserver {
   }
 
   @Override
-  public Sighting observe(ClusterKey key) {
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
     try {
       return watch
           .of(key)
           .map(caches -> observe(key, caches))
-          .orElseGet(() -> new Unclear("the namespace " + key.namespace() + " is not watched"));
+          .orElseGet(
+              () ->
+                  new ReadResult.Unknown<>("the namespace " + key.namespace() + " is not watched"));
     } catch (RuntimeException mistake) {
-      return new Unclear("the caches could not be read: " + mistake);
+      return new ReadResult.Unknown<>("the caches could not be read: " + mistake);
     }
   }
 
-  private Sighting observe(ClusterKey key, Caches caches) {
+  private ReadResult<ObservedCluster> observe(ClusterKey key, Caches caches) {
     Optional<ObjectKind> unsynced = caches.unsynced();
     if (unsynced.isPresent()) {
-      return new Unclear("the " + unsynced.get().plural() + " have not been listed yet");
+      return new ReadResult.Unknown<>(
+          "the " + unsynced.get().plural() + " have not been listed yet");
     }
     // Before the objects: they are then at least as new as this says.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
-    return caches
-        .cluster(key)
-        .map(conversions::cluster)
-        .<Sighting>map(resource -> new Seen(view(resource, caches, seenUpTo)))
-        .orElseGet(Gone::new);
+    return ReadResult.of(caches.cluster(key).map(conversions::cluster))
+        .map(resource -> view(resource, caches, seenUpTo));
   }
 
   /** A cluster with its pods alone. */

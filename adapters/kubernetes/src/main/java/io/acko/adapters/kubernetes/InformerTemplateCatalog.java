@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes;
 import io.acko.adapters.crd.JsonConverter;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -82,11 +82,11 @@ final class InformerTemplateCatalog implements TemplateCatalog {
   }
 
   @Override
-  public Reading<Optional<MapValue>> template(String name) {
+  public ReadResult<MapValue> template(String name) {
     if (!synced()) {
-      return new Reading.Unknown<>("the templates have not been listed yet");
+      return new ReadResult.Unknown<>("the templates have not been listed yet");
     }
-    return new Reading.Known<>(
+    return ReadResult.of(
         Optional.ofNullable(informer.getIndexer().getByKey(name)).map(JsonConverter::fromModel));
   }
 }

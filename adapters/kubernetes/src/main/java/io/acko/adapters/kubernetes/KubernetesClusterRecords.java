@@ -5,6 +5,7 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -23,7 +24,7 @@ final class KubernetesClusterRecords implements ClusterRecords {
   }
 
   @Override
-  public Reading<Optional<MapValue>> stored(ClusterKey key) {
+  public ReadResult<MapValue> stored(ClusterKey key) {
     return reader.cluster(key);
   }
 

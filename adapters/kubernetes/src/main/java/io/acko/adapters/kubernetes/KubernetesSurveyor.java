@@ -9,6 +9,7 @@ import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Lookup;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Reading;
@@ -136,15 +137,13 @@ final class KubernetesSurveyor implements Surveyor {
   private Optional<Reading<SortedSet<String>>> reach(String volume, Reading<List<MapValue>> nodes) {
     ApiPath path = new ApiPath("/api/v1/persistentvolumes").below(volume);
     return switch (reader.object(path, "PersistentVolumes")) {
-      case Reading.Unknown<Optional<MapValue>>(String why) ->
-          Optional.of(new Reading.Unknown<>(why));
-      case Reading.Known<Optional<MapValue>>(Optional<MapValue> found) ->
-          found.isEmpty()
-              ? Optional.of(new Reading.Unknown<>("the volume " + volume + " is gone"))
-              : found
-                  .map(body -> NodeTerms.of(body.map("spec").map("nodeAffinity").map("required")))
-                  .filter(terms -> !terms.isEmpty())
-                  .map(terms -> nodes.map(terms::matching));
+      case ReadResult.Unknown<MapValue>(String why) -> Optional.of(new Reading.Unknown<>(why));
+      case ReadResult.NotFound<MapValue> _ ->
+          Optional.of(new Reading.Unknown<>("the volume " + volume + " is gone"));
+      case ReadResult.Found(MapValue body) ->
+          Optional.of(NodeTerms.of(body.map("spec").map("nodeAffinity").map("required")))
+              .filter(terms -> !terms.isEmpty())
+              .map(terms -> nodes.map(terms::matching));
     };
   }
 }

@@ -10,6 +10,7 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,12 +47,8 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
   }
 
   @Override
-  public Reading<Optional<Keys>> keys() {
-    return switch (found(secrets().below(names.secret()))) {
-      case Reading.Known<Optional<MapValue>>(Optional<MapValue> secret) ->
-          new Reading.Known<>(secret.map(KubernetesWebhookRegistry::keys));
-      case Reading.Unknown<Optional<MapValue>>(String why) -> new Reading.Unknown<>(why);
-    };
+  public ReadResult<Keys> keys() {
+    return found(secrets().below(names.secret())).map(KubernetesWebhookRegistry::keys);
   }
 
   private static Keys keys(MapValue secret) {
@@ -95,9 +92,9 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
     List<Registration> registrations = new ArrayList<>();
     for (String name : names.configurations()) {
       switch (found(configuration(name))) {
-        case Reading.Known<Optional<MapValue>>(Optional<MapValue> object) ->
-            object.map(one -> registration(name, one)).ifPresent(registrations::add);
-        case Reading.Unknown<Optional<MapValue>>(String why) -> {
+        case ReadResult.Found(MapValue object) -> registrations.add(registration(name, object));
+        case ReadResult.NotFound<MapValue> _ -> {}
+        case ReadResult.Unknown<MapValue>(String why) -> {
           return new Reading.Unknown<>(name + ": " + why);
         }
       }
@@ -149,16 +146,16 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
     }
   }
 
-  private Reading<Optional<MapValue>> found(ApiPath path) {
+  private ReadResult<MapValue> found(ApiPath path) {
     try {
       return switch (api.get(path)) {
-        case Accepted(MapValue body) -> new Reading.Known<>(Optional.of(body));
-        case Rejected no when no.code() == 404 -> new Reading.Known<>(Optional.empty());
-        case Rejected no -> new Reading.Unknown<>(no.message());
-        case Unanswered(Throwable cause) -> new Reading.Unknown<>(String.valueOf(cause));
+        case Accepted(MapValue body) -> new ReadResult.Found<>(body);
+        case Rejected no when no.code() == 404 -> new ReadResult.NotFound<>();
+        case Rejected no -> new ReadResult.Unknown<>(no.message());
+        case Unanswered(Throwable cause) -> new ReadResult.Unknown<>(String.valueOf(cause));
       };
     } catch (RuntimeException mistake) {
-      return new Reading.Unknown<>(String.valueOf(mistake));
+      return new ReadResult.Unknown<>(String.valueOf(mistake));
     }
   }
 

@@ -11,11 +11,11 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.Reading;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Arrays;
@@ -42,26 +42,22 @@ final class ListingClusterObserver implements ClusterObserver {
   }
 
   @Override
-  public Sighting observe(ClusterKey key) {
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
     Map<ObjectKind, MapValue> lists = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
-      Reading<Optional<MapValue>> answer =
-          kind.mayBeUnserved()
-              ? reader.listIfServed(path(key, kind))
-              : reader.list(path(key, kind)).map(Optional::of);
-      switch (answer) {
-        case Reading.Known<Optional<MapValue>>(Optional<MapValue> list) ->
-            list.ifPresent(known -> lists.put(kind, known));
-        case Reading.Unknown<Optional<MapValue>>(String why) -> {
-          return new Unclear("cannot list " + kind.plural() + ": " + why);
+      switch (reader.listOfKind(path(key, kind), kind.mayBeUnserved())) {
+        case ReadResult.Found(MapValue list) -> lists.put(kind, list);
+        case ReadResult.NotFound<MapValue> _ -> {}
+        case ReadResult.Unknown<MapValue>(String why) -> {
+          return new ReadResult.Unknown<>("cannot list " + kind.plural() + ": " + why);
         }
       }
     }
-    return items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
-        .filter(cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
-        .findFirst()
-        .<Sighting>map(cluster -> new Seen(view(resource(cluster), lists)))
-        .orElseGet(Gone::new);
+    return ReadResult.of(
+            items(lists, ObjectKind.AEROSPIKE_CLUSTER).stream()
+                .filter(cluster -> cluster.text("metadata", "name").equals(Optional.of(key.name())))
+                .findFirst())
+        .map(cluster -> view(resource(cluster), lists));
   }
 
   /** Like the informers': what bears the application's label, and every cluster. */

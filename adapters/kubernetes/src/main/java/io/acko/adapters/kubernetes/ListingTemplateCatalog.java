@@ -2,8 +2,7 @@ package io.acko.adapters.kubernetes;
 
 import io.acko.application.port.TemplateCatalog;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
-import java.util.Optional;
+import io.acko.domain.failure.ReadResult;
 
 /** Asks for each template when it is needed, for a tool that looks once. */
 final class ListingTemplateCatalog implements TemplateCatalog {
@@ -14,7 +13,7 @@ final class ListingTemplateCatalog implements TemplateCatalog {
   }
 
   @Override
-  public Reading<Optional<MapValue>> template(String name) {
+  public ReadResult<MapValue> template(String name) {
     return reader.object(
         ApiPath.ofNoNamespace("acko.io/v1alpha1", "aerospikeclustertemplates", name),
         "AerospikeClusterTemplates");

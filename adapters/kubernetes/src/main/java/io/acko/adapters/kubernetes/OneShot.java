@@ -5,8 +5,8 @@ import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
 import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
-import java.util.Optional;
 
 /** Asks the API server once and says in words why it did not answer as hoped. */
 final class OneShot {
@@ -22,7 +22,7 @@ final class OneShot {
   }
 
   /** The whole object of a cluster, or nothing if there is none of that name. */
-  Reading<Optional<MapValue>> cluster(ClusterKey key) {
+  ReadResult<MapValue> cluster(ClusterKey key) {
     return object(ApiPath.of(key), "AerospikeClusters");
   }
 
@@ -31,18 +31,18 @@ final class OneShot {
    *
    * @param kinds what the API server may not know
    */
-  Reading<Optional<MapValue>> object(ApiPath path, String kinds) {
+  ReadResult<MapValue> object(ApiPath path, String kinds) {
     return switch (get(path)) {
-      case Accepted(MapValue body) -> new Reading.Known<>(Optional.of(stripped(body)));
+      case Accepted(MapValue body) -> new ReadResult.Found<>(stripped(body));
       case Rejected no when no.code() == NOT_FOUND && namesAnObject(no) ->
-          new Reading.Known<>(Optional.empty());
+          new ReadResult.NotFound<>();
       case Rejected no when no.code() == NOT_FOUND ->
-          new Reading.Unknown<>(
+          new ReadResult.Unknown<>(
               "the API server knows no "
                   + kinds
                   + "; install the definitions with: acko crds | kubectl apply --server-side -f -");
-      case Rejected no -> new Reading.Unknown<>(words(no));
-      case Unanswered none -> new Reading.Unknown<>(words(none));
+      case Rejected no -> new ReadResult.Unknown<>(words(no));
+      case Unanswered none -> new ReadResult.Unknown<>(words(none));
     };
   }
 
@@ -55,14 +55,14 @@ final class OneShot {
     };
   }
 
-  /** A list of a kind that the API server need not have, or that may be kept from us. */
-  Reading<Optional<MapValue>> listIfServed(ApiPath path) {
+  /** Reads a list; an optional kind that is not served or is forbidden is not found. */
+  ReadResult<MapValue> listOfKind(ApiPath path, boolean optional) {
     return switch (get(path)) {
-      case Accepted(MapValue body) -> new Reading.Known<>(Optional.of(body));
-      case Rejected no when no.code() == NOT_FOUND || no.code() == FORBIDDEN ->
-          new Reading.Known<>(Optional.empty());
-      case Rejected no -> new Reading.Unknown<>(words(no));
-      case Unanswered none -> new Reading.Unknown<>(words(none));
+      case Accepted(MapValue body) -> new ReadResult.Found<>(body);
+      case Rejected no when optional && (no.code() == NOT_FOUND || no.code() == FORBIDDEN) ->
+          new ReadResult.NotFound<>();
+      case Rejected no -> new ReadResult.Unknown<>(words(no));
+      case Unanswered none -> new ReadResult.Unknown<>(words(none));
     };
   }
 

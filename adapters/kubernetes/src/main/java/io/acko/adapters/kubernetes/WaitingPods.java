@@ -1,11 +1,11 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.HostAddresses;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,10 +35,9 @@ final class WaitingPods {
 
   private Reading<HostAddresses> host(String name) {
     return switch (reader.object(ApiPath.ofNoNamespace("v1", "nodes", name), "Nodes")) {
-      case Reading.Known<Optional<MapValue>>(Optional<MapValue> node) ->
-          node.<Reading<HostAddresses>>map(body -> new Reading.Known<>(HostAddresses.read(body)))
-              .orElseGet(() -> new Reading.Unknown<>("host " + name + " is gone"));
-      case Reading.Unknown<Optional<MapValue>>(String why) ->
+      case ReadResult.Found(MapValue node) -> new Reading.Known<>(HostAddresses.read(node));
+      case ReadResult.NotFound<MapValue> _ -> new Reading.Unknown<>("host " + name + " is gone");
+      case ReadResult.Unknown<MapValue>(String why) ->
           new Reading.Unknown<>("host " + name + ": " + why);
     };
   }

@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.ClusterObserverContract;
 import io.acko.application.port.ContractWorld;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -95,7 +95,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     follow(Set.of());
 
     assertThat(observer.observe(new ClusterKey(world.namespace(), "any")))
-        .isInstanceOf(Unclear.class);
+        .isInstanceOf(ReadResult.Unknown.class);
     assertThat(watch.synced()).isFalse();
 
     running.close();
@@ -107,7 +107,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     await().atMost(PATIENCE).until(watch::synced);
 
     assertThat(observer.observe(new ClusterKey("kube-system", "any")))
-        .isEqualTo(new Unclear("the namespace kube-system is not watched"));
+        .isEqualTo(new ReadResult.Unknown<>("the namespace kube-system is not watched"));
   }
 
   /** The webhook asks this observer, and answers for all. */
@@ -119,7 +119,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
     watch.start(dirty::add);
     ClusterKey key = world.createCluster().key();
 
-    await().atMost(PATIENCE).until(() -> observer.observe(key) instanceof Seen);
+    await().atMost(PATIENCE).until(() -> observer.observe(key) instanceof ReadResult.Found);
     assertThat(watch.isSelected(key)).isFalse();
 
     world
@@ -183,21 +183,12 @@ class InformerClusterObserverTest extends ClusterObserverContract {
         .atMost(PATIENCE)
         .until(
             () ->
-                observer.observe(cluster.key()) instanceof Seen(var view)
+                observer.observe(cluster.key()) instanceof ReadResult.Found(var view)
                     && view.object(set.ref()).isPresent());
 
-    assertThat(observer.observe(cluster.key()))
-        .isInstanceOfSatisfying(
-            Seen.class,
-            seen ->
-                assertThat(
-                        seen.cluster()
-                            .object(set.ref())
-                            .orElseThrow()
-                            .body()
-                            .map("metadata")
-                            .get("managedFields"))
-                    .isEmpty());
+    ObservedCluster observed = observer.observe(cluster.key()).found().orElseThrow();
+    assertThat(observed.object(set.ref()).orElseThrow().body().map("metadata").get("managedFields"))
+        .isEmpty();
   }
 
   /** Waits until the cluster was marked and then quiet. */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -31,11 +31,11 @@ class InformerTemplateCatalogTest {
     try (KubernetesClient client = controlPlane.newClient()) {
       client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply();
       InformerTemplateCatalog catalog = new InformerTemplateCatalog(client);
-      assertThat(catalog.template("small")).isInstanceOf(Reading.Unknown.class);
+      assertThat(catalog.template("small")).isInstanceOf(ReadResult.Unknown.class);
       List<String> changed = new CopyOnWriteArrayList<>();
       catalog.start(changed::add);
       await().atMost(PATIENCE).until(catalog::synced);
-      assertThat(catalog.template("small")).isEqualTo(new Reading.Known<>(Optional.empty()));
+      assertThat(catalog.template("small")).isEqualTo(new ReadResult.NotFound<>());
 
       GenericKubernetesResource template =
           client
@@ -55,14 +55,14 @@ class InformerTemplateCatalogTest {
           .atMost(PATIENCE)
           .untilAsserted(
               () ->
-                  assertThat(catalog.template("small").known().orElseThrow().orElseThrow())
+                  assertThat(catalog.template("small").found().orElseThrow())
                       .matches(found -> found.text("spec", "size").equals(Optional.of("3"))));
       assertThat(changed).containsOnly("small");
       int told = changed.size();
       client.resource(template).delete();
       await()
           .atMost(PATIENCE)
-          .until(() -> catalog.template("small").known().orElseThrow().isEmpty());
+          .until(() -> catalog.template("small") instanceof ReadResult.NotFound);
       assertThat(changed).as("its end is told").hasSizeGreaterThan(told);
       catalog.stop();
     }

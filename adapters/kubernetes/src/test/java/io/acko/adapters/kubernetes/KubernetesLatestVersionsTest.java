@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.port.ContractWorld;
 import io.acko.application.port.LatestVersions;
 import io.acko.application.port.LatestVersions.Unread;
@@ -61,7 +60,7 @@ class KubernetesLatestVersionsTest extends LatestVersionsContract {
     Versions latest =
         ((LatestVersions.Stored) latest().of(cluster.key(), Versions.NONE)).versions();
 
-    assertThat(((Seen) observer.observe(cluster.key())).cluster())
+    assertThat(observer.observe(cluster.key()).found().orElseThrow())
         .satisfies(view -> assertThat(Versions.of(view)).isEqualTo(latest));
   }
 

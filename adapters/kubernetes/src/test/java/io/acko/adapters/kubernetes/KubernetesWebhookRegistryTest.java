@@ -7,6 +7,7 @@ import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.WebhookRegistry;
 import io.acko.application.port.WebhookRegistryContract;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
@@ -130,7 +131,7 @@ class KubernetesWebhookRegistryTest extends WebhookRegistryContract {
   void whatMayNotBeReadIsUnknownAndNotAbsent() {
     Path nobody = controlPlane.kubeconfigFor("nobody");
     try (KubernetesClient limited = controlPlane.newClient(nobody)) {
-      assertThat(registry(limited).keys()).isInstanceOf(Reading.Unknown.class);
+      assertThat(registry(limited).keys()).isInstanceOf(ReadResult.Unknown.class);
       assertThat(registry(limited).registrations()).isInstanceOf(Reading.Unknown.class);
     }
   }

@@ -7,13 +7,11 @@ import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Sighting;
-import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.ClusterObserverContract;
 import io.acko.application.port.ContractWorld;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -100,13 +98,14 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     try (KubernetesClient client = controlPlane.newClient(nobody)) {
       assertThat(observer(client).observe(new ClusterKey(world.namespace(), "any")))
           .isInstanceOfSatisfying(
-              Unclear.class,
-              unclear -> assertThat(unclear.why()).contains("cannot list", "forbidden", "nobody"));
+              ReadResult.Unknown.class,
+              unknown ->
+                  assertThat(unknown.reason()).contains("cannot list", "forbidden", "nobody"));
     }
   }
 
-  private static ObservedCluster withoutVersions(Sighting sighting) {
-    ObservedCluster view = ((Seen) sighting).cluster();
+  private static ObservedCluster withoutVersions(ReadResult<ObservedCluster> sighting) {
+    ObservedCluster view = sighting.found().orElseThrow();
     return new ObservedCluster(
         view.resource(), view.objects(), view.pods(), view.nodes(), java.util.Map.of());
   }

@@ -7,9 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserver.Gone;
-import io.acko.application.port.ClusterObserver.Seen;
-import io.acko.application.port.ClusterObserver.Unclear;
 import io.acko.application.port.ContractWorld;
 import io.acko.domain.breaker.RetryToken;
 import io.acko.domain.cluster.ClusterKey;
@@ -22,6 +19,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -153,13 +151,15 @@ class UnreachableServerTest {
     ClusterResource cluster = world.createCluster();
     controlPlane.stopApiServer();
     watch.start(dirty::add);
-    assertThat(observer.observe(cluster.key())).isInstanceOf(Unclear.class);
+    assertThat(observer.observe(cluster.key())).isInstanceOf(ReadResult.Unknown.class);
     // Longer than the client's own start-up patience.
     await().pollDelay(Duration.ofSeconds(25)).atMost(PATIENCE).until(() -> true);
 
     controlPlane.startApiServer();
 
-    await().atMost(PATIENCE).until(() -> observer.observe(cluster.key()) instanceof Seen);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> observer.observe(cluster.key()) instanceof ReadResult.Found);
     assertThat(dirty).contains(cluster.key());
   }
 
@@ -169,7 +169,9 @@ class UnreachableServerTest {
     ClusterResource kept = world.createCluster();
     ClusterResource removed = world.createCluster();
     watch.start(dirty::add);
-    await().atMost(PATIENCE).until(() -> observer.observe(removed.key()) instanceof Seen);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> observer.observe(removed.key()) instanceof ReadResult.Found);
     controlPlane.stopApiServer();
     controlPlane.startApiServer();
 
@@ -180,9 +182,11 @@ class UnreachableServerTest {
         .atMost(PATIENCE)
         .until(
             () ->
-                observer.observe(kept.key()) instanceof Seen(var view)
+                observer.observe(kept.key()) instanceof ReadResult.Found(var view)
                     && view.resource().annotations().containsKey(ContractWorld.TOUCHED));
-    await().atMost(PATIENCE).until(() -> observer.observe(removed.key()) instanceof Gone);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> observer.observe(removed.key()) instanceof ReadResult.NotFound);
     await().atMost(PATIENCE).until(watch::following);
   }
 

@@ -6,6 +6,7 @@ import io.acko.application.port.WebhookRegistry;
 import io.acko.application.port.WebhookRegistry.Keys;
 import io.acko.application.port.WebhookRegistry.Registration;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -42,12 +43,13 @@ final class SharedKeys implements KeySource {
 
   @Override
   public Offer look(Instant now, Optional<Identity> served) {
-    return switch (registry.keys()) {
-      case Reading.Unknown<Optional<Keys>>(String why) ->
-          Offer.nothing("the keys cannot be read: " + why);
-      case Reading.Known<Optional<Keys>>(Optional<Keys> stored) ->
-          leadership.holds() ? led(stored, now, served) : followed(stored, now, served);
-    };
+    ReadResult<Keys> stored = registry.keys();
+    if (stored instanceof ReadResult.Unknown<Keys>(String reason)) {
+      return Offer.nothing("the keys cannot be read: " + reason);
+    }
+    return leadership.holds()
+        ? led(stored.found(), now, served)
+        : followed(stored.found(), now, served);
   }
 
   private Offer followed(Optional<Keys> stored, Instant now, Optional<Identity> served) {

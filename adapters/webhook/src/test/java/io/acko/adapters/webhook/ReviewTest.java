@@ -3,11 +3,10 @@ package io.acko.adapters.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.Clusters;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -179,8 +178,8 @@ class ReviewTest {
   void whileNothingCanBeSeenAScaleIsRefused() {
     AdmitResource blind =
         new AdmitResource(
-            _ -> new Reading.Unknown<>("no list yet"),
-            _ -> new ClusterObserver.Unclear("no list yet"));
+            _ -> new ReadResult.Unknown<>("no list yet"),
+            _ -> new ReadResult.Unknown<>("no list yet"));
     try (Rig rig = new Rig(blind)) {
       MapValue response = rig.answer(rig.client(), Rig.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
@@ -192,7 +191,7 @@ class ReviewTest {
   void aMistakeOfTheOperatorIsARefusalThatTellsNothingOfItsInside() {
     AdmitResource mistaken =
         new AdmitResource(
-            _ -> new Reading.Known<>(Optional.empty()),
+            _ -> new ReadResult.NotFound<>(),
             _ -> {
               throw new IllegalStateException("secret inside");
             });

@@ -2,12 +2,12 @@ package io.acko.adapters.webhook;
 
 import io.acko.adapters.simulation.registry.SimulatedWebhookRegistry;
 import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.Clusters;
 import io.acko.domain.document.Json;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,6 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -41,7 +40,7 @@ final class Rig implements AutoCloseable {
   private final ServingKeys keys = new ServingKeys();
 
   Rig() {
-    this(new AdmitResource(_ -> new Reading.Known<>(Optional.empty()), Rig::observed));
+    this(new AdmitResource(_ -> new ReadResult.NotFound<>(), Rig::observed));
   }
 
   Rig(AdmitResource admission) {
@@ -72,10 +71,10 @@ final class Rig implements AutoCloseable {
   }
 
   /** A cluster of three under one name, nothing under any other. */
-  private static ClusterObserver.Sighting observed(io.acko.domain.cluster.ClusterKey key) {
+  private static ReadResult<ObservedCluster> observed(io.acko.domain.cluster.ClusterKey key) {
     return key.equals(Clusters.KEY)
-        ? new ClusterObserver.Seen(Clusters.bare(Clusters.resource(Clusters.spec(3))))
-        : new ClusterObserver.Gone();
+        ? new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))))
+        : new ReadResult.NotFound<>();
   }
 
   ServingKeys serving() {

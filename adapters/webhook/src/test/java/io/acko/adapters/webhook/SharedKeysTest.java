@@ -83,7 +83,7 @@ class SharedKeysTest {
   }
 
   private Keyring kept() {
-    return Keyring.read(registry.keys().known().orElseThrow().orElseThrow().entries());
+    return Keyring.read(registry.keys().found().orElseThrow().entries());
   }
 
   /** Both look, the follower first, and later. */
@@ -197,7 +197,7 @@ class SharedKeysTest {
   @Test
   void keysThatCannotBeReadAreReplaced() {
     begun();
-    Keys broken = registry.keys().known().orElseThrow().orElseThrow();
+    Keys broken = registry.keys().found().orElseThrow();
     TreeMap<String, String> entries = new TreeMap<>(broken.entries());
     entries.replaceAll((_, _) -> "broken");
     registry.keep(new Keys(entries, broken.seen()));

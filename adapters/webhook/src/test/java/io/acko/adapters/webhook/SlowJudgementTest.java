@@ -3,16 +3,14 @@ package io.acko.adapters.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.document.Json;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -32,9 +30,9 @@ class SlowJudgementTest {
           while (stuck.get()) {
             Thread.onSpinWait();
           }
-          return new Reading.Known<>(Optional.empty());
+          return new ReadResult.NotFound<>();
         },
-        _ -> new ClusterObserver.Gone());
+        _ -> new ReadResult.NotFound<>());
   }
 
   @Test

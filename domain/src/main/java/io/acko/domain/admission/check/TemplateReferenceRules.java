@@ -4,7 +4,8 @@ import io.acko.domain.admission.rule.Part;
 import io.acko.domain.admission.rule.Rule;
 import io.acko.domain.admission.rule.Spot;
 import io.acko.domain.admission.rule.Subject;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -61,14 +62,13 @@ final class TemplateReferenceRules {
 
   private static Stream<Spot> missing(Subject subject) {
     return name(subject)
-        .filter(_ -> subject.template().known().filter(found -> found.isEmpty()).isPresent())
+        .filter(_ -> subject.template() instanceof ReadResult.NotFound)
         .map(Part::spot);
   }
 
   private static Stream<Spot> unknown(Subject subject) {
-    return switch (subject.template()) {
-      case Reading.Known<?> _ -> Stream.empty();
-      case Reading.Unknown<?>(String why) -> name(subject).map(name -> name.spot(why));
-    };
+    return subject.template() instanceof ReadResult.Unknown<MapValue>(String reason)
+        ? name(subject).map(name -> name.spot(reason))
+        : Stream.empty();
   }
 }

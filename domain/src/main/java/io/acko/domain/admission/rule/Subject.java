@@ -5,7 +5,7 @@ import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.DocumentPath;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.server.ConfigurationRules;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record Subject(
     MapValue effective,
     ClusterSpec cluster,
     ObjectNames names,
-    Reading<Optional<MapValue>> template,
+    ReadResult<MapValue> template,
     ConfigurationRules configuration,
     List<Finding> said,
     Optional<Subject> before) {
@@ -58,7 +58,7 @@ public record Subject(
 
   /** Whether nothing of the spec can still come from a template that is not known. */
   public boolean isWhole() {
-    return !isTemplated() || template.known().filter(Optional::isPresent).isPresent();
+    return !isTemplated() || template.found().isPresent();
   }
 
   /** The pods over all racks, if that is known. */

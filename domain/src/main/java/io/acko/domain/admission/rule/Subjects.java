@@ -4,8 +4,8 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.Reading;
 import io.acko.domain.server.ConfigurationRules;
 import io.acko.domain.template.EffectiveSpec;
 import java.util.List;
@@ -15,16 +15,15 @@ import java.util.Optional;
 public final class Subjects {
   private static final ClusterSpec NO_CLUSTER = ClusterSpec.read(MapValue.EMPTY);
 
-  private static final Reading<Optional<MapValue>> NO_TEMPLATE =
-      new Reading.Known<>(Optional.empty());
+  private static final ReadResult<MapValue> NO_TEMPLATE = new ReadResult.NotFound<>();
 
   private Subjects() {}
 
   /** A cluster as it is or would be stored. */
   public static Subject ofCluster(
-      MapValue object, Reading<Optional<MapValue>> template, Optional<Subject> before) {
+      MapValue object, ReadResult<MapValue> template, Optional<Subject> before) {
     ObjectNames names = names(object);
-    MapValue below = template.known().flatMap(found -> found).orElse(MapValue.EMPTY).map("spec");
+    MapValue below = template.found().orElse(MapValue.EMPTY).map("spec");
     MapValue spec = object.map("spec");
     MapValue effective = EffectiveSpec.of(spec, below, names);
     ClusterSpec cluster = ClusterSpec.read(effective);
@@ -46,12 +45,12 @@ public final class Subjects {
    *
    * @param template the values below the spec, known and absent where it refers to none
    */
-  public static Subject ofCluster(
-      ClusterKey key, MapValue spec, Reading<Optional<MapValue>> template) {
+  public static Subject ofCluster(ClusterKey key, MapValue spec, ReadResult<MapValue> template) {
     MapValue metadata =
         MapValue.build().put("name", key.name()).put("namespace", key.namespace()).build();
     MapValue object = MapValue.build().put("metadata", metadata).put("spec", spec).build();
-    return ofCluster(object, whole(template), Optional.empty());
+    return ofCluster(
+        object, template.map(values -> MapValue.EMPTY.with("spec", values)), Optional.empty());
   }
 
   /**
@@ -68,14 +67,6 @@ public final class Subjects {
         .map(subject::since);
   }
 
-  private static Reading<Optional<MapValue>> whole(Reading<Optional<MapValue>> values) {
-    return switch (values) {
-      case Reading.Unknown<Optional<MapValue>> unknown -> unknown;
-      case Reading.Known<Optional<MapValue>>(Optional<MapValue> spec) ->
-          new Reading.Known<>(spec.map(one -> MapValue.build().put("spec", one).build()));
-    };
-  }
-
   /** A template as it is or would be stored. */
   public static Subject ofTemplate(MapValue object, Optional<Subject> before) {
     return new Subject(
@@ -84,7 +75,7 @@ public final class Subjects {
         object,
         NO_CLUSTER,
         names(object),
-        new Reading.Known<>(Optional.empty()),
+        new ReadResult.NotFound<>(),
         new ConfigurationRules(NO_CLUSTER, List.of()),
         TemplateConfiguration.findings(object.map("spec")),
         before);

@@ -17,8 +17,8 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.Reading;
 import io.acko.domain.observation.TemplateChoice;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.status.ClusterStatus;
@@ -47,12 +47,12 @@ class TemplatePolicyTest {
         .with("templateRef", Doc.of("{name: small}"));
   }
 
-  private static Reading<Optional<MapValue>> live(MapValue spec) {
-    return new Reading.Known<>(Optional.of(MapValue.build().put("spec", spec).build()));
+  private static ReadResult<MapValue> live(MapValue spec) {
+    return new ReadResult.Found<>(MapValue.build().put("spec", spec).build());
   }
 
   private static ClusterResource resource(
-      ClusterStatus status, boolean asked, Reading<Optional<MapValue>> live) {
+      ClusterStatus status, boolean asked, ReadResult<MapValue> live) {
     TreeMap<String, String> annotations = new TreeMap<>();
     if (asked) {
       annotations.put(TemplateChoice.RESYNC, "true");
@@ -94,8 +94,7 @@ class TemplatePolicyTest {
 
   @Test
   void aMissingTemplateIsAWaitThatSaysWhichAndNoFailure() {
-    Decision decision =
-        decided(resource(ClusterStatus.NONE, false, new Reading.Known<>(Optional.empty())));
+    Decision decision = decided(resource(ClusterStatus.NONE, false, new ReadResult.NotFound<>()));
 
     assertThat(decision.plan().steps()).noneMatch(Step.Apply.class::isInstance);
     assertThat(((Course.Pursued) decision.course()).awaited())

@@ -13,7 +13,7 @@ import io.acko.application.plan.Preview;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -82,9 +82,9 @@ public final class PlanCommand implements Callable<Integer> {
       for (GivenCluster cluster : clusters) {
         all &=
             switch (tool.records().stored(cluster.key())) {
-              case Reading.Unknown<Optional<MapValue>>(String why) -> unseen(cluster.key(), why);
-              case Reading.Known<Optional<MapValue>>(Optional<MapValue> stored) ->
-                  running(tool, cluster, stored);
+              case ReadResult.Unknown<MapValue>(String why) -> unseen(cluster.key(), why);
+              case ReadResult.NotFound<MapValue> _ -> running(tool, cluster, Optional.empty());
+              case ReadResult.Found(MapValue stored) -> running(tool, cluster, Optional.of(stored));
             };
       }
     }

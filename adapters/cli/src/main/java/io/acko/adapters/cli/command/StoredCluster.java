@@ -2,8 +2,7 @@ package io.acko.adapters.cli.command;
 
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
-import java.util.Optional;
+import io.acko.domain.failure.ReadResult;
 import picocli.CommandLine;
 
 /** Reads the resource that a command is about, and tells if there is none. */
@@ -28,17 +27,10 @@ final class StoredCluster {
     try (ClusterTool tool = connection.open(around)) {
       ClusterKey key = connection.key(tool, name);
       return switch (tool.records().stored(key)) {
-        case Reading.Unknown<Optional<MapValue>>(String why) ->
-            failed(key + " cannot be read: " + why);
-        case Reading.Known<Optional<MapValue>>(Optional<MapValue> stored) ->
-            stored
-                .map(object -> use.of(tool, key, object))
-                .orElseGet(
-                    () ->
-                        failed(
-                            key
-                                + " does not exist; look for it with:"
-                                + " kubectl get asc --all-namespaces"));
+        case ReadResult.Unknown<MapValue>(String why) -> failed(key + " cannot be read: " + why);
+        case ReadResult.NotFound<MapValue> _ ->
+            failed(key + " does not exist; look for it with: kubectl get asc --all-namespaces");
+        case ReadResult.Found(MapValue object) -> use.of(tool, key, object);
       };
     }
   }

@@ -11,6 +11,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.HostAddresses;
 import io.acko.domain.observation.ObservedCluster;
@@ -36,15 +37,12 @@ final class CachedClusterObserver implements ClusterObserver {
   }
 
   @Override
-  public Sighting observe(ClusterKey key) {
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
     List<ObjectKind> missing = caches.missing();
     if (!missing.isEmpty()) {
-      return new Unclear("not listed yet: " + missing);
+      return new ReadResult.Unknown<>("not listed yet: " + missing);
     }
-    return caches
-        .get(ObjectKey.of(key))
-        .<Sighting>map(stored -> new Seen(view(stored)))
-        .orElseGet(Gone::new);
+    return ReadResult.of(caches.get(ObjectKey.of(key))).map(stored -> view(stored));
   }
 
   private ObservedCluster view(StoredObject stored) {

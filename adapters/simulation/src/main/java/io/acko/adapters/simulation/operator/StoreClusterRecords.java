@@ -11,6 +11,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +26,8 @@ final class StoreClusterRecords implements ClusterRecords {
   }
 
   @Override
-  public Reading<Optional<MapValue>> stored(ClusterKey key) {
-    return new Reading.Known<>(store.get(ObjectKey.of(key)).map(StoreClusterRecords::whole));
+  public ReadResult<MapValue> stored(ClusterKey key) {
+    return ReadResult.of(store.get(ObjectKey.of(key)).map(StoreClusterRecords::whole));
   }
 
   private static MapValue whole(StoredObject cluster) {

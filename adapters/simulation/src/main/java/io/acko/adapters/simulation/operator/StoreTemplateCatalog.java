@@ -6,7 +6,7 @@ import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.TemplateChoice;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,8 @@ final class StoreTemplateCatalog implements TemplateCatalog {
   }
 
   @Override
-  public Reading<Optional<MapValue>> template(String name) {
-    return new Reading.Known<>(
+  public ReadResult<MapValue> template(String name) {
+    return ReadResult.of(
         store.get(new ObjectKey(Kinds.TEMPLATE, "", name)).map(stored -> stored.body()));
   }
 }

@@ -11,13 +11,13 @@ import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.adapters.simulation.world.World;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.application.reconcile.PassEnd;
 import io.acko.domain.breaker.BreakerState;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;
@@ -167,7 +167,7 @@ public final class ApiBudget implements Oracle {
   /** What the user said before, and the operator sees only now, is news as well. */
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    if (answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
+    if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
       Said now = Said.in(view.resource());
       Said before = said.put(key, now);
       // A force that could not be taken off is not to be told from one that was put there again.

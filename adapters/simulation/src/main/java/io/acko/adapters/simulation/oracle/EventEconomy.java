@@ -5,7 +5,6 @@ import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.world.World;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
@@ -14,6 +13,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
+import io.acko.domain.failure.ReadResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -65,14 +65,14 @@ public final class EventEconomy implements Oracle {
   /** What the user said before, and the operator sees only now, is another state to it. */
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    if (answer instanceof Answer.Sighted(Seen(var view))
+    if (answer instanceof Answer.Sighted(ReadResult.Found(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
       lately.clear();
       state++;
     }
     // So is a further opening of the breaker, whose end is another transition.
-    if (answer instanceof Answer.Sighted(Seen(var view))
+    if (answer instanceof Answer.Sighted(ReadResult.Found(var view))
         && view.resource().status().breaker().openings() != openingsSeen) {
       openingsSeen = view.resource().status().breaker().openings();
       state++;
@@ -87,7 +87,7 @@ public final class EventEconomy implements Oracle {
    * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
    */
   private boolean mayHaveOutdatedStatus(ClusterKey key, Call call, Answer answer) {
-    if (answer instanceof Answer.Sighted(Seen(var view))) {
+    if (answer instanceof Answer.Sighted(ReadResult.Found(var view))) {
       ResourceVersion seen = view.resource().version();
       return !seen.equals(newestSeen.merge(key, seen, (a, b) -> b.isAtLeast(a) ? b : a));
     }

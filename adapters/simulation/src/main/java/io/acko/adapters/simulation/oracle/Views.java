@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.operator.OperatorWatch;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public final class Views implements OperatorWatch {
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
     if (answer instanceof Answer.Sighted(var sighting)) {
-      if (sighting instanceof Seen(var cluster)) {
+      if (sighting instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {
         shown.remove(key);

@@ -6,13 +6,13 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.Collections;
@@ -46,7 +46,7 @@ public final class WriteEconomy implements Oracle {
 
   @Override
   public void answered(ClusterKey key, Call call, Answer answer) {
-    if (answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
+    if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
       seen.put(key, view.resource());
     }
   }

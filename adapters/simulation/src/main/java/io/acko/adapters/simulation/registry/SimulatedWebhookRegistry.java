@@ -5,6 +5,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
 import java.util.Collections;
 import java.util.List;
@@ -46,10 +47,10 @@ public final class SimulatedWebhookRegistry implements WebhookRegistry {
   }
 
   @Override
-  public synchronized Reading<Optional<Keys>> keys() {
+  public synchronized ReadResult<Keys> keys() {
     return silence
-        .<Reading<Optional<Keys>>>map(Reading.Unknown::new)
-        .orElseGet(() -> new Reading.Known<>(kept));
+        .<ReadResult<Keys>>map(ReadResult.Unknown::new)
+        .orElseGet(() -> ReadResult.of(kept));
   }
 
   @Override

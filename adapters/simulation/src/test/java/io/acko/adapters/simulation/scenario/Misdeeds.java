@@ -6,13 +6,13 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorWatch;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.Statuses;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.decision.Step;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
@@ -227,11 +227,11 @@ final class Misdeeds {
 
     @Override
     public Answer heard(Call call, Answer answer) {
-      if (young && answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
+      if (young && answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
         young = false;
         ClusterStatus status = view.resource().status();
         return new Answer.Sighted(
-            new Seen(
+            new ReadResult.Found<>(
                 view.withResource(
                     view.resource().withStatus(with(status, Breaker.NEW, status.ledger())))));
       }

@@ -5,7 +5,6 @@ import io.acko.adapters.simulation.kubernetes.ApiFront.Verb;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.Sabotage;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.Statuses;
@@ -18,6 +17,7 @@ import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
@@ -106,8 +106,8 @@ final class Planted {
     return new Sabotage() {
       @Override
       public Answer heard(Call call, Answer answer) {
-        return answer instanceof Answer.Sighted(Seen(ObservedCluster view))
-            ? new Answer.Sighted(new Seen(blinded(view)))
+        return answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))
+            ? new Answer.Sighted(new ReadResult.Found<>(blinded(view)))
             : answer;
       }
     };

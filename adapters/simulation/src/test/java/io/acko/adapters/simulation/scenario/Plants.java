@@ -10,7 +10,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
-import io.acko.application.port.ClusterObserver.Seen;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.Statuses;
@@ -20,6 +19,7 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Notice;
 import io.acko.domain.decision.Step;
 import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -146,7 +146,7 @@ final class Plants {
 
               @Override
               public Answer heard(Call call, Answer answer) {
-                if (answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
+                if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
                   pods =
                       Integer.toHexString(
                           view.pods().stream().map(ObservedPod::uid).toList().hashCode());
@@ -216,7 +216,7 @@ final class Plants {
 
               @Override
               public Answer heard(Call call, Answer answer) {
-                if (answer instanceof Answer.Sighted(Seen(ObservedCluster view))) {
+                if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
                   seen = Optional.of(view.resource());
                 }
                 return answer;

@@ -10,7 +10,7 @@ import io.acko.domain.admission.Operation;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record Verdicts(Admission admission, Admission before) {
   private static Verdicts of(Variation variation, MapValue first, MapValue then) {
     boolean cluster = variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS;
     ResourceKind kind = cluster ? ResourceKind.CLUSTER : ResourceKind.TEMPLATE;
-    Map<String, Reading<Optional<MapValue>>> templates = new TreeMap<>();
+    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
     variation
         .scene()
         .templates()
@@ -50,7 +50,7 @@ record Verdicts(Admission admission, Admission before) {
             template ->
                 templates.put(
                     template.text("metadata", "name").orElseThrow(),
-                    new Reading.Known<>(Optional.of(template))));
+                    new ReadResult.Found<>(template)));
     return new Verdicts(
         AdmissionPolicy.judge(
             new AdmissionRequest(Operation.UPDATE, kind, Optional.of(first), then, templates)),

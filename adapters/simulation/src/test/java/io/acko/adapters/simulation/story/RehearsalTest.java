@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.chart.Timeline;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.document.MapValue;
@@ -68,8 +67,7 @@ class RehearsalTest {
     Rehearsal rehearsal = new Rehearsal(Clusters.KEY, 1);
     rehearsal.create(SPEC);
 
-    assertThat(rehearsal.onlooker().observer().observe(Clusters.KEY))
-        .isInstanceOfSatisfying(
-            ClusterObserver.Seen.class, seen -> assertThat(seen.cluster().pods()).hasSize(3));
+    assertThat(rehearsal.onlooker().observer().observe(Clusters.KEY).found().orElseThrow().pods())
+        .hasSize(3);
   }
 }

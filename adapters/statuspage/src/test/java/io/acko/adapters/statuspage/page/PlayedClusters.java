@@ -11,10 +11,10 @@ import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ final class PlayedClusters {
     process.seeAtOnce();
     List<ObservedCluster> seen = new ArrayList<>();
     for (ClusterKey key : keys) {
-      if (process.observer().observe(key) instanceof ClusterObserver.Seen(ObservedCluster one)) {
+      if (process.observer().observe(key) instanceof ReadResult.Found(ObservedCluster one)) {
         seen.add(one);
       }
     }

@@ -7,14 +7,13 @@ import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.ui.file.Judged.Remark;
 import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.ClusterObserver;
 import io.acko.domain.admission.Admission;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Operation;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.ReadResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,8 +39,7 @@ public final class Judging {
         .filter(given -> kind(given).equals(Optional.of(ResourceKind.TEMPLATE)))
         .forEach(template -> templates.put(template.name(), template.object()));
     admission =
-        new AdmitResource(
-            this::template, _ -> new ClusterObserver.Unclear("no cluster is looked at"));
+        new AdmitResource(this::template, _ -> new ReadResult.Unknown<>("no cluster is looked at"));
   }
 
   /** The kind of ours that an object is of. */
@@ -94,10 +92,11 @@ public final class Judging {
   }
 
   /** A template of the files. */
-  public Reading<Optional<MapValue>> template(String name) {
+  public ReadResult<MapValue> template(String name) {
     return Optional.ofNullable(templates.get(name))
-        .<Reading<Optional<MapValue>>>map(found -> new Reading.Known<>(Optional.of(found)))
-        .orElseGet(() -> new Reading.Unknown<>("it is not among the given files (add it with -f)"));
+        .<ReadResult<MapValue>>map(found -> new ReadResult.Found<>(found))
+        .orElseGet(
+            () -> new ReadResult.Unknown<>("it is not among the given files (add it with -f)"));
   }
 
   /** The values of every template of the files, by name. */
