@@ -25,7 +25,7 @@ final class NotYet {
           "io.acko.adapters.observability.ApiRequests",
           "io.acko.adapters.observability.HealthCheck",
           "io.acko.adapters.observability.PassQueue",
-          "io.acko.adapters.observability.ShownPage",
+          "io.acko.adapters.statuspage.http.ShownPage",
           "io.acko.adapters.observability.TelemetryEndpoint",
           "io.acko.adapters.observability.WatchAges",
           "io.acko.adapters.observability.WatchFiles",

@@ -2,6 +2,8 @@ package io.acko.adapters.observability;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.acko.adapters.statuspage.http.PageHandler;
+import io.acko.adapters.statuspage.http.ShownPage;
 import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint, and the page for people on a port that only this machine reaches. */
-final class HttpTelemetryEndpoint implements TelemetryEndpoint {
+public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   private static final int FINE = 200;
   private static final int UNAVAILABLE = 503;
   private static final int NOT_FOUND = 404;
@@ -28,7 +30,7 @@ final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   private @Nullable Listener metrics;
   private @Nullable Listener shown;
 
-  HttpTelemetryEndpoint(
+  public HttpTelemetryEndpoint(
       int port, int pagePort, PrometheusRegistry registry, HealthCheck health, ShownPage page) {
     this.port = port;
     this.pagePort = pagePort;
@@ -64,7 +66,7 @@ final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   }
 
   /** Shows the page on a port of this machine alone; 0 lets the system choose one, for tests. */
-  synchronized int show(int where) {
+  public synchronized int show(int where) {
     Listener begun =
         Listener.on(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), where),

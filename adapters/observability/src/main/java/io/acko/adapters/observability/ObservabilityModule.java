@@ -3,6 +3,7 @@ package io.acko.adapters.observability;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.CertificateJournal;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.PassJournal;

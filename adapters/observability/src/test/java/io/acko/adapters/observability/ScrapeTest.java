@@ -2,6 +2,7 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The simulated world as the contracts of the ports arrange it. */
-final class StoreContractWorld implements ContractWorld {
+public final class StoreContractWorld implements ContractWorld {
   private final World world = new World(new Seed(11));
   private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
   private final Store store = kubernetes.store();
@@ -56,7 +56,7 @@ final class StoreContractWorld implements ContractWorld {
   }
 
   /** A process of the operator whose caches are filled. */
-  OperatorProcess process() {
+  public OperatorProcess process() {
     OperatorProcess process =
         new OperatorProcess(world, kubernetes, new Fabric(world, store), new Lease(), _ -> {});
     world.run(Duration.ofSeconds(1));

@@ -1,4 +1,4 @@
-package io.acko.adapters.observability;
+package io.acko.adapters.statuspage.http;
 
 import java.util.function.Supplier;
 

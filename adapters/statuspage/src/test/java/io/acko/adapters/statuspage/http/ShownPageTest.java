@@ -1,8 +1,10 @@
-package io.acko.adapters.observability;
+package io.acko.adapters.statuspage.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.acko.adapters.observability.HealthCheck;
+import io.acko.adapters.observability.HttpTelemetryEndpoint;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,7 @@
-package io.acko.adapters.simulation.operator;
+package io.acko.adapters.simulation;
 
 import com.google.inject.AbstractModule;
+import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterEditor;
 import io.acko.application.port.ClusterObserver;

@@ -1,4 +1,4 @@
-package io.acko.adapters.observability;
+package io.acko.adapters.statuspage.http;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * may still make their browser ask it, under a name of its own that leads here; so only names of
  * this machine are answered.
  */
-final class PageHandler implements HttpHandler {
+public final class PageHandler implements HttpHandler {
   private static final int FINE = 200;
   private static final int NOT_FOUND = 404;
   private static final int NOT_ALLOWED = 405;
@@ -31,7 +31,7 @@ final class PageHandler implements HttpHandler {
   private final ShownPage page;
   private final String policy;
 
-  PageHandler(ShownPage page) {
+  public PageHandler(ShownPage page) {
     this.page = page;
     policy =
         "default-src 'none'; style-src "

@@ -1,4 +1,4 @@
-package io.acko.adapters.simulation.operator;
+package io.acko.adapters.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
 import io.acko.adapters.simulation.fabric.AnsweringNodes;
+import io.acko.adapters.simulation.operator.StoreContractWorld;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 import org.junit.jupiter.api.Test;
