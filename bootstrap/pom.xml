@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-bootstrap</artifactId>
   <name>acko bootstrap</name>
-  <description>Main, command line, profiles and life cycle</description>
+  <description>Reads the settings, wires the adapters and starts the process</description>
 
   <properties>
     <!-- These tests mostly wait. Each JVM has its own control plane. -->
@@ -74,6 +74,8 @@
       <groupId>io.acko</groupId>
       <artifactId>acko-adapter-simulation</artifactId>
       <version>${project.version}</version>
+      <!-- Keeps the simulator out of the image. The launcher and the CLI archive add it. -->
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.google.inject</groupId>
@@ -160,30 +162,56 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>simulator</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <excludeArtifactIds>jspecify</excludeArtifactIds>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
         <!-- What of others is handed out with it, in the form that scanners read. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
+        <configuration>
+          <schemaVersion>1.6</schemaVersion>
+          <projectType>application</projectType>
+          <outputFormat>json</outputFormat>
+          <outputName>acko-sbom</outputName>
+          <includeTestScope>false</includeTestScope>
+          <includeSystemScope>false</includeSystemScope>
+          <includeLicenseText>false</includeLicenseText>
+          <!-- A random serial number would make two builds of one commit differ. -->
+          <includeBomSerialNumber>false</includeBomSerialNumber>
+        </configuration>
         <executions>
           <execution>
-            <id>components</id>
+            <id>archive-components</id>
             <phase>package</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
             <configuration>
-              <schemaVersion>1.6</schemaVersion>
-              <projectType>application</projectType>
-              <outputFormat>json</outputFormat>
-              <outputName>acko-sbom</outputName>
-              <includeTestScope>false</includeTestScope>
+              <includeProvidedScope>true</includeProvidedScope>
+            </configuration>
+          </execution>
+          <execution>
+            <id>image-components</id>
+            <phase>package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
               <includeProvidedScope>false</includeProvidedScope>
-              <includeSystemScope>false</includeSystemScope>
-              <includeLicenseText>false</includeLicenseText>
-              <!-- A number drawn anew each time would make two builds of one commit differ. -->
-              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <outputDirectory>${project.build.directory}/image-sbom</outputDirectory>
+              <skipAttach>true</skipAttach>
             </configuration>
           </execution>
         </executions>
@@ -319,7 +347,7 @@
                 <includes>jvm.options</includes>
               </path>
               <path>
-                <from>${project.build.directory}</from>
+                <from>${project.build.directory}/image-sbom</from>
                 <into>/opt/acko</into>
                 <includes>acko-sbom.json</includes>
               </path>

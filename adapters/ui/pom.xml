@@ -18,6 +18,11 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
+      <artifactId>acko-application</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
       <artifactId>acko-adapter-crd</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -14,26 +14,58 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Rules 6, 9 and 13: adapters know ports and the wire types, and nothing of each other. */
+/** Adapters depend on ports and shared libraries, and are used only through their entry types. */
 class AdaptersTest {
-  /** The only adapter others may use: it holds the wire types. */
-  private static final String SHARED = "crd";
-
   /**
-   * What an adapter may use of the application besides ports. The webhook asks the admission use
-   * case, as every adapter on the driving side would; the simulator runs passes call by call.
+   * The libraries among the adapters: the CRD wire format, and text and file handling for users.
    */
+  private static final Set<String> SHARED = Set.of("crd", "ui");
+
+  /** The application packages, besides the ports, whose use cases an adapter may call. */
   private static final Map<String, Set<String>> ENTRANCES =
       Map.of(
-          "webhook", Set.of("admission"), "simulation", Set.of("reconcile", "survey", "template"));
+          "cli", Set.of("plan", "request", "retry"),
+          "ui", Set.of("admission"),
+          "webhook", Set.of("admission"),
+          "simulation", Set.of("reconcile", "survey", "template"));
 
-  /**
-   * The simulator's machinery is a library for the tests of other modules, in packages of its own.
-   */
-  private static final String LIBRARY = "simulation.";
+  /** The types, besides its Guice module, that code outside an adapter may use. */
+  private static final Map<String, Set<String>> ENTRY_TYPES =
+      Map.of(
+          "cli",
+              Set.of(
+                  "ClusterConnector",
+                  "ClusterTool",
+                  "Commands",
+                  "Installer",
+                  "PlanSimulator",
+                  "SimulatedChange"),
+          "kubernetes",
+              Set.of(
+                  "ClusterWatch",
+                  "DirtyListener",
+                  "KubernetesSession",
+                  "KubernetesSettings",
+                  "LeaseCampaign",
+                  "RequestTally",
+                  "WebhookInstaller"),
+          "observability",
+              Set.of(
+                  "ApiRequests",
+                  "HealthCheck",
+                  "PassQueue",
+                  "TelemetryEndpoint",
+                  "WatchAges",
+                  "WatchFiles"),
+          "simulation",
+              Set.of(
+                  "OperatorPorts", "OperatorProcess", "Rehearsal", "SimulateCommand", "Timeline"),
+          "statuspage", Set.of("Overview", "StatusPageServer"),
+          "webhook", Set.of("WebhookKeys", "WebhookServer", "WebhookSettings"));
 
   static ArchRule adaptersDoNotKnowEachOther(Layout layout) {
     return adapterRule(
@@ -41,7 +73,7 @@ class AdaptersTest {
         "depend on no other adapter",
         (type, target) -> {
           String other = layout.adapterOf(target);
-          return other.isEmpty() || other.equals(SHARED) || other.equals(layout.adapterOf(type));
+          return other.isEmpty() || SHARED.contains(other) || other.equals(layout.adapterOf(type));
         });
   }
 
@@ -63,24 +95,23 @@ class AdaptersTest {
         layout, "not know who wires them", (_, target) -> !layout.isIn(target, layout.bootstrap()));
   }
 
-  static ArchRule onlyModulesArePublic(Layout layout) {
-    return classes()
-        .that()
-        .resideInAPackage(layout.adapters())
-        .and()
-        .resideOutsideOfPackage(layout.adapter(SHARED))
-        .and()
-        .doNotHaveSimpleName("package-info")
-        .should(
-            new ArchCondition<JavaClass>("be package-private unless a *Module") {
-              @Override
-              public void check(JavaClass type, ConditionEvents events) {
-                if (isPublicBesideAModule(type, layout)
-                    && !NotYet.PUBLIC_BESIDE_A_MODULE.contains(type.getName())) {
-                  events.add(SimpleConditionEvent.violated(type, type.getName() + " is public"));
-                }
-              }
-            });
+  static ArchRule adaptersAreUsedThroughEntryTypes(Layout layout) {
+    return rule(
+        layout.root() + "..",
+        "use only the module and the entry types of an adapter",
+        (type, target) ->
+            !needsEntryType(layout, type, target)
+                || ENTRY_TYPES
+                    .getOrDefault(layout.adapterOf(target), Set.of())
+                    .contains(Bytecode.outermost(target).getSimpleName()));
+  }
+
+  private static boolean needsEntryType(Layout layout, JavaClass type, JavaClass target) {
+    String adapter = layout.adapterOf(target);
+    return !adapter.isEmpty()
+        && !SHARED.contains(adapter)
+        && !adapter.equals(layout.adapterOf(type))
+        && !isModule(target);
   }
 
   static ArchRule onlyBootstrapSeesSeveralAdapters(Layout layout) {
@@ -88,7 +119,7 @@ class AdaptersTest {
         .that()
         .resideOutsideOfPackage(layout.bootstrap())
         .should(
-            new ArchCondition<JavaClass>("see at most one adapter besides the wire types") {
+            new ArchCondition<JavaClass>("see at most one adapter besides the shared libraries") {
               @Override
               public void check(JavaClass type, ConditionEvents events) {
                 Set<String> seen = new TreeSet<>();
@@ -97,7 +128,7 @@ class AdaptersTest {
                 }
                 seen.add(layout.adapterOf(type));
                 seen.remove("");
-                seen.remove(SHARED);
+                seen.removeAll(SHARED);
                 if (seen.size() > 1) {
                   events.add(SimpleConditionEvent.violated(type, type.getName() + " sees " + seen));
                 }
@@ -110,9 +141,13 @@ class AdaptersTest {
   }
 
   private static ArchRule adapterRule(Layout layout, String text, Permission permission) {
+    return rule(layout.adapters(), text, permission);
+  }
+
+  private static ArchRule rule(String packages, String text, Permission permission) {
     return classes()
         .that()
-        .resideInAPackage(layout.adapters())
+        .resideInAPackage(packages)
         .should(
             new ArchCondition<JavaClass>(text) {
               @Override
@@ -130,15 +165,6 @@ class AdaptersTest {
             });
   }
 
-  private static boolean isPublicBesideAModule(JavaClass type, Layout layout) {
-    String adapter = layout.adapterOf(type);
-    return isPublicTopLevel(type)
-        && !adapter.isEmpty()
-        && !adapter.equals(SHARED)
-        && !isModule(type)
-        && !type.getPackageName().startsWith(layout.root() + ".adapters." + LIBRARY);
-  }
-
   private static boolean isPublicTopLevel(JavaClass type) {
     return type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC);
   }
@@ -148,7 +174,7 @@ class AdaptersTest {
   }
 
   @Test
-  void adaptersNeverDependOnEachOtherExceptOnTheWireTypes() {
+  void adaptersNeverDependOnEachOtherExceptOnSharedLibraries() {
     Proof rule = Proof.of(AdaptersTest::adaptersDoNotKnowEachOther);
     rule.holds();
     rule.isBrokenBy("adapters", "adapters.webhook.KnowsAnotherAdapter");
@@ -172,25 +198,47 @@ class AdaptersTest {
   }
 
   @Test
-  void nothingOfAnAdapterIsPublicButItsModule() {
-    Proof rule = Proof.of(AdaptersTest::onlyModulesArePublic);
+  void onlyModulesAndEntryTypesAreUsedFromOutside() {
+    Proof rule = Proof.of(AdaptersTest::adaptersAreUsedThroughEntryTypes);
     rule.holds();
-    rule.isBrokenBy("adapters", "adapters.webhook.PublicWriter");
+    rule.isBrokenBy("adapters", "bootstrap.UsesInternalType");
     rule.failsOnNothing();
   }
 
   @Test
-  void whatIsListedAsPublicBesideAModuleIsStillPublic() {
-    Set<String> found =
+  void everyDeclaredEntryTypeIsUsed() {
+    Layout layout = Layout.PRODUCTION;
+    Map<String, Set<String>> used =
         Bytecode.production().stream()
-            .filter(type -> isPublicBesideAModule(type, Layout.PRODUCTION))
-            .map(JavaClass::getName)
-            .collect(Collectors.toSet());
-    assertThat(found).as(NotYet.TAKE_OFF).isEqualTo(NotYet.PUBLIC_BESIDE_A_MODULE);
+            .flatMap(
+                type ->
+                    type.getDirectDependenciesFromSelf().stream()
+                        .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                        .filter(target -> needsEntryType(layout, type, target)))
+            .collect(
+                Collectors.groupingBy(
+                    layout::adapterOf,
+                    Collectors.mapping(
+                        target -> Bytecode.outermost(target).getSimpleName(), Collectors.toSet())));
+    assertThat(used).isEqualTo(ENTRY_TYPES);
   }
 
   @Test
-  void everyAdapterButTheWireTypesHasOnePublicModule() {
+  void testKitIsOnlyATestDependency() {
+    Pattern outsideTests =
+        Pattern.compile(
+            "acko-adapter-testkit(?:(?!<scope>test</scope>).)*?</dependency>", Pattern.DOTALL);
+    for (BuildModule module : BuildModule.values()) {
+      assertThat(BuildModule.read(module.pom()))
+          .as(module.name())
+          .doesNotContainPattern(outsideTests);
+    }
+    assertThat("<artifactId>acko-adapter-testkit</artifactId></dependency>")
+        .containsPattern(outsideTests);
+  }
+
+  @Test
+  void everyAdapterHasOneGuiceModule() {
     assertThat(adaptersWithoutOneModule(Layout.PRODUCTION, Bytecode.production())).isEmpty();
     assertThat(adaptersWithoutOneModule(Layout.planted("adapters"), Bytecode.planted("adapters")))
         .contains("kubernetes", "observability")
@@ -212,7 +260,7 @@ class AdaptersTest {
             .collect(Collectors.groupingBy(layout::adapterOf, Collectors.counting()));
     return BuildModule.adapters().stream()
         .map(BuildModule::adapter)
-        .filter(adapter -> !adapter.equals(SHARED))
+        .filter(adapter -> !SHARED.contains(adapter))
         .filter(adapter -> modules.getOrDefault(adapter, 0L) != 1)
         .collect(Collectors.toSet());
   }

@@ -31,6 +31,9 @@ enum BuildModule {
   /** The top of the repository: the first directory upwards that has a domain and adapters. */
   static final Path ROOT = root();
 
+  /** The test kit is not production code, so the rules do not apply to it. */
+  static final Path TEST_KIT = ROOT.resolve("adapters/testkit");
+
   private final String path;
 
   BuildModule(String path) {

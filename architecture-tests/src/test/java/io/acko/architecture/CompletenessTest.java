@@ -83,6 +83,7 @@ class CompletenessTest {
       List<Path> modules =
           poms.filter(pom -> !BuildModule.read(pom).contains("<packaging>pom</packaging>"))
               .filter(pom -> !pom.getParent().endsWith("architecture-tests"))
+              .filter(pom -> !pom.startsWith(BuildModule.TEST_KIT))
               .sorted()
               .toList();
       assertThat(modules)

@@ -14,7 +14,7 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Rule 8: Guice is known in bootstrap and in modules; the injector in Main alone. */
+/** Only bootstrap and Guice modules use Guice, and only one class creates injectors. */
 class GuiceTest {
   private static final Pattern GUICE =
       Pattern.compile("(com\\.google\\.inject|jakarta\\.inject|javax\\.inject)(\\..*)?");
@@ -31,13 +31,15 @@ class GuiceTest {
                 || Bytecode.outermost(type).getSimpleName().endsWith("Module"));
   }
 
-  static ArchRule onlyMainKnowsTheInjector(Layout layout) {
+  static ArchRule onlyOneClassUsesTheInjector(Layout layout) {
     return rule(
         layout,
-        "know the injector only in Main",
+        "know the injector only in Injectors",
         (type, target) ->
             !INJECTORS.contains(target.getName())
-                || Bytecode.outermost(type).getName().equals(layout.root() + ".bootstrap.Main"));
+                || Bytecode.outermost(type)
+                    .getName()
+                    .equals(layout.root() + ".bootstrap.wiring.Injectors"));
   }
 
   private static ArchRule rule(
@@ -68,8 +70,8 @@ class GuiceTest {
   }
 
   @Test
-  void theInjectorIsKnownInMainOnly() {
-    Proof rule = Proof.of(GuiceTest::onlyMainKnowsTheInjector);
+  void oneClassCreatesAllInjectors() {
+    Proof rule = Proof.of(GuiceTest::onlyOneClassUsesTheInjector);
     rule.holds();
     rule.isBrokenBy("guice", "bootstrap.LooksThingsUp");
     rule.failsOnNothing();
@@ -82,7 +84,7 @@ class GuiceTest {
       unused.add("Guice");
     }
     if (Bytecode.production().stream().noneMatch(GuiceTest::knowsInjector)) {
-      unused.add("injector in Main");
+      unused.add("injector");
     }
     assertThat(unused).isEmpty();
   }

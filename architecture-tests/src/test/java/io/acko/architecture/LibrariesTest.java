@@ -21,7 +21,7 @@ class LibrariesTest {
     KUBERNETES_CLIENT(
         "Kubernetes client",
         List.of("io.fabric8", "okhttp3"),
-        List.of("adapters.crd", "adapters.kubernetes", "adapters.simulation.wire")),
+        List.of("adapters.crd", "adapters.kubernetes")),
     AEROSPIKE_CLIENT("Aerospike client", List.of("com.aerospike"), List.of("adapters.aerospike")),
     HTTP_SERVER(
         "HTTP server",
@@ -32,7 +32,7 @@ class LibrariesTest {
             "io.helidon",
             "io.vertx",
             "io.netty"),
-        List.of("adapters.webhook", "adapters.observability"));
+        List.of("adapters.webhook", "adapters.observability", "adapters.statuspage"));
 
     private final String text;
     private final List<String> packages;
@@ -84,7 +84,7 @@ class LibrariesTest {
   }
 
   @Test
-  void httpServersStayInWebhookAndObservability() {
+  void onlyServingAdaptersUseAnHttpServer() {
     Proof rule = Proof.of(Library.HTTP_SERVER::staysAtHome);
     rule.holds();
     rule.isBrokenBy("libraries", "adapters.kubernetes.ServesHttp");

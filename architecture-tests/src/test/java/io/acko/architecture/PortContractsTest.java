@@ -25,7 +25,7 @@ class PortContractsTest {
   /** A class of some module's tests. */
   private record TestClass(String file, String name, String parent, boolean concrete) {
     boolean isSimulated() {
-      return file.startsWith("adapters/simulation/");
+      return file.startsWith("adapters/simulation/") || file.startsWith("adapters/testkit/");
     }
 
     boolean isReal() {

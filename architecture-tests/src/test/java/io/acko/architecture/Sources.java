@@ -51,7 +51,12 @@ record Sources(List<Source> all) {
 
   /** The test sources of every module, parsed only. */
   static Sources parsedTests() {
-    return read(files(Arrays.stream(BuildModule.values()).map(BuildModule::testSources)), false);
+    return read(
+        files(
+            Stream.concat(
+                Arrays.stream(BuildModule.values()).map(BuildModule::testSources),
+                Stream.of(BuildModule.TEST_KIT.resolve("src/test/java")))),
+        false);
   }
 
   /** The production sources of every module, with the types of all expressions. */

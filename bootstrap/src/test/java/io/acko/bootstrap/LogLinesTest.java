@@ -15,7 +15,6 @@ import io.acko.adapters.observability.HealthCheck;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.PassQueue;
 import io.acko.adapters.observability.WatchAges;
-import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.PassJournal;
 import io.acko.application.port.PassJournal.PassReport;
@@ -52,12 +51,11 @@ class LogLinesTest {
 
   private static PassJournal journal() {
     return Guice.createInjector(
-            new ObservabilityModule(0, 0, "1.0"),
+            new ObservabilityModule(0, "1.0"),
             new AbstractModule() {
               @Override
               protected void configure() {
                 bind(WatchAges.class).toInstance(TreeMap::new);
-                bind(ShownPage.class).toInstance(new ShownPage(() -> "", "", ""));
                 bind(ApiRequests.class).toInstance(_ -> {});
                 bind(Leadership.class).toInstance(() -> true);
                 bind(PassQueue.class)

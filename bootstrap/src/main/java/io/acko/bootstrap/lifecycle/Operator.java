@@ -4,6 +4,7 @@ import io.acko.adapters.kubernetes.ClusterWatch;
 import io.acko.adapters.kubernetes.KubernetesSession;
 import io.acko.adapters.kubernetes.LeaseCampaign;
 import io.acko.adapters.observability.TelemetryEndpoint;
+import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.webhook.WebhookServer;
 import io.acko.application.reconcile.ReconcileLoop;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ public final class Operator implements AutoCloseable {
   private final ClusterWatch watch;
   private final LeaseCampaign campaign;
   private final TelemetryEndpoint endpoint;
+  private final StatusPageServer statusPage;
   private final WebhookServer webhook;
   private final KubernetesSession session;
 
@@ -33,6 +35,7 @@ public final class Operator implements AutoCloseable {
       ClusterWatch watch,
       LeaseCampaign campaign,
       TelemetryEndpoint endpoint,
+      StatusPageServer statusPage,
       WebhookServer webhook,
       KubernetesSession session) {
     this.loop = loop;
@@ -41,6 +44,7 @@ public final class Operator implements AutoCloseable {
     this.watch = watch;
     this.campaign = campaign;
     this.endpoint = endpoint;
+    this.statusPage = statusPage;
     this.webhook = webhook;
     this.session = session;
   }
@@ -61,6 +65,7 @@ public final class Operator implements AutoCloseable {
    */
   public void start(Runnable lost) {
     endpoint.start();
+    statusPage.start();
     watch.start(intake);
     webhook.start();
     campaign.begin(() -> Thread.ofVirtual().name("lead").start(this::leadOnceListed), lost);
@@ -88,6 +93,7 @@ public final class Operator implements AutoCloseable {
     watch.close();
     campaign.close();
     endpoint.close();
+    statusPage.close();
     session.close();
   }
 }

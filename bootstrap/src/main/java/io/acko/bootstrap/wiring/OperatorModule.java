@@ -16,38 +16,31 @@ import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.PassQueue;
 import io.acko.adapters.observability.TelemetryEndpoint;
 import io.acko.adapters.observability.WatchAges;
-import io.acko.adapters.statuspage.http.ShownPage;
+import io.acko.adapters.statuspage.StatusPageModule;
+import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.statuspage.page.Overview;
-import io.acko.adapters.statuspage.page.OverviewPage;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookServer;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.application.admission.AdmitResource;
 import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
 import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NoticeBoard;
 import io.acko.application.port.PassJournal;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.application.port.Timekeeper;
 import io.acko.application.reconcile.QueueState;
 import io.acko.application.reconcile.ReconcileCluster;
 import io.acko.application.reconcile.ReconcileLoop;
-import io.acko.application.shard.ShardedClusters;
-import io.acko.application.survey.SurveyedClusters;
-import io.acko.application.template.TemplatedClusters;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.lifecycle.LeaderIntake;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
 import io.acko.bootstrap.lifecycle.VirtualThreadExecution;
+import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The operator against a real API server and real database servers. */
 public final class OperatorModule extends AbstractModule {
@@ -70,9 +63,11 @@ public final class OperatorModule extends AbstractModule {
 
   @Override
   protected void configure() {
+    install(new CoreModule(new Reconciliation(VERSION, settings.breaker(), settings.delays())));
     install(new KubernetesModule());
     install(new AerospikeModule());
-    install(new ObservabilityModule(settings.telemetryPort(), settings.statusPagePort(), VERSION));
+    install(new ObservabilityModule(settings.telemetryPort(), VERSION));
+    install(new StatusPageModule(settings.statusPagePort()));
     install(new WebhookModule(webhook()));
     bind(Timekeeper.class).toInstance(time);
     bind(KubernetesSettings.class).toInstance(kubernetes());
@@ -120,46 +115,14 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  Reconciliation reconciliation() {
-    return new Reconciliation(VERSION, settings.breaker(), settings.delays());
-  }
-
-  @Provides
-  @Singleton
   VirtualThreadExecution execution() {
     return new VirtualThreadExecution(time, settings.passTimeout(), settings.drainTime());
   }
 
   @Provides
   @Singleton
-  static ReconcileCluster reconcileCluster(
-      Reconciliation reconciliation,
-      ClusterObserver observer,
-      ClusterWatch watch,
-      LatestVersions latest,
-      Surveyor surveyor,
-      TemplateCatalog templates,
-      NodeProbe probe,
-      NodeControl control,
-      ClusterWriter writer,
-      StatusWriter statusWriter,
-      NoticeBoard notices,
-      Leadership leadership,
-      Timekeeper time) {
-    return new ReconcileCluster(
-        reconciliation,
-        new SurveyedClusters(
-            new TemplatedClusters(
-                new ShardedClusters(observer, watch::isSelected), templates, time),
-            surveyor),
-        latest,
-        probe,
-        control,
-        writer,
-        statusWriter,
-        notices,
-        leadership,
-        time);
+  static Predicate<ClusterKey> shard(ClusterWatch watch) {
+    return watch::isSelected;
   }
 
   @Provides
@@ -187,14 +150,9 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ShownPage statusPage(ClusterWatch watch, Leadership leadership, Timekeeper time) {
-    return new ShownPage(
-        () ->
-            OverviewPage.render(
-                new Overview(
-                    watch.clusters(), leadership.holds(), watch.following(), VERSION, time.now())),
-        OverviewPage.STYLE,
-        OverviewPage.SCRIPT);
+  static Supplier<Overview> overview(ClusterWatch watch, Leadership leadership, Timekeeper time) {
+    return () ->
+        new Overview(watch.clusters(), leadership.holds(), watch.following(), VERSION, time.now());
   }
 
   @Provides
@@ -228,8 +186,10 @@ public final class OperatorModule extends AbstractModule {
       ClusterWatch watch,
       LeaseCampaign campaign,
       TelemetryEndpoint endpoint,
+      StatusPageServer statusPage,
       WebhookServer webhook,
       KubernetesSession session) {
-    return new Operator(loop, execution, intake, watch, campaign, endpoint, webhook, session);
+    return new Operator(
+        loop, execution, intake, watch, campaign, endpoint, statusPage, webhook, session);
   }
 }

@@ -32,7 +32,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
       ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> before) {
     this.key = key;
     this.before = before;
-    rehearsal = new Rehearsal(key, SEED);
+    rehearsal = new Rehearsal(key, SEED, SimulatorModule::wire);
     templates.forEach(rehearsal::template);
     before.ifPresent(spec -> rehearsal.create(document(spec)));
     trouble =

@@ -72,7 +72,8 @@ class ImageIT {
             .matches(
                 "opt/|opt/acko/((libs|classpath)/([^/]+\\.jar)?"
                     + "|jvm.options|acko-sbom.json|LICENSE|jib-(classpath|main-class)-file)?")
-            .doesNotMatch(".*(junit|assertj|testcontainers|awaitility).*");
+            .doesNotMatch(
+                ".*(simulation|testkit|-tests|junit|assertj|testcontainers|awaitility).*");
         assertThat(entry.getLongUserId() + entry.getLongGroupId()).as(entry.getName()).isZero();
         assertThat(entry.getMode() & WRITABLE_BY_OTHERS).as(entry.getName()).isZero();
         if (entry.isFile()) {
@@ -92,7 +93,9 @@ class ImageIT {
     Shell.Result told = container.run("--version");
     assertThat(told.code()).as(told.out()).isZero();
     assertThat(told.out()).startsWith("acko 0.");
-    Shell.Result played = container.run("simulate");
-    assertThat(played.code()).as(played.out()).isZero();
+    Shell.Result manifests = container.run("webhook");
+    assertThat(manifests.code()).as(manifests.out()).isZero();
+    Shell.Result simulation = container.run("simulate");
+    assertThat(simulation.code()).as(simulation.out()).isEqualTo(3);
   }
 }

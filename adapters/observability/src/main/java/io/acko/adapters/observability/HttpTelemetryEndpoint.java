@@ -2,12 +2,9 @@ package io.acko.adapters.observability;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.acko.adapters.statuspage.http.PageHandler;
-import io.acko.adapters.statuspage.http.ShownPage;
 import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -16,36 +13,27 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoint, and the page for people on a port that only this machine reaches. */
+/** Serves the metrics and the health probes. */
 public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   private static final int FINE = 200;
   private static final int UNAVAILABLE = 503;
   private static final int NOT_FOUND = 404;
 
   private final int port;
-  private final int pagePort;
   private final PrometheusRegistry registry;
   private final HealthCheck health;
-  private final ShownPage page;
   private @Nullable Listener metrics;
-  private @Nullable Listener shown;
 
-  public HttpTelemetryEndpoint(
-      int port, int pagePort, PrometheusRegistry registry, HealthCheck health, ShownPage page) {
+  public HttpTelemetryEndpoint(int port, PrometheusRegistry registry, HealthCheck health) {
     this.port = port;
-    this.pagePort = pagePort;
     this.registry = registry;
     this.health = health;
-    this.page = page;
   }
 
   @Override
   public synchronized void start() {
     if (port != 0 && metrics == null) {
       listen(port);
-    }
-    if (pagePort != 0 && shown == null) {
-      show(pagePort);
     }
   }
 
@@ -65,16 +53,6 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
                 exchange -> answer(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
   }
 
-  /** Shows the page on a port of this machine alone; 0 lets the system choose one, for tests. */
-  public synchronized int show(int where) {
-    Listener begun =
-        Listener.on(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), where),
-            Map.of("/", new PageHandler(page)));
-    shown = begun;
-    return begun.port();
-  }
-
   @Override
   public synchronized OptionalInt port() {
     return metrics == null ? OptionalInt.empty() : OptionalInt.of(metrics.port());
@@ -85,10 +63,6 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
     if (metrics != null) {
       metrics.close();
       metrics = null;
-    }
-    if (shown != null) {
-      shown.close();
-      shown = null;
     }
   }
 

@@ -3,7 +3,6 @@ package io.acko.adapters.observability;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.CertificateJournal;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.PassJournal;
@@ -13,22 +12,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Binds the journals and the endpoint; needs a {@link HealthCheck}, {@link ShownPage}, {@link
- * WatchAges}, {@link ApiRequests}, {@link PassQueue} and {@link Leadership} from elsewhere.
+ * Binds the journals and the endpoint; needs a {@link HealthCheck}, {@link WatchAges}, {@link
+ * ApiRequests}, {@link PassQueue} and {@link Leadership} from elsewhere.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;
-  private final int pagePort;
   private final String version;
 
   /**
    * @param port where metrics and health are served; 0 for nowhere
-   * @param pagePort where the page for people is shown, to this machine alone; 0 for nowhere
    * @param version the operator's
    */
-  public ObservabilityModule(int port, int pagePort, String version) {
+  public ObservabilityModule(int port, String version) {
     this.port = port;
-    this.pagePort = pagePort;
     this.version = version;
   }
 
@@ -61,7 +57,6 @@ public final class ObservabilityModule extends AbstractModule {
   TelemetryEndpoint endpoint(
       PrometheusRegistry registry,
       HealthCheck health,
-      ShownPage page,
       WatchAges watches,
       ApiRequests requests,
       PassQueue queue,
@@ -69,6 +64,6 @@ public final class ObservabilityModule extends AbstractModule {
     ProcessGauges.register(registry, queue, leadership, version);
     WatchGauges.register(registry, watches);
     RequestCounters.register(registry, requests);
-    return new HttpTelemetryEndpoint(port, pagePort, registry, health, page);
+    return new HttpTelemetryEndpoint(port, registry, health);
   }
 }

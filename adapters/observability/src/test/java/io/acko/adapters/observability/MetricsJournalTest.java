@@ -2,7 +2,6 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.port.PassJournal.PassReport.StepRun;
 import io.acko.domain.Clusters;
@@ -41,7 +40,6 @@ class MetricsJournalTest {
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
           0,
-          0,
           registry,
           new HealthCheck() {
             @Override
@@ -53,8 +51,7 @@ class MetricsJournalTest {
             public Optional<String> unreadiness() {
               return Optional.of("not yet");
             }
-          },
-          new ShownPage(() -> "", "", ""));
+          });
 
   @BeforeEach
   void begin() {

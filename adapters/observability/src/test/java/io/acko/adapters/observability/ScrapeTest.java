@@ -2,7 +2,6 @@ package io.acko.adapters.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -34,7 +33,6 @@ class ScrapeTest {
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
           0,
-          0,
           registry,
           new HealthCheck() {
             @Override
@@ -46,8 +44,7 @@ class ScrapeTest {
             public Optional<String> unreadiness() {
               return Optional.of("the caches are empty");
             }
-          },
-          new ShownPage(() -> "", "", ""));
+          });
 
   @BeforeEach
   void listen() {

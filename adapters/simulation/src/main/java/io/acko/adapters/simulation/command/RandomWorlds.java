@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.campaign.FailureReport;
 import io.acko.adapters.simulation.campaign.Summary;
 import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.chart.SeedReplay;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.Counterfactual;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.shrink.ScenarioSource;
@@ -28,6 +29,7 @@ final class RandomWorlds {
   private final PrintWriter out;
   private final PrintWriter err;
   private final ToIntFunction<Performance> stage;
+  private final OperatorWiring wiring;
   private Duration lastTold = Duration.ZERO;
 
   /**
@@ -35,10 +37,12 @@ final class RandomWorlds {
    *
    * @param stage shows one performance, and says what to exit with
    */
-  RandomWorlds(PrintWriter out, PrintWriter err, ToIntFunction<Performance> stage) {
+  RandomWorlds(
+      PrintWriter out, PrintWriter err, ToIntFunction<Performance> stage, OperatorWiring wiring) {
     this.out = out;
     this.err = err;
     this.stage = stage;
+    this.wiring = wiring;
   }
 
   /** Shows a run, and what in it was left to chance. */
@@ -59,11 +63,12 @@ final class RandomWorlds {
 
   /** Plays a range of seeds on all cores, and reports the first that fail. */
   int many(RandomWorld world, long from, long count) {
-    Summary summary = new Campaign(world::scenario, this::tell).play(from, count);
+    Summary summary =
+        new Campaign(seed -> world.scenario(seed).wiredBy(wiring), this::tell).play(from, count);
     String report =
         FailureReport.of(
             summary,
-            failed -> Scenario.of(failed.profile(), failed.seed()),
+            failed -> Scenario.of(failed.profile(), failed.seed()).wiredBy(wiring),
             new Shrinker(Shrinker.MOST_RUNS, this::tell),
             LocalDate.now(ZoneId.systemDefault()));
     out.print(report);

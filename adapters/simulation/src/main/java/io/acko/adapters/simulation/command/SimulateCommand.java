@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.chart.Performance;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
@@ -57,6 +58,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private final Map<String, String> environment;
   private final InputStream input;
+  private final OperatorWiring wiring;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -105,9 +107,11 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Make a failing seed of a --world as small as it can be.")
   private boolean shrink = false;
 
-  public SimulateCommand(Map<String, String> environment, InputStream input) {
+  public SimulateCommand(
+      Map<String, String> environment, InputStream input, OperatorWiring wiring) {
     this.environment = Map.copyOf(environment);
     this.input = input;
+    this.wiring = wiring;
   }
 
   @Override
@@ -122,15 +126,17 @@ public final class SimulateCommand implements Callable<Integer> {
     if (file.isPresent()) {
       Script script = ScriptFile.read(file.get(), input);
       String title = file.get().equals("-") ? "a rehearsal" : file.get();
-      return seeded(seed.orElse(script.seed()), at -> Player.play(script.withSeed(at), title));
+      return seeded(
+          seed.orElse(script.seed()), at -> Player.play(script.withSeed(at), title, wiring));
     }
     if (world.isPresent()) {
       RandomWorlds worlds =
-          new RandomWorlds(spec.commandLine().getOut(), spec.commandLine().getErr(), this::one);
+          new RandomWorlds(
+              spec.commandLine().getOut(), spec.commandLine().getErr(), this::one, wiring);
       if (seeds > 0) {
         return worlds.many(world.get(), from.or(() -> seed).orElse(1L), seeds);
       }
-      Supplier<Scenario> scenario = () -> world.get().scenario(seed.orElse(1L));
+      Supplier<Scenario> scenario = () -> world.get().scenario(seed.orElse(1L)).wiredBy(wiring);
       return shrink ? worlds.shrunk(scenario) : worlds.one(scenario.get());
     }
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::story) : story();
@@ -173,7 +179,7 @@ public final class SimulateCommand implements Callable<Integer> {
     long number = seed.orElse(1L);
     Performance run;
     try {
-      run = new Story(number).run();
+      run = new Story(number, wiring).run();
     } catch (IllegalStateException broken) {
       return failed("The story of seed " + number + " went wrong: " + broken.getMessage());
     }
@@ -196,7 +202,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private Optional<String> story(long number) {
     try {
-      return new Story(number).run().equals(new Story(number).run())
+      return new Story(number, wiring).run().equals(new Story(number, wiring).run())
           ? Optional.empty()
           : Optional.of("two runs differ");
     } catch (IllegalStateException broken) {

@@ -11,8 +11,6 @@ import io.acko.application.reconcile.PassEnd;
 import io.acko.application.reconcile.ReconcileCluster;
 import io.acko.application.reconcile.ReconcileLoop;
 import io.acko.application.reconcile.ReconcileRun;
-import io.acko.application.survey.SurveyedClusters;
-import io.acko.application.template.TemplatedClusters;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.reconciliation.Reconciliation;
 import java.time.Duration;
@@ -43,25 +41,20 @@ final class OperatorLife implements Execution, PassJournal {
   private boolean overtaken;
   private long wakes;
 
-  OperatorLife(SimulatedOperator operator, Reconciliation reconciliation) {
+  OperatorLife(SimulatedOperator operator, Reconciliation reconciliation, OperatorWiring wiring) {
     this.operator = operator;
     this.world = operator.world();
     this.chance = world.seed().stream("latency" + operator.kubernetes().front().calls());
     this.process = operator.connect(this::changed);
     this.reconcile =
-        new ReconcileCluster(
+        wiring.wire(
             reconciliation,
-            new SurveyedClusters(
-                new TemplatedClusters(process.observer(), process.templates(), operator.clock()),
-                process.surveyor()),
-            process.latest(),
-            operator.probe(),
-            operator.fabric().nodes(),
-            process.writer(),
-            process.statusWriter(),
-            process.notices(),
-            operator.leadership(),
-            operator.clock());
+            new OperatorPorts(
+                process,
+                operator.probe(),
+                operator.fabric().nodes(),
+                operator.leadership(),
+                operator.clock()));
     this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this);
   }
 

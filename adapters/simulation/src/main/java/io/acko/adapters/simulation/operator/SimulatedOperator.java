@@ -30,6 +30,7 @@ public final class SimulatedOperator {
   private Sabotage sabotage = Sabotage.NONE;
   private Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::atThePorts;
+  private OperatorWiring wiring = OperatorWiring.DIRECT;
   private NodeProbe probe;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
@@ -84,7 +85,7 @@ public final class SimulatedOperator {
     if (life.isEmpty()) {
       world.note("operator", "started", "");
       Reconciliation reconciliation = new Reconciliation(version, BreakerPolicy.DEFAULT);
-      life = Optional.of(new OperatorLife(this, reconciliation));
+      life = Optional.of(new OperatorLife(this, reconciliation, wiring));
     }
   }
 
@@ -114,6 +115,11 @@ public final class SimulatedOperator {
   /** From now on processes ask this of the servers, instead of the simulated ones themselves. */
   public void probeBy(NodeProbe own) {
     probe = own;
+  }
+
+  /** Sets how the processes that start from now on are wired. */
+  public void wireBy(OperatorWiring replacement) {
+    wiring = replacement;
   }
 
   NodeProbe probe() {

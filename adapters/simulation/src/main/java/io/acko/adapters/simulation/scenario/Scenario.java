@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.decision.Decisions;
 import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.server.MeshSettings;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param sabotage a fault planted into the operator
  * @param servers what kind of servers there are
  * @param disturbance something odd to be done to the finished set-up
+ * @param wiring how the operator is connected to the simulated adapters
  */
 public record Scenario(
     long seed,
@@ -27,7 +29,8 @@ public record Scenario(
     long unheard,
     Sabotage sabotage,
     MeshSettings servers,
-    Disturbance disturbance) {
+    Disturbance disturbance,
+    OperatorWiring wiring) {
 
   private Scenario(long seed, Profile profile, Optional<CrashPlan> crashes) {
     this(
@@ -38,7 +41,8 @@ public record Scenario(
         0,
         Sabotage.NONE,
         MeshSettings.fast(),
-        Disturbance.NONE);
+        Disturbance.NONE,
+        OperatorWiring.DIRECT);
   }
 
   /** Everything by chance, as most runs are. */
@@ -115,28 +119,44 @@ public record Scenario(
   /** The same, but with this list for chance. */
   public Scenario deciding(Decisions list) {
     return new Scenario(
-        seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance);
+        seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance, wiring);
   }
 
   public Scenario withCrash(CrashPlan plan) {
     return new Scenario(
-        seed, profile, decisions, Optional.of(plan), unheard, sabotage, servers, disturbance);
+        seed,
+        profile,
+        decisions,
+        Optional.of(plan),
+        unheard,
+        sabotage,
+        servers,
+        disturbance,
+        wiring);
   }
 
   public Scenario withUnheard(long write) {
-    return new Scenario(seed, profile, decisions, crashes, write, sabotage, servers, disturbance);
+    return new Scenario(
+        seed, profile, decisions, crashes, write, sabotage, servers, disturbance, wiring);
   }
 
   public Scenario withServers(MeshSettings kind) {
-    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, kind, disturbance);
+    return new Scenario(
+        seed, profile, decisions, crashes, unheard, sabotage, kind, disturbance, wiring);
   }
 
   public Scenario with(Sabotage planted) {
-    return new Scenario(seed, profile, decisions, crashes, unheard, planted, servers, disturbance);
+    return new Scenario(
+        seed, profile, decisions, crashes, unheard, planted, servers, disturbance, wiring);
   }
 
   public Scenario with(Disturbance odd) {
-    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, servers, odd);
+    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, servers, odd, wiring);
+  }
+
+  public Scenario wiredBy(OperatorWiring other) {
+    return new Scenario(
+        seed, profile, decisions, crashes, unheard, sabotage, servers, disturbance, other);
   }
 
   /** How much goes wrong. */

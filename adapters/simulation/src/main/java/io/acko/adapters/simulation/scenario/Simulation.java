@@ -48,6 +48,7 @@ public final class Simulation implements OperatorWatch {
     stage.operator().watch(tally);
     stage.kubernetes().store().listen(tally);
     stage.kubernetes().front().observe(tally);
+    stage.operator().wireBy(scenario.wiring());
     stage.operator().sabotage(scenario.sabotage());
     scenario.crashes().ifPresent(stage.operator()::crashBy);
     if (scenario.unheard() > 0) {

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.chart.Problem;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.oracle.Findings;
 import io.acko.adapters.simulation.oracle.NoPanic;
 import io.acko.adapters.simulation.scenario.Load;
@@ -71,7 +72,14 @@ public final class Player {
    * @param title what it is called
    */
   public static Performance play(Script script, String title) {
-    return new Player(script).play(title);
+    return play(script, title, OperatorWiring.DIRECT);
+  }
+
+  /** Like {@link #play(Script, String)}, with another wiring of the operator. */
+  public static Performance play(Script script, String title, OperatorWiring wiring) {
+    Player player = new Player(script);
+    player.stage.operator().wireBy(wiring);
+    return player.play(title);
   }
 
   private Performance play(String title) {

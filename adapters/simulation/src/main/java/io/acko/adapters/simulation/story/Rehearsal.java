@@ -12,6 +12,7 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.Lease;
 import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.world.Seed;
 import io.acko.adapters.simulation.world.World;
@@ -45,6 +46,10 @@ public final class Rehearsal {
 
   /** A world with an operator and nothing else in it. */
   public Rehearsal(ClusterKey cluster, long seed) {
+    this(cluster, seed, OperatorWiring.DIRECT);
+  }
+
+  public Rehearsal(ClusterKey cluster, long seed, OperatorWiring wiring) {
     this.cluster = cluster;
     world = new World(new Seed(seed));
     kubernetes = new SimulatedKubernetes(world);
@@ -54,6 +59,7 @@ public final class Rehearsal {
     kubernetes.store().listen(recorder);
     operator = new SimulatedOperator(world, kubernetes, fabric);
     operator.watch(recorder);
+    operator.wireBy(wiring);
     operator.start();
   }
 

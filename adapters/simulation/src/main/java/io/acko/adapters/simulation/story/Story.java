@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.Stage;
 import io.acko.adapters.simulation.server.MeshSettings;
@@ -46,10 +47,15 @@ public final class Story {
 
   /** A story whose delays follow from a seed. */
   public Story(long seed) {
+    this(seed, OperatorWiring.DIRECT);
+  }
+
+  public Story(long seed, OperatorWiring wiring) {
     Stage stage = new Stage(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
     world = stage.world();
     kubernetes = stage.kubernetes();
     operator = stage.operator();
+    operator.wireBy(wiring);
     recorder = new ChartRecorder(stage, CLUSTER);
     kubernetes.front().add(this::refusal);
   }

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.chart.Performance;
+import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.application.reconcile.Answer;
@@ -43,7 +44,8 @@ class RandomWorldsTest {
             performance -> {
               shown.add(performance);
               return performance.holds() ? 0 : 1;
-            });
+            },
+            OperatorWiring.DIRECT);
 
     int code = worlds.shrunk(() -> Scenario.of(NOISY).with(FAULT));
 

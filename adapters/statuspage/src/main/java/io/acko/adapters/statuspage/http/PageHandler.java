@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * may still make their browser ask it, under a name of its own that leads here; so only names of
  * this machine are answered.
  */
-public final class PageHandler implements HttpHandler {
+final class PageHandler implements HttpHandler {
   private static final int FINE = 200;
   private static final int NOT_FOUND = 404;
   private static final int NOT_ALLOWED = 405;
@@ -31,7 +31,7 @@ public final class PageHandler implements HttpHandler {
   private final ShownPage page;
   private final String policy;
 
-  public PageHandler(ShownPage page) {
+  PageHandler(ShownPage page) {
     this.page = page;
     policy =
         "default-src 'none'; style-src "

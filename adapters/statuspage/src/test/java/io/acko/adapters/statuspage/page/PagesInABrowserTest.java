@@ -3,20 +3,13 @@ package io.acko.adapters.statuspage.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.inject.AbstractModule;
-import com.google.inject.Guice;
-import io.acko.adapters.observability.ApiRequests;
 import io.acko.adapters.observability.HealthCheck;
-import io.acko.adapters.observability.ObservabilityModule;
-import io.acko.adapters.observability.PassQueue;
-import io.acko.adapters.observability.TelemetryEndpoint;
-import io.acko.adapters.observability.WatchAges;
 import io.acko.adapters.simulation.chart.SeedReplay;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.story.Story;
 import io.acko.adapters.statuspage.http.ShownPage;
-import io.acko.application.port.Leadership;
+import io.acko.adapters.statuspage.http.StatusPageServer;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -25,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,7 +67,7 @@ class PagesInABrowserTest {
 
   @TempDir private Path folder;
   private volatile String shown = board;
-  private TelemetryEndpoint endpoint;
+  private StatusPageServer endpoint;
   private URI page;
 
   @BeforeAll
@@ -187,25 +179,9 @@ class PagesInABrowserTest {
     assertThat(browser.run("return document.querySelectorAll('article').length")).isEqualTo("5");
   }
 
-  private TelemetryEndpoint endpoint(int port) {
-    return Guice.createInjector(
-            new ObservabilityModule(0, port, "1.0"),
-            new AbstractModule() {
-              @Override
-              protected void configure() {
-                bind(ShownPage.class)
-                    .toInstance(
-                        new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
-                bind(WatchAges.class).toInstance(TreeMap::new);
-                bind(ApiRequests.class).toInstance(_ -> {});
-                bind(Leadership.class).toInstance(() -> true);
-                bind(PassQueue.class)
-                    .toInstance(
-                        () -> new PassQueue.Standing(0, 0, 0, Duration.ZERO, Duration.ZERO));
-                bind(HealthCheck.class).toInstance(new Well());
-              }
-            })
-        .getInstance(TelemetryEndpoint.class);
+  private StatusPageServer endpoint(int port) {
+    return new StatusPageServer(
+        port, new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
   }
 
   private static final class Well implements HealthCheck {

@@ -24,7 +24,7 @@ public final class AskedVerbs {
 
   /** Notes each verb once, as {@code patch apps/statefulsets}. */
   static void note(Path auditLog) {
-    if (!Files.isDirectory(FOLDER.getParent())) {
+    if (!Files.isDirectory(Path.of("target"))) {
       return;
     }
     try (Stream<String> lines = Files.lines(auditLog, StandardCharsets.ISO_8859_1)) {

@@ -3,15 +3,11 @@ package io.acko.adapters.statuspage.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.acko.adapters.observability.HealthCheck;
-import io.acko.adapters.observability.HttpTelemetryEndpoint;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,45 +15,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets the page for people, and what a browser may do with it. */
-class ShownPageTest {
-  private static final HealthCheck WELL =
-      new HealthCheck() {
-        @Override
-        public Optional<String> illness() {
-          return Optional.empty();
-        }
-
-        @Override
-        public Optional<String> unreadiness() {
-          return Optional.empty();
-        }
-      };
-
+class StatusPageServerTest {
   private final AtomicInteger made = new AtomicInteger();
-  private final HttpTelemetryEndpoint endpoint =
-      new HttpTelemetryEndpoint(
-          0,
-          0,
-          new PrometheusRegistry(),
-          WELL,
-          new ShownPage(() -> "<p>page " + made.incrementAndGet() + "</p>", "p{}", ""));
+  private final StatusPageServer server =
+      new StatusPageServer(
+          0, new ShownPage(() -> "<p>page " + made.incrementAndGet() + "</p>", "p{}", ""));
 
   @AfterEach
   void close() {
-    endpoint.close();
+    server.close();
   }
 
   @Test
   void isOffUnlessAPortIsGiven() {
-    endpoint.start();
+    server.start();
 
-    assertThat(endpoint.port()).isEmpty();
+    assertThat(server.isListening()).isFalse();
     assertThat(made).hasValue(0);
   }
 
   @Test
   void isMadeOnlyWhenSomebodyLooks() throws IOException {
-    int port = endpoint.show(0);
+    int port = server.listen(0);
     assertThat(made).hasValue(0);
 
     assertThat(ask(port, "GET", "/", "localhost:" + port)).endsWith("<p>page 1</p>");
@@ -67,7 +46,7 @@ class ShownPageTest {
 
   @Test
   void letsABrowserDoNothingButShowIt() throws IOException {
-    int port = endpoint.show(0);
+    int port = server.listen(0);
 
     // The digests of "p{}" and of nothing, by sha256sum and base64.
     assertThat(ask(port, "GET", "/", "localhost"))
@@ -86,7 +65,7 @@ class ShownPageTest {
   @ValueSource(
       strings = {"example.org", "example.org:8090", "localhost.example.org", "10.0.0.7", ""})
   void isNotGivenToWhoAsksForAnotherMachine(String host) throws IOException {
-    int port = endpoint.show(0);
+    int port = server.listen(0);
 
     assertThat(ask(port, "GET", "/", host)).startsWith("HTTP/1.1 421").doesNotContain("<p>");
     assertThat(made).hasValue(0);
@@ -94,7 +73,7 @@ class ShownPageTest {
 
   @Test
   void canOnlyBeRead() throws IOException {
-    int port = endpoint.show(0);
+    int port = server.listen(0);
 
     assertThat(ask(port, "POST", "/", "localhost")).startsWith("HTTP/1.1 405");
     assertThat(ask(port, "GET", "/other", "localhost")).startsWith("HTTP/1.1 404");
@@ -104,7 +83,7 @@ class ShownPageTest {
   /** A port that is open to others is open at every address, also at this one. */
   @Test
   void listensAtOneLocalAddressAlone() throws IOException {
-    int port = endpoint.show(0);
+    int port = server.listen(0);
 
     try (Socket other = new Socket()) {
       assertThat(

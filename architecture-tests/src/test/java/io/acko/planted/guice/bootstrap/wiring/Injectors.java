@@ -1,10 +1,10 @@
-package io.acko.planted.guice.bootstrap;
+package io.acko.planted.guice.bootstrap.wiring;
 
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 
-final class Main {
-  private Main() {}
+final class Injectors {
+  private Injectors() {}
 
   static Injector start() {
     return Guice.createInjector();
