@@ -314,7 +314,9 @@ values:
   cluster.spec.templateRef.name: {scene: templated}
 
   template.spec.aerospikeConfig.namespaceDefaults: {to: [{replication-factor: 2, nsup-period: 240}]}
+  template.spec.aerospikeConfig.network.heartbeat.interval: {to: [200]}
   template.spec.aerospikeConfig.network.heartbeat.mode: {to: [multicast]}
+  template.spec.aerospikeConfig.network.heartbeat.timeout: {to: [12]}
   template.spec.aerospikeConfig.service: {to: [{proto-fd-max: 16000}]}
   template.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   template.spec.monitoring.enabled: {scene: templated-monitoring}
