@@ -72,7 +72,7 @@ public final class PodInputs {
           new Input(
               "addresses",
               (spec, _) -> accessTypes(spec),
-              below("aerospikeNetworkPolicy.", "accessType", "alternateAccessType")),
+              ACCESS_TYPES.stream().map("aerospikeNetworkPolicy."::concat).toList()),
           new Input(
               "addressesBy",
               (spec, _) -> addressService(spec.networking()),

@@ -1,7 +1,6 @@
 package io.acko.domain.concern.eviction;
 
 import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
@@ -10,10 +9,9 @@ import io.acko.domain.decision.Manifest;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.EvictionStance;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.live.Factors;
-import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateUse;
@@ -81,25 +79,12 @@ public final class EvictionPolicy implements Concern {
   private static Manifest open(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     int most = Factors.of(spec).evictable();
-    return wanted(
+    return PdbManifest.of(
         observed.resource(),
         spec.unavailablePods() > most ? Value.of(most) : spec.maxUnavailable());
   }
 
   private static Manifest closed(ObservedCluster observed) {
-    return wanted(observed.resource(), NONE);
-  }
-
-  private static Manifest wanted(ClusterResource resource, Value unavailable) {
-    ObjectNames names = resource.names();
-    MapValue selector =
-        MapValue.build().put("matchLabels", MapValue.ofTexts(names.selector())).build();
-    MapValue spec = MapValue.build().put(MAX, unavailable).put("selector", selector).build();
-    return Manifest.owned(
-        resource,
-        names.disruptionBudget(),
-        names.labels(),
-        MapValue.EMPTY,
-        MapValue.build().put("spec", spec).build());
+    return PdbManifest.of(observed.resource(), NONE);
   }
 }

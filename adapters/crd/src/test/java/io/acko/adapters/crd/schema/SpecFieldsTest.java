@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -63,14 +64,24 @@ class SpecFieldsTest {
   /** The template merge turns {@code spec.overrides} into other fields before the parser runs. */
   private static final List<Field> LEAVES =
       FIELDS.all().stream()
-          .filter(field -> field.path().startsWith("spec.") && FIELDS.inside(field).isEmpty())
-          .filter(field -> !field.path().startsWith("spec.overrides."))
+          .filter(field -> field.path().matches("spec\\.(?!overrides).*"))
+          .filter(field -> FIELDS.inside(field).isEmpty())
           .toList();
+
+  private static final Map<String, List<Object>> BASE_COMPONENTS =
+      components(ClusterSpec.read(BASE));
+
+  private static final Map<Field, Set<String>> CHANGED_COMPONENTS =
+      LEAVES.stream().collect(Collectors.toMap(field -> field, SpecFieldsTest::changedBy));
 
   @Test
   void everyCrdFieldIsParsedOrDeclaredToHaveNoEffect() {
     assertThat(LEAVES).hasSizeGreaterThan(100);
-    assertThat(paths(field -> field.effect() != Effect.NOTHING && changedBy(field).isEmpty()))
+    assertThat(
+            paths(
+                field ->
+                    field.effect() != Effect.NOTHING
+                        && CHANGED_COMPONENTS.getOrDefault(field, Set.of()).isEmpty()))
         .as(
             "CRD fields that are not parsed. Add each to its record in %s (PodSettings for"
                 + " podSpec), or mark it as 'nothing' in field-effects.properties",
@@ -80,11 +91,8 @@ class SpecFieldsTest {
 
   @Test
   void everyParsedValueComesFromACrdField() {
-    Set<String> constant = new TreeSet<>();
-    for (Field field : LEAVES) {
-      variants(field).forEach(spec -> constant.addAll(components(spec).keySet()));
-    }
-    LEAVES.forEach(field -> constant.removeAll(changedBy(field)));
+    Set<String> constant = new TreeSet<>(BASE_COMPONENTS.keySet());
+    CHANGED_COMPONENTS.values().forEach(constant::removeAll);
     constant.remove("Advertised.channel"); // Names the field that the value was read from.
     assertThat(constant)
         .as(
@@ -163,12 +171,12 @@ class SpecFieldsTest {
 
   /** The components of the parsed spec whose values depend on a field. */
   private static Set<String> changedBy(Field field) {
-    Map<String, List<Object>> base = components(ClusterSpec.read(BASE));
+
     Set<String> changed = new TreeSet<>();
     for (ClusterSpec spec : variants(field).toList()) {
       Map<String, List<Object>> variant = components(spec);
-      Stream.concat(base.keySet().stream(), variant.keySet().stream())
-          .filter(name -> !Objects.equals(base.get(name), variant.get(name)))
+      Stream.concat(BASE_COMPONENTS.keySet().stream(), variant.keySet().stream())
+          .filter(name -> !Objects.equals(BASE_COMPONENTS.get(name), variant.get(name)))
           .forEach(changed::add);
     }
     return changed;
