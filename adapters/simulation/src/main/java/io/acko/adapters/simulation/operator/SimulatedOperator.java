@@ -28,7 +28,7 @@ public final class SimulatedOperator {
   private int sleepers;
   private CrashPlan crashes = CrashPlan.NEVER;
   private Sabotage sabotage = Sabotage.NONE;
-  private Duration downtime = Duration.ofSeconds(3);
+  private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::atThePorts;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
   private NodeProbe probe;
@@ -69,11 +69,6 @@ public final class SimulatedOperator {
   /** Plants a fault. */
   public void sabotage(Sabotage planted) {
     sabotage = planted;
-  }
-
-  /** How long it takes to be started again after a death. */
-  public void restartAfter(Duration time) {
-    downtime = time;
   }
 
   public boolean isAlive() {

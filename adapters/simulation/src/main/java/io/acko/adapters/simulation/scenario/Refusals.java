@@ -23,11 +23,6 @@ public final class Refusals implements ApiFront.FaultSource {
     left = 0;
   }
 
-  /** How many refusals are still to come. */
-  public int left() {
-    return left;
-  }
-
   @Override
   public Optional<Fault> fault(ApiFront.Verb verb, ObjectKey key) {
     if (left > 0 && key.kind().equals(kind)) {

@@ -29,11 +29,6 @@ public final class Trace {
     return hash;
   }
 
-  /** How much was noted, kept or not. */
-  public long count() {
-    return count;
-  }
-
   /** The latest entries, oldest first. */
   public List<Entry> latest() {
     List<Entry> entries = new ArrayList<>();

@@ -45,11 +45,6 @@ public record Request(
     return new Request(method, path, query, mediaType, body);
   }
 
-  /** Whether it asks to be told of changes from a version on. */
-  public boolean isWatch() {
-    return method.equals("GET") && "true".equals(query.get("watch"));
-  }
-
   Optional<String> parameter(String name) {
     return Optional.ofNullable(query.get(name)).filter(text -> !text.isEmpty());
   }

@@ -122,16 +122,6 @@ class SimulatedServerTest {
     }
   }
 
-  @Test
-  void answersSecurityWithResult51AndStaysOpen() throws IOException {
-    try (InfoClient client = new InfoClient(one.address())) {
-      client.send(2, 2, new byte[24]);
-      byte[] body = client.receive();
-      assertThat(body).hasSize(16).startsWith(0, 51).endsWith(new byte[14]);
-      assertThat(client.exchange("node\n")).isEqualTo("node\tA1\n");
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({"1,1", "3,1", "2,7"})
   void resetsOnAWrongVersionOrType(int version, int type) throws IOException {

@@ -67,12 +67,6 @@ public final class KeyValues {
     return this;
   }
 
-  /** Appends another list. */
-  public KeyValues addAll(KeyValues other) {
-    other.keys.forEach(key -> setAll(key, other.values.getOrDefault(key, List.of())));
-    return this;
-  }
-
   public boolean has(String key) {
     return values.containsKey(key);
   }

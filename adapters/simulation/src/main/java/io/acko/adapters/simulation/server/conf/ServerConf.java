@@ -57,10 +57,6 @@ public record ServerConf(ConfBlock root) {
     return new ServerConf(ConfOutline.read(text));
   }
 
-  public String clusterName() {
-    return root.block("service").value("cluster-name").orElse("null");
-  }
-
   /** The fixed node id, upper-case. */
   public Optional<String> nodeId() {
     return root.block("service")

@@ -18,15 +18,6 @@ final class Copy {
     version = next;
   }
 
-  boolean exists() {
-    return version != null;
-  }
-
-  /** A copy that holds something of its own, and was not just made to be filled. */
-  boolean hasData() {
-    return version != null && !version.evade();
-  }
-
   int size() {
     return records.size();
   }

@@ -33,11 +33,6 @@ public final class Territory {
     return territory;
   }
 
-  /** Nodes that have the namespace. */
-  public List<Shelf> members() {
-    return members;
-  }
-
   /** The effective replication factor. */
   public int replicas() {
     return replicas;
