@@ -1,9 +1,14 @@
 package io.acko.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.File;
 import java.util.Arrays;
@@ -15,6 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** Rule 7: each library stays where it belongs. */
 class LibrariesTest {
+  /** The webhook builds its responses from these fabric8 models. They do no I/O. */
+  private static final DescribedPredicate<HasName> ADMISSION_MODELS =
+      nameMatching("io\\.fabric8\\.kubernetes\\.api\\.model\\.(admission\\.v1\\.|Status).*");
 
   /** A library, how its packages begin, and the packages below the root that may use it. */
   private enum Library {
@@ -51,8 +59,7 @@ class LibrariesTest {
           .and()
           .resideOutsideOfPackages(below(places, layout.root() + "."))
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(below(packages, ""))
+          .dependOnClassesThat(resideInAnyPackage(below(packages, "")).and(not(ADMISSION_MODELS)))
           .as("the " + text + " is used in " + places + " only");
     }
 

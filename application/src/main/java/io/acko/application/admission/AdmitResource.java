@@ -7,7 +7,6 @@ import io.acko.domain.admission.AdmissionPolicy;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Defaulting;
 import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
@@ -35,9 +34,9 @@ public final class AdmitResource {
     return AdmissionPolicy.judge(sighted(request));
   }
 
-  /** What is filled in before it is judged; empty if nothing is missing. */
-  public JsonPatch defaults(AdmissionRequest request) {
-    return Defaulting.patch(sighted(request));
+  /** Returns the requested object with its defaults filled in. */
+  public MapValue withDefaults(AdmissionRequest request) {
+    return Defaulting.complete(sighted(request));
   }
 
   /** Whether a cluster may have another size, as the scale subresource asks. */

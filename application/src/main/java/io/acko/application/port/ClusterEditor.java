@@ -3,16 +3,16 @@ package io.acko.application.port;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.JsonPatch;
+import io.acko.domain.document.MapValue;
 
 /** Changes a cluster resource as its user does. */
 public interface ClusterEditor {
 
   /**
-   * Patches the resource if it still is what was seen.
+   * Replaces the spec, provided that the resource still has the given UID and version.
    *
    * @return {@link StepOutcome.Superseded} if it has changed since, so that whoever asks can look
    *     again; never throws
    */
-  StepOutcome edit(ClusterKey key, Precondition seen, JsonPatch patch);
+  StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec);
 }

@@ -7,7 +7,6 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
@@ -68,8 +67,8 @@ public final class AskCluster {
         new Precondition(
             new Uid(stored.text("metadata", "uid").orElse("")),
             new ResourceVersion(stored.text("metadata", "resourceVersion").orElse("")));
-    JsonPatch patch = JsonPatch.between(stored, stored.with("spec", spec));
-    return switch (editor.edit(key, seen, patch)) {
+
+    return switch (editor.edit(key, seen, spec)) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> Optional.of(new Reply.Done(told));
       case StepOutcome.Superseded _, StepOutcome.Postponed _ -> Optional.empty();
       case StepOutcome.Failed(Failure failure) ->

@@ -100,9 +100,13 @@ class AdmitResourceTest {
   @Test
   void fillsInDefaults() {
     MapValue spec = Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {hostNetwork: true}}"));
-    assertThat(withTemplate(template("{}")).defaults(create(spec)).steps()).hasSize(2);
-    assertThat(withTemplate(template("{}")).defaults(create(Clusters.specDocument(3))).steps())
-        .isEmpty();
+    AdmitResource admit = withTemplate(template("{}"));
+    assertThat(admit.withDefaults(create(spec)).map("spec"))
+        .isEqualTo(
+            spec.overlaidBy(
+                Doc.of("{podSpec: {multiPodPerHost: false, dnsPolicy: ClusterFirstWithHostNet}}")));
+    AdmissionRequest complete = create(Clusters.specDocument(3));
+    assertThat(admit.withDefaults(complete)).isEqualTo(complete.after());
   }
 
   /** Autoscalers bring a cluster below its replication factor no more. */

@@ -6,7 +6,6 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.FailureKind;
@@ -15,8 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** What every {@link ClusterEditor} does alike. */
 public abstract class ClusterEditorContract {
-  private static final JsonPatch PAUSE =
-      JsonPatch.between(spec(MapValue.EMPTY), spec(MapValue.EMPTY.with("paused", Value.of(true))));
 
   protected abstract ContractWorld world();
 
@@ -26,7 +23,7 @@ public abstract class ClusterEditorContract {
   void aChangeIsInTheResourceAfterwardsAndCountsAsANewGeneration() {
     ClusterResource cluster = world().createCluster();
 
-    StepOutcome outcome = editor().edit(cluster.key(), seen(cluster), PAUSE);
+    StepOutcome outcome = editor().edit(cluster.key(), seen(cluster), paused(cluster));
 
     ClusterResource now = world().cluster(cluster.key()).orElseThrow();
     assertThat(outcome).isEqualTo(new StepOutcome.Done(now.version()));
@@ -40,7 +37,7 @@ public abstract class ClusterEditorContract {
     ClusterResource cluster = world().createCluster();
     world().touch(cluster.key());
 
-    assertThat(editor().edit(cluster.key(), seen(cluster), PAUSE))
+    assertThat(editor().edit(cluster.key(), seen(cluster), paused(cluster)))
         .isInstanceOf(StepOutcome.Superseded.class);
 
     assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
@@ -52,7 +49,9 @@ public abstract class ClusterEditorContract {
     ClusterResource other = world().makeAnew(cluster.key());
 
     StepOutcome outcome =
-        editor().edit(cluster.key(), new Precondition(new Uid("gone"), other.version()), PAUSE);
+        editor()
+            .edit(
+                cluster.key(), new Precondition(new Uid("gone"), other.version()), paused(cluster));
 
     assertThat(outcome).isInstanceOf(StepOutcome.Superseded.class);
     assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
@@ -63,7 +62,7 @@ public abstract class ClusterEditorContract {
     ClusterResource cluster = world().createCluster();
     ClusterKey nobody = new ClusterKey(cluster.key().namespace(), "nobody");
 
-    assertThat(editor().edit(nobody, seen(cluster), PAUSE))
+    assertThat(editor().edit(nobody, seen(cluster), paused(cluster)))
         .isInstanceOfSatisfying(
             StepOutcome.Failed.class,
             failed -> assertThat(failed.failure().kind()).isEqualTo(FailureKind.TRANSIENT));
@@ -73,7 +72,7 @@ public abstract class ClusterEditorContract {
     return new Precondition(cluster.uid(), cluster.version());
   }
 
-  private static MapValue spec(MapValue spec) {
-    return MapValue.EMPTY.with("spec", spec);
+  private static MapValue paused(ClusterResource cluster) {
+    return cluster.written().with("paused", Value.of(true));
   }
 }

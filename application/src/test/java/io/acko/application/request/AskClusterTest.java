@@ -8,7 +8,6 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
@@ -125,12 +124,12 @@ class AskClusterTest {
     }
 
     @Override
-    public StepOutcome edit(ClusterKey key, Precondition precondition, JsonPatch patch) {
+    public StepOutcome edit(ClusterKey key, Precondition precondition, MapValue spec) {
       seen.add(precondition);
       if (!answers.isEmpty()) {
         return answers.removeFirst();
       }
-      stored = stored.map(object -> patch.applyTo(object).asMap());
+      stored = stored.map(object -> object.with("spec", spec));
       return new StepOutcome.Done(version("8"));
     }
   }

@@ -1,7 +1,6 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.document.DocumentPath;
-import io.acko.domain.document.JsonPatch;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
@@ -31,11 +30,6 @@ public final class Defaulting {
       object = one.in(object, request.before());
     }
     return object;
-  }
-
-  /** The smallest patch that brings the defaults in. */
-  public static JsonPatch patch(AdmissionRequest request) {
-    return JsonPatch.between(request.after(), complete(request));
   }
 
   private static List<Default> defaults(AdmissionRequest request) {

@@ -6,8 +6,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.admission.rule.ResourceKind;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.JsonPatch;
+import io.acko.domain.document.Differences;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.RandomDocuments;
 import io.acko.domain.failure.ReadResult;
@@ -35,6 +34,10 @@ class DefaultingTest {
 
   private static AdmissionRequest create(ResourceKind kind, String spec) {
     return AdmissionRequest.of(Operation.CREATE, kind, Optional.empty(), object(spec));
+  }
+
+  private static List<String> defaultedPaths(AdmissionRequest request) {
+    return Differences.between(request.after(), Defaulting.complete(request));
   }
 
   private static AdmissionRequest update(String before, String after) {
@@ -66,20 +69,18 @@ class DefaultingTest {
 
   @Test
   @Tag("B098")
-  void thePatchSaysOnlyWhatIsMissing() {
+  void addsOnlyWhatIsMissing() {
     AdmissionRequest request =
         create(ResourceKind.CLUSTER, "{monitoring: {enabled: true, exporterImage: x}}");
-    assertThat(Json.print(Defaulting.patch(request).document()))
-        .isEqualTo("[{\"op\":\"add\",\"path\":\"/spec/monitoring/port\",\"value\":9145}]");
+    assertThat(defaultedPaths(request)).containsExactly("spec.monitoring.port");
   }
 
   /** An update that turns something on brings its defaults; one that does not restarts nobody. */
   @Test
   void aStoredResourceThatWentWithoutADefaultGoesOnWithoutIt() {
     String stored = "{podSpec: {hostNetwork: true}}";
-    assertThat(Defaulting.patch(update(stored, "{size: 2, podSpec: {hostNetwork: true}}")))
-        .isEqualTo(JsonPatch.EMPTY);
-    assertThat(Defaulting.patch(update("{}", stored)).steps()).hasSize(2);
+    assertThat(defaultedPaths(update(stored, "{size: 2, podSpec: {hostNetwork: true}}"))).isEmpty();
+    assertThat(defaultedPaths(update("{}", stored))).hasSize(2);
   }
 
   /** The peer wrote these into the spec, and the pods bear a digest of it. */
@@ -92,9 +93,10 @@ class DefaultingTest {
         """;
     assertThat(Defaulting.complete(update(written, "{size: 2}")))
         .isEqualTo(object("{size: 2}").overlaidBy(object(written)));
-    assertThat(Defaulting.patch(update(written.replace("15000", "20000"), "{size: 2}")).toString())
+    assertThat(
+            Defaulting.complete(update(written.replace("15000", "20000"), "{size: 2}")).toString())
         .doesNotContain("proto-fd-max");
-    assertThat(Defaulting.patch(update("{}", "{size: 2}"))).isEqualTo(JsonPatch.EMPTY);
+    assertThat(defaultedPaths(update("{}", "{size: 2}"))).isEmpty();
   }
 
   @Test
@@ -103,17 +105,16 @@ class DefaultingTest {
     MapValue after = object("{templateRef: {name: t}}");
     AdmissionRequest request =
         AdmissionRequest.of(Operation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after);
-    assertThat(Defaulting.patch(request)).isEqualTo(JsonPatch.EMPTY);
+    assertThat(defaultedPaths(request)).isEmpty();
     MapValue template = object("{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
     ReadResult<MapValue> known = new ReadResult.Found<>(template);
-    assertThat(Defaulting.patch(request.withTemplates(Map.of("t", known))))
-        .isEqualTo(JsonPatch.EMPTY);
+    assertThat(defaultedPaths(request.withTemplates(Map.of("t", known)))).isEmpty();
     ReadResult<MapValue> other = new ReadResult.Found<>(object("{}"));
-    assertThat(Defaulting.patch(request.withTemplates(Map.of("t", other))).steps()).hasSize(1);
+    assertThat(defaultedPaths(request.withTemplates(Map.of("t", other)))).hasSize(1);
   }
 
   @Test
-  void fillingInTwiceIsFillingInOnceAndThePatchDoesTheSame() {
+  void defaultingIsIdempotent() {
     RandomDocuments documents = new RandomDocuments(new Random(SEED));
     List<Example> examples = Examples.all();
     for (int i = 0; i < 4000; i++) {
@@ -124,7 +125,7 @@ class DefaultingTest {
       assertThat(Defaulting.complete(one.withAfter(completed)))
           .as("-Ddefault.seed=%d, document %d", SEED, i)
           .isEqualTo(completed);
-      assertThat(Defaulting.patch(one).applyTo(after)).isEqualTo(completed);
+
       assertThat(stays(after, completed)).as("-Ddefault.seed=%d, document %d", SEED, i).isTrue();
     }
   }

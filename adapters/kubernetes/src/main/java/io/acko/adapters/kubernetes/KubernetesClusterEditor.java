@@ -8,10 +8,8 @@ import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.ListValue;
+import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Patches a cluster as a JSON patch that first tests the version that was seen. */
 final class KubernetesClusterEditor implements ClusterEditor {
@@ -24,13 +22,10 @@ final class KubernetesClusterEditor implements ClusterEditor {
   }
 
   @Override
-  public StepOutcome edit(
-      ClusterKey key, Precondition seen, io.acko.domain.document.JsonPatch patch) {
-    List<Value> operations = new ArrayList<>(JsonPatch.ofVersion(seen).build().items());
-    operations.addAll(patch.document().items());
+  public StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec) {
+    Value patch = JsonPatch.ofVersion(seen).add("/spec", spec).build();
     try {
-      return switch (api.patch(
-          ApiPath.of(key), ApiServer.Form.JSON_PATCH, new ListValue(operations))) {
+      return switch (api.patch(ApiPath.of(key), ApiServer.Form.JSON_PATCH, patch)) {
         case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
         case Rejected no -> mapper.outcome(no);
         case Unanswered none -> mapper.outcome(none);

@@ -89,7 +89,7 @@ final class ReviewHandler implements HttpHandler {
   private Reply answered(Review.Parsed reading) {
     return switch (reading) {
       case Review.Parsed.Found(Review review) ->
-          Reply.review(reviewer.answer(target, review).document(review.uid()));
+          Reply.review(AdmissionResponses.review(review.uid(), reviewer.answer(target, review)));
       case Review.Parsed.Misshapen(String why) -> Reply.refusal(400, why);
     };
   }

@@ -1,18 +1,17 @@
 package io.acko.adapters.cli.output;
 
+import io.acko.adapters.crd.JsonPatches;
 import io.acko.domain.decision.Manifest;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.Json;
-import io.acko.domain.document.JsonPatch;
-import io.acko.domain.document.JsonPointer;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.PatchStep;
 import io.acko.domain.document.TextValue;
 import io.acko.domain.document.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,18 +27,19 @@ final class Differences {
 
   /** Everything that differs between two specs. */
   static List<Difference> between(MapValue before, MapValue after) {
-    return JsonPatch.between(before, after).steps().stream()
-        .map(
-            step ->
-                switch (step) {
-                  case PatchStep.Add(JsonPointer at, Value value) ->
-                      new Difference(path(at), NOTHING, shown(value));
-                  case PatchStep.Replace(JsonPointer at, Value value) ->
-                      new Difference(path(at), old(before, at), shown(value));
-                  case PatchStep.Remove(JsonPointer at) ->
-                      new Difference(path(at), old(before, at), NOTHING);
-                })
+    return JsonPatches.diffWithOldValues(before, after).maps().stream()
+        .map(Differences::difference)
+        .sorted(Comparator.comparing(Difference::path))
         .toList();
+  }
+
+  private static Difference difference(MapValue operation) {
+    String path = path(operation.text("path").orElseThrow());
+    String value = shown(operation.get("value").orElseThrow());
+    return operation.text("op").orElseThrow().equals("remove")
+        ? new Difference(path, value, NOTHING)
+        : new Difference(
+            path, operation.get("fromValue").map(Differences::shown).orElse(NOTHING), value);
   }
 
   /** Paths at which an object has not what is to be applied; what others added does not matter. */
@@ -91,23 +91,14 @@ final class Differences {
     }
   }
 
-  private static String old(MapValue before, JsonPointer at) {
-    Value value = before;
-    for (String step : at.steps()) {
-      value =
-          value instanceof ListValue list
-              ? list.items().get(Integer.parseInt(step))
-              : value.asMap().get(step).orElse(NullValue.NULL);
-    }
-    return shown(value);
-  }
-
-  private static String path(JsonPointer at) {
-    StringBuilder path = new StringBuilder("spec");
-    for (String step : at.steps()) {
-      path.append(step.matches("\\d+|-") ? "[" + step + "]" : "." + step);
-    }
-    return path.toString();
+  /** Converts a JSON Pointer into the spec to the notation of field paths. */
+  private static String path(String pointer) {
+    return "spec"
+        + pointer
+            .replaceAll("/(\\d+)(?=/|$)", "[$1]")
+            .replace('/', '.')
+            .replace("~1", "/")
+            .replace("~0", "~");
   }
 
   private static String shown(Value value) {

@@ -8,7 +8,7 @@ import io.acko.application.port.ClusterEditor;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.JsonPatch;
+import io.acko.domain.document.MapValue;
 
 /** Changes clusters in the store, as the user who runs a command does. */
 final class StoreClusterEditor implements ClusterEditor {
@@ -19,12 +19,12 @@ final class StoreClusterEditor implements ClusterEditor {
   }
 
   @Override
-  public StepOutcome edit(ClusterKey key, Precondition seen, JsonPatch patch) {
+  public StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec) {
     return Outcomes.of(
         store.edit(
             Actor.USER,
             ObjectKey.of(key),
             Expectation.of(seen),
-            whole -> patch.applyTo(whole).asMap()));
+            whole -> whole.with("spec", spec)));
   }
 }

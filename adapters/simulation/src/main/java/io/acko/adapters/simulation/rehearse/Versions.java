@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.rehearse;
 
+import io.acko.adapters.crd.JsonPatches;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.simulation.script.Deed;
 import io.acko.adapters.ui.file.Judged;
@@ -8,9 +9,13 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The cluster as one event after the other makes it; each version is judged as admission would. */
 final class Versions {
+  private static final int MAX_CHANGES_SHOWN = 3;
+
   private static final String NAMESPACE = "default";
 
   private final Clusters clusters;
@@ -72,8 +77,28 @@ final class Versions {
     }
     part.knowsOnly(List.of("spec"));
     MapValue patch = part.value().asMap();
-    MapValue patched = MergePatch.apply(current, patch);
-    return next(part.file().part(part.path(), patched), MergePatch.words(patch));
+    MapValue patched = JsonPatches.merge(current, patch);
+    return next(part.file().part(part.path(), patched), summary(patch));
+  }
+
+  /** Describes the first few changes of a merge patch. */
+  private static String summary(MapValue patch) {
+    List<String> changes = changes("", patch).toList();
+    int more = changes.size() - MAX_CHANGES_SHOWN;
+    return "changes "
+        + changes.stream().limit(MAX_CHANGES_SHOWN).collect(Collectors.joining(", "))
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private static Stream<String> changes(String path, Value value) {
+    return value instanceof MapValue map
+        ? map.entries().entrySet().stream()
+            .flatMap(
+                entry ->
+                    changes(
+                        path.isEmpty() ? entry.getKey() : path + "." + entry.getKey(),
+                        entry.getValue()))
+        : Stream.of(path + value.asText().map(text -> " to " + text).orElse(""));
   }
 
   /** Another file's cluster of the same name. */

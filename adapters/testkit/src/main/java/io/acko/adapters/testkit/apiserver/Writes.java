@@ -1,5 +1,6 @@
 package io.acko.adapters.testkit.apiserver;
 
+import io.acko.adapters.crd.JsonPatches;
 import io.acko.adapters.crd.StatusMapping;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
@@ -14,8 +15,11 @@ import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
+import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The effects of writes, as the store knows them. */
@@ -110,16 +114,32 @@ final class Writes {
       return missing(target);
     }
     MapValue before = printed.of(live.get());
-    Patches.Patched patched =
-        request.mediaType().startsWith("application/json-patch")
-            ? Patches.stepped(before, request.body().asList())
-            : request.mediaType().startsWith(STRATEGIC)
-                ? Patches.joined(before, request.body())
-                : Patches.merged(before, request.body());
-    return switch (patched) {
-      case Patches.Patched.Done(MapValue after) -> changed(target, request, live.get(), after);
-      case Patches.Patched.Failed(Refused refusal) -> refusal;
-    };
+    MapValue after;
+    if (request.mediaType().startsWith("application/json-patch")) {
+      try {
+        after = JsonPatches.apply(before, request.body().asList());
+      } catch (IllegalArgumentException e) {
+        return Refused.because(422, "Untold", String.valueOf(e.getMessage()));
+      }
+    } else if (request.mediaType().startsWith(STRATEGIC)) {
+      after = strategicMerge(before, request.body().asMap());
+    } else {
+      after = JsonPatches.merge(before, request.body().asMap());
+    }
+    return changed(target, request, live.get(), after);
+  }
+
+  /** A merge patch, except that status conditions are merged by their type. */
+  private static MapValue strategicMerge(MapValue object, MapValue patch) {
+    MapValue merged = JsonPatches.merge(object, patch);
+    List<MapValue> changed = patch.map("status").list("conditions").maps();
+    List<Value> conditions = new ArrayList<>(changed);
+    object.map("status").list("conditions").maps().stream()
+        .filter(old -> changed.stream().noneMatch(one -> one.text("type").equals(old.text("type"))))
+        .forEach(conditions::add);
+    return conditions.isEmpty()
+        ? merged
+        : merged.with("status", merged.map("status").with("conditions", ListValue.of(conditions)));
   }
 
   private ApiAnswer apply(Target target, Request request) {

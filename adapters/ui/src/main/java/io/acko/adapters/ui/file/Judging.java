@@ -88,7 +88,7 @@ public final class Judging {
     AdmissionRequest request =
         AdmissionRequest.of(
             before.isPresent() ? Operation.UPDATE : Operation.CREATE, kind, before, object);
-    return request.withAfter(admission.defaults(request).applyTo(object).asMap());
+    return request.withAfter(admission.withDefaults(request));
   }
 
   /** A template of the files. */
