@@ -1,9 +1,12 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
 import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
 import io.acko.domain.document.MapValue;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** The lease as an object of the API server. */
 final class ApiLeaseStore implements LeaseStore {
@@ -26,13 +29,13 @@ final class ApiLeaseStore implements LeaseStore {
 
   @Override
   public Answer create(Lease lease) {
-    return answer(api.create(leases(), body(lease, MapValue.EMPTY)));
+    return answer(api.create(leases(), body(lease, null)));
   }
 
   @Override
   public Answer replace(Lease lease) {
-    MapValue version = MapValue.build().put("resourceVersion", lease.version().text()).build();
-    return answer(api.replace(leases().below(name), body(lease, version)));
+
+    return answer(api.replace(leases().below(name), body(lease, lease.version().text())));
   }
 
   private static Answer answer(ApiAnswer answer) {
@@ -49,13 +52,15 @@ final class ApiLeaseStore implements LeaseStore {
     return ApiPath.collection(namespace, API_VERSION, "leases");
   }
 
-  private MapValue body(Lease lease, MapValue version) {
-    MapValue metadata = MapValue.build().put("name", name).put("namespace", namespace).build();
-    return MapValue.build()
-        .put("apiVersion", API_VERSION)
-        .put("kind", "Lease")
-        .put("metadata", metadata.overlaidBy(version))
-        .put("spec", lease.spec())
-        .build();
+  private MapValue body(Lease lease, @Nullable String resourceVersion) {
+    return JsonConverter.fromModel(
+        new LeaseBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .withNamespace(namespace)
+            .withResourceVersion(resourceVersion)
+            .endMetadata()
+            .withSpec(lease.spec())
+            .build());
   }
 }

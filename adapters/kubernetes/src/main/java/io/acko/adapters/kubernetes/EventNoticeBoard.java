@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
 import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
@@ -10,6 +11,7 @@ import io.acko.domain.decision.Notice;
 import io.acko.domain.document.Digest;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ClusterResource;
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
@@ -67,37 +69,32 @@ final class EventNoticeBoard implements NoticeBoard {
 
   private MapValue event(ClusterResource about, Notice notice) {
     String now = time.now().truncatedTo(ChronoUnit.SECONDS).toString();
-    MapValue metadata =
-        MapValue.build()
-            .put("name", name(about, notice))
-            .put("namespace", about.key().namespace())
-            .build();
-    return MapValue.build()
-        .put("apiVersion", "v1")
-        .put("kind", "Event")
-        .put("metadata", metadata)
-        .put("involvedObject", reference(about))
-        .put("type", type(notice.severity()))
-        .put("reason", notice.reason())
-        .put("message", cut(notice.message()))
-        .put("source", MapValue.build().put("component", COMPONENT).build())
-        .put("reportingComponent", COMPONENT)
-        .put("reportingInstance", identity)
-        .put("firstTimestamp", now)
-        .put("lastTimestamp", now)
-        .put("count", 1)
-        .build();
-  }
-
-  private static MapValue reference(ClusterResource about) {
-    return MapValue.build()
-        .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
-        .put("kind", ObjectKind.AEROSPIKE_CLUSTER.kind())
-        .put("namespace", about.key().namespace())
-        .put("name", about.key().name())
-        .put("uid", about.uid().text())
-        .put("resourceVersion", about.version().text())
-        .build();
+    return JsonConverter.fromModel(
+        new EventBuilder()
+            .withNewMetadata()
+            .withName(name(about, notice))
+            .withNamespace(about.key().namespace())
+            .endMetadata()
+            .withNewInvolvedObject()
+            .withApiVersion(ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
+            .withKind(ObjectKind.AEROSPIKE_CLUSTER.kind())
+            .withNamespace(about.key().namespace())
+            .withName(about.key().name())
+            .withUid(about.uid().text())
+            .withResourceVersion(about.version().text())
+            .endInvolvedObject()
+            .withType(type(notice.severity()))
+            .withReason(notice.reason())
+            .withMessage(cut(notice.message()))
+            .withNewSource()
+            .withComponent(COMPONENT)
+            .endSource()
+            .withReportingComponent(COMPONENT)
+            .withReportingInstance(identity)
+            .withFirstTimestamp(now)
+            .withLastTimestamp(now)
+            .withCount(1)
+            .build());
   }
 
   private static String name(ClusterResource about, Notice notice) {

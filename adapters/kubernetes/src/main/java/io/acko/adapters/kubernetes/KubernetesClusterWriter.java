@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
 import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
@@ -17,6 +18,11 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import java.util.Map;
 import java.util.Optional;
 
@@ -185,8 +191,8 @@ final class KubernetesClusterWriter implements ClusterWriter {
   }
 
   private StepOutcome remove(ApiPath path, Precondition seen) {
-    return switch (api.delete(
-        path, deleteOptions(seen).with("propagationPolicy", Value.of("Background")))) {
+    DeleteOptions options = deleteOptions(seen).withPropagationPolicy("Background").build();
+    return switch (api.delete(path, JsonConverter.fromModel(options))) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
       case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
       case Rejected no -> mapper.outcome(no);
@@ -267,16 +273,15 @@ final class KubernetesClusterWriter implements ClusterWriter {
 
   private StepOutcome evict(ClusterResource owner, String pod, Precondition seen) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
-    MapValue metadata =
-        MapValue.build().put("name", pod).put("namespace", owner.key().namespace()).build();
-    MapValue eviction =
-        MapValue.build()
-            .put("apiVersion", "policy/v1")
-            .put("kind", "Eviction")
-            .put("metadata", metadata)
-            .put("deleteOptions", deleteOptions(seen))
+    Eviction eviction =
+        new EvictionBuilder()
+            .withNewMetadata()
+            .withName(pod)
+            .withNamespace(owner.key().namespace())
+            .endMetadata()
+            .withDeleteOptions(deleteOptions(seen).build())
             .build();
-    return switch (api.create(path.below("eviction"), eviction)) {
+    return switch (api.create(path.below("eviction"), JsonConverter.fromModel(eviction))) {
       case Accepted _ -> new StepOutcome.Done(versionAfter(path, seen));
       case Rejected gone when gone.code() == 404 ->
           new StepOutcome.Superseded("pod " + pod + " is gone");
@@ -315,16 +320,12 @@ final class KubernetesClusterWriter implements ClusterWriter {
     return body.with("metadata", body.map("metadata").with(field, value));
   }
 
-  private static MapValue deleteOptions(Precondition seen) {
-    MapValue preconditions =
-        MapValue.build()
-            .put("uid", seen.uid().text())
-            .put("resourceVersion", seen.version().text())
-            .build();
-    return MapValue.build()
-        .put("apiVersion", "v1")
-        .put("kind", "DeleteOptions")
-        .put("preconditions", preconditions)
-        .build();
+  private static DeleteOptionsBuilder deleteOptions(Precondition seen) {
+    return new DeleteOptionsBuilder()
+        .withPreconditions(
+            new PreconditionsBuilder()
+                .withUid(seen.uid().text())
+                .withResourceVersion(seen.version().text())
+                .build());
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.crd.JsonConverter;
 import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
 import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
@@ -12,6 +13,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.Reading;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -73,18 +75,15 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
   }
 
   private MapValue secret(MapValue data) {
-    return MapValue.build()
-        .put("apiVersion", "v1")
-        .put("kind", "Secret")
-        .put(
-            "metadata",
-            MapValue.build()
-                .put("name", names.secret())
-                .put("namespace", names.namespace())
-                .build())
-        .put("type", SECRET_TYPE)
-        .put("data", data)
-        .build();
+    return JsonConverter.fromModel(
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName(names.secret())
+            .withNamespace(names.namespace())
+            .endMetadata()
+            .withType(SECRET_TYPE)
+            .withData(data.texts())
+            .build());
   }
 
   @Override

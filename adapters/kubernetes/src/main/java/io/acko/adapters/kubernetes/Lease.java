@@ -2,9 +2,12 @@ package io.acko.adapters.kubernetes;
 
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.document.MapValue;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpecBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
 /**
@@ -64,13 +67,13 @@ record Lease(
     return new Lease(version, "", Duration.ofSeconds(1), acquired, MICROS.format(now), transitions);
   }
 
-  MapValue spec() {
-    return MapValue.build()
-        .put("holderIdentity", holder)
-        .put("leaseDurationSeconds", Math.max(1, duration.toSeconds()))
-        .put("acquireTime", acquired)
-        .put("renewTime", renewed)
-        .put("leaseTransitions", transitions)
+  LeaseSpec spec() {
+    return new LeaseSpecBuilder()
+        .withHolderIdentity(holder)
+        .withLeaseDurationSeconds(Math.toIntExact(Math.max(1, duration.toSeconds())))
+        .withAcquireTime(acquired.isEmpty() ? null : ZonedDateTime.parse(acquired))
+        .withRenewTime(ZonedDateTime.parse(renewed))
+        .withLeaseTransitions(transitions)
         .build();
   }
 
