@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Makes clients that answer or fail in time and never try again by themselves. */
 final class KubernetesClients {
@@ -40,13 +41,17 @@ final class KubernetesClients {
     return kubeconfig.isPresent() || !isGuessed(lookedFor());
   }
 
-  /** Why it cannot be read is not passed on: the parser quotes the line, which may hold a token. */
   private static Config lookedFor() {
+    return load(
+        () -> Config.autoConfigure(null), "the file of KUBECONFIG, or else ~/.kube/config,");
+  }
+
+  /** Drops the parser's exception, because it quotes the line, which may contain a token. */
+  private static Config load(Supplier<Config> parser, String source) {
     try {
-      return Config.autoConfigure(null);
+      return parser.get();
     } catch (RuntimeException _) {
-      throw new IllegalStateException(
-          "the file of KUBECONFIG, or else ~/.kube/config, is not a kubeconfig that can be read");
+      throw new IllegalStateException(source + " is not a kubeconfig that can be read");
     }
   }
 
@@ -56,11 +61,7 @@ final class KubernetesClients {
   }
 
   private static Config read(Path file) {
-    try {
-      return Config.fromKubeconfig(file.toFile());
-    } catch (RuntimeException none) {
-      throw new IllegalStateException(file + " is not a kubeconfig that can be read", none);
-    }
+    return load(() -> Config.fromKubeconfig(file.toFile()), file.toString());
   }
 
   /** Where nothing says which API server is meant, the client's library guesses a pod's address. */
