@@ -23,7 +23,8 @@ public final class Nearness {
         .toList();
   }
 
-  static int distance(String from, String to) {
+  /** Counts the insertions, deletions, substitutions and swaps of adjacent characters needed. */
+  public static int distance(String from, String to) {
     int[][] cost = new int[from.length() + 1][to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {
       for (int j = 0; j <= to.length(); j++) {

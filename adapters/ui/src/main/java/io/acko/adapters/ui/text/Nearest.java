@@ -1,5 +1,6 @@
 package io.acko.adapters.ui.text;
 
+import io.acko.domain.server.parameter.Nearness;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -21,23 +22,7 @@ public final class Nearest {
     return to(word, known).map(near -> "; did you mean " + near + "?").orElse("");
   }
 
-  /** Levenshtein's distance, without regard to case. */
-  static int edits(String one, String other) {
-    String from = one.toLowerCase(Locale.ROOT);
-    String to = other.toLowerCase(Locale.ROOT);
-    int[] row = new int[to.length() + 1];
-    for (int j = 0; j <= to.length(); j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= from.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j <= to.length(); j++) {
-        int swap = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(swap, Math.min(row[j], row[j - 1]) + 1);
-      }
-    }
-    return row[to.length()];
+  private static int edits(String one, String other) {
+    return Nearness.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
   }
 }
