@@ -38,7 +38,7 @@ class RoughInputTest {
             + "kind: AerospikeClutser}        | 'AerospikeClutser' is no kind of acko.io; write AerospikeCluster or",
         "{apiVersion: v1, kind: List, items: [5]} | <stdin>:1: ",
         "- a                                   | <stdin>:1: a document that is no object but a list",
-        "{kind: A, kind: B}                    | 'kind' is there twice; remove one of the two",
+        "{kind: A, kind: B}                    | found duplicate key kind",
         "&a {x: *a}                            | nested too deep, or refers to itself",
       })
   void whatCannotBeUsedIsToldInOneLine(String text, String told) {

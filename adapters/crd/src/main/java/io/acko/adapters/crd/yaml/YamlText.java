@@ -62,9 +62,9 @@ public final class YamlText {
         add(file, JsonConverter.read(plain), Lines.of(document), found);
       }
     } catch (MarkedYamlEngineException broken) {
-      throw new UnreadableTextException(YamlMistake.told(file, text, broken));
+      throw new UnreadableTextException(YamlMistake.message(file, text, broken));
     } catch (ReaderException broken) {
-      throw new UnreadableTextException(YamlMistake.told(file, text, broken));
+      throw new UnreadableTextException(YamlMistake.message(file, text, broken));
     } catch (YamlEngineException broken) {
       throw new UnreadableTextException(
           file
