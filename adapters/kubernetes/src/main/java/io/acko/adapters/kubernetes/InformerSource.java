@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -73,42 +74,22 @@ final class InformerSource {
 
   /** What bears the application's label; whose it is its owner tells. */
   <T extends HasMetadata> SharedIndexInformer<T> owned(Class<T> type) {
-    var objects = client.resources(type);
-    return namespace
-        .map(
-            name ->
-                objects
-                    .inNamespace(name)
-                    .withLabel(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION)
-                    .withLimit(PAGE)
-                    .runnableInformer(NO_RESYNC))
-        .orElseGet(
-            () ->
-                objects
-                    .inAnyNamespace()
-                    .withLabel(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION)
-                    .withLimit(PAGE)
-                    .runnableInformer(NO_RESYNC));
+    return owned(client.resources(type));
   }
 
   /** The same of a kind that has no type here. */
   SharedIndexInformer<GenericKubernetesResource> owned(ObjectKind kind) {
-    var objects = generic(kind);
-    return namespace
-        .map(
-            name ->
-                objects
-                    .inNamespace(name)
-                    .withLabel(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION)
-                    .withLimit(PAGE)
-                    .runnableInformer(NO_RESYNC))
-        .orElseGet(
-            () ->
-                objects
-                    .inAnyNamespace()
-                    .withLabel(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION)
-                    .withLimit(PAGE)
-                    .runnableInformer(NO_RESYNC));
+    return owned(generic(kind));
+  }
+
+  private <T, L, R extends Resource<T>> SharedIndexInformer<T> owned(
+      MixedOperation<T, L, R> objects) {
+    FilterWatchListDeletable<T, L, R> scoped =
+        namespace.isPresent() ? objects.inNamespace(namespace.get()) : objects.inAnyNamespace();
+    return scoped
+        .withLabel(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION)
+        .withLimit(PAGE)
+        .runnableInformer(NO_RESYNC);
   }
 
   private MixedOperation<

@@ -1,11 +1,7 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
-import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
-import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
 import io.acko.application.port.ClusterEditor;
 import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.document.MapValue;
@@ -24,14 +20,6 @@ final class KubernetesClusterEditor implements ClusterEditor {
   @Override
   public StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec) {
     Value patch = JsonPatch.ofVersion(seen).add("/spec", spec).build();
-    try {
-      return switch (api.patch(ApiPath.of(key), ApiServer.Form.JSON_PATCH, patch)) {
-        case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-        case Rejected no -> mapper.outcome(no);
-        case Unanswered none -> mapper.outcome(none);
-      };
-    } catch (RuntimeException mistake) {
-      return mapper.outcome(new Unanswered(mistake));
-    }
+    return mapper.write(() -> api.patch(ApiPath.of(key), ApiServer.Form.JSON_PATCH, patch));
   }
 }

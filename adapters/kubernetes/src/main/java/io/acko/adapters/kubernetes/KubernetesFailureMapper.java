@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
+import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -9,6 +10,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -41,6 +43,20 @@ final class KubernetesFailureMapper {
 
   /** How soon a budget that allows no eviction is asked again. */
   private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
+
+  /** Sends a write request and maps its response to an outcome. Never throws. */
+  StepOutcome write(Supplier<ApiAnswer> request) {
+    try {
+      return switch (request.get()) {
+        case ApiAnswer.Accepted done ->
+            new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
+        case Rejected no -> outcome(no);
+        case ApiAnswer.Unanswered none -> outcome(none);
+      };
+    } catch (RuntimeException e) {
+      return outcome(new ApiAnswer.Unanswered(e));
+    }
+  }
 
   StepOutcome outcome(Rejected no) {
     if (DENIED.matcher(no.message()).find()) {

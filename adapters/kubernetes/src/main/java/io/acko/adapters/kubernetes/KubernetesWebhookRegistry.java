@@ -64,7 +64,7 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
     SortedMap<String, String> encoded = new TreeMap<>(keys.entries());
     encoded.replaceAll((_, text) -> encoded(text));
     MapValue data = MapValue.ofTexts(encoded);
-    return written(
+    return mapper.write(
         () ->
             keys.seen().isEmpty()
                 ? api.create(secrets().with("fieldManager", fieldManager), secret(data))
@@ -121,28 +121,12 @@ final class KubernetesWebhookRegistry implements WebhookRegistry {
       patch = patch.add("/webhooks/" + i + "/clientConfig/caBundle", Value.of(encoded(bundle)));
     }
     Value body = patch.build();
-    return written(
+    return mapper.write(
         () ->
             api.patch(
                 configuration(registration.name()).with("fieldManager", fieldManager),
                 ApiServer.Form.JSON_PATCH,
                 body));
-  }
-
-  private interface Request {
-    ApiAnswer send();
-  }
-
-  private StepOutcome written(Request request) {
-    try {
-      return switch (request.send()) {
-        case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-        case Rejected no -> mapper.outcome(no);
-        case Unanswered none -> mapper.outcome(none);
-      };
-    } catch (RuntimeException mistake) {
-      return mapper.outcome(new Unanswered(mistake));
-    }
   }
 
   private ReadResult<MapValue> found(ApiPath path) {

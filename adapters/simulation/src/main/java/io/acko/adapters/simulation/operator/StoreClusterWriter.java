@@ -107,21 +107,10 @@ final class StoreClusterWriter implements ClusterWriter {
   }
 
   private ApiAnswer rescale(ObjectKey key, int replicas, Precondition precondition) {
-    Expectation expected = Expectation.of(precondition);
-    return front.write(
-        Verb.PATCH,
+    return edit(
         key,
-        expected,
-        () ->
-            front
-                .store()
-                .edit(
-                    Actor.OPERATOR,
-                    key,
-                    expected,
-                    written ->
-                        written.with(
-                            "spec", written.map("spec").with("replicas", Value.of(replicas)))));
+        precondition,
+        written -> written.with("spec", written.map("spec").with("replicas", Value.of(replicas))));
   }
 
   private ApiAnswer mark(ObjectKey key, Step.Mark mark) {
@@ -135,19 +124,8 @@ final class StoreClusterWriter implements ClusterWriter {
   }
 
   private ApiAnswer annotate(ObjectKey key, Step.Annotate step) {
-    Expectation expected = Expectation.of(step.precondition());
-    return front.write(
-        Verb.PATCH,
-        key,
-        expected,
-        () ->
-            front
-                .store()
-                .edit(
-                    Actor.OPERATOR,
-                    key,
-                    expected,
-                    written -> annotated(written, step.annotation(), step.value())));
+    return edit(
+        key, step.precondition(), written -> annotated(written, step.annotation(), step.value()));
   }
 
   private ApiAnswer vouch(ObjectKey key, Step.Vouch vouch) {
