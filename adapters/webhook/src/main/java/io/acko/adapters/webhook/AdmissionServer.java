@@ -53,6 +53,8 @@ final class AdmissionServer implements WebhookServer {
   @Override
   public synchronized void start() {
     if (server == null) {
+      // Initializes the serializer now, so that it does not use up the first request's timeout.
+      AdmissionResponses.review("", AdmissionResponses.badRequest(""));
       listen();
       keeper.start();
     }
