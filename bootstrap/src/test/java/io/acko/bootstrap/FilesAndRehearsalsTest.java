@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.story.Rehearsal;
+import io.acko.adapters.simulation.scenario.story.Rehearsal;
 import io.acko.application.plan.Blueprint;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;

@@ -7,7 +7,7 @@ import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.story.Rehearsal;
+import io.acko.adapters.simulation.scenario.story.Rehearsal;
 import io.acko.domain.Surroundings;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.Defaulting;

@@ -1,6 +1,6 @@
 package io.acko.bootstrap.lifecycle;
 
-import io.acko.adapters.kubernetes.DirtyListener;
+import io.acko.adapters.kubernetes.informer.DirtyListener;
 import io.acko.application.reconcile.ReconcileLoop;
 import io.acko.domain.cluster.ClusterKey;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.acko.bootstrap.lifecycle;
 
-import io.acko.adapters.kubernetes.ClusterWatch;
-import io.acko.adapters.kubernetes.KubernetesSession;
-import io.acko.adapters.kubernetes.LeaseCampaign;
-import io.acko.adapters.observability.TelemetryEndpoint;
+import io.acko.adapters.kubernetes.client.KubernetesSession;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.leader.LeaseCampaign;
+import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.statuspage.http.StatusPageServer;
-import io.acko.adapters.webhook.WebhookServer;
+import io.acko.adapters.webhook.server.WebhookServer;
 import io.acko.application.reconcile.ReconcileLoop;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

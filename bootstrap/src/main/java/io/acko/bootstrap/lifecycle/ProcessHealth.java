@@ -1,8 +1,8 @@
 package io.acko.bootstrap.lifecycle;
 
-import io.acko.adapters.kubernetes.ClusterWatch;
-import io.acko.adapters.observability.HealthCheck;
-import io.acko.adapters.webhook.WebhookServer;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.observability.http.HealthCheck;
+import io.acko.adapters.webhook.server.WebhookServer;
 import java.util.Optional;
 
 /**

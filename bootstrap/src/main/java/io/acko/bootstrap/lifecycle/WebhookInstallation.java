@@ -1,8 +1,8 @@
 package io.acko.bootstrap.lifecycle;
 
 import io.acko.adapters.cli.install.Installer;
-import io.acko.adapters.kubernetes.KubernetesSession;
-import io.acko.adapters.kubernetes.WebhookInstaller;
+import io.acko.adapters.kubernetes.client.KubernetesSession;
+import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.webhook.WebhookKeys;
 import java.util.ArrayList;
 import java.util.List;

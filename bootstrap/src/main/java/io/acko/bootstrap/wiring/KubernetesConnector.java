@@ -2,7 +2,7 @@ package io.acko.bootstrap.wiring;
 
 import io.acko.adapters.cli.command.ClusterConnector;
 import io.acko.adapters.cli.command.ClusterTool;
-import io.acko.adapters.kubernetes.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.application.port.Timekeeper;
 import io.acko.bootstrap.config.EnvironmentSettings;
 import io.acko.bootstrap.config.OperatorSettings;

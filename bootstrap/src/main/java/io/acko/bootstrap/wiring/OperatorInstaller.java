@@ -1,7 +1,7 @@
 package io.acko.bootstrap.wiring;
 
 import io.acko.adapters.cli.install.Installer;
-import io.acko.adapters.observability.WatchFiles;
+import io.acko.adapters.observability.metrics.WatchFiles;
 import io.acko.application.port.Timekeeper;
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings;

@@ -2,9 +2,9 @@ package io.acko.bootstrap.wiring;
 
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.cli.output.SimulatedChange;
-import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.story.Rehearsal;
+import io.acko.adapters.simulation.scenario.chart.Timeline;
+import io.acko.adapters.simulation.scenario.story.Rehearsal;
 import io.acko.application.plan.Outlook;
 import io.acko.application.plan.PlanCluster;
 import io.acko.domain.breaker.BreakerPolicy;

@@ -3,7 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.server.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
 import io.acko.adapters.testkit.aerospike.ServerAnswers;
 import io.acko.adapters.testkit.aerospike.Traffic;
 import io.acko.adapters.testkit.controlplane.ControlPlane;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
+import io.acko.adapters.simulation.aerospike.data.Pace;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.Tempo;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.cluster.Clusters;

@@ -3,11 +3,11 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.client.Ledger;
-import io.acko.adapters.simulation.client.Ledger.Verdict;
-import io.acko.adapters.simulation.server.data.DataPath;
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.client.Ledger;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.testkit.aerospike.Membership;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.acko.bootstrap.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.ClusterWatch;
-import io.acko.adapters.kubernetes.DirtyListener;
-import io.acko.adapters.webhook.WebhookServer;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.informer.DirtyListener;
+import io.acko.adapters.webhook.server.WebhookServer;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;

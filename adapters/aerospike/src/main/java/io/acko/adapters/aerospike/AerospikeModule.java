@@ -3,6 +3,8 @@ package io.acko.adapters.aerospike;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import io.acko.adapters.aerospike.info.InfoProtocolNodeControl;
+import io.acko.adapters.aerospike.info.InfoProtocolNodeProbe;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.yaml.GivenResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;

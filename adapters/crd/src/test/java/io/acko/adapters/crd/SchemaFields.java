@@ -6,13 +6,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Flattens a CRD's schema into a map from each field's path to its type and constraints. */
-final class SchemaFields {
+public final class SchemaFields {
   private final SortedMap<String, SortedMap<String, String>> fields = new TreeMap<>();
 
   private SchemaFields() {}
 
   /** All fields, except those inside free-form objects and embedded Kubernetes types. */
-  static SortedMap<String, SortedMap<String, String>> of(CustomResourceDefinitions definition) {
+  public static SortedMap<String, SortedMap<String, String>> of(
+      CustomResourceDefinitions definition) {
     SchemaFields reader = new SchemaFields();
     reader.below(
         definition.parsed().getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema(),
@@ -21,7 +22,7 @@ final class SchemaFields {
   }
 
   /** The fields of a cluster's {@code spec} or {@code status}, by their paths inside it. */
-  static SortedMap<String, SortedMap<String, String>> ofCluster(String section) {
+  public static SortedMap<String, SortedMap<String, String>> ofCluster(String section) {
     SortedMap<String, SortedMap<String, String>> fields = new TreeMap<>();
     of(CustomResourceDefinitions.CLUSTERS)
         .subMap(section + ".", section + "/")

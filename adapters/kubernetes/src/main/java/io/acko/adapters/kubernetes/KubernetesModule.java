@@ -4,6 +4,39 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.name.Named;
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.KubernetesSession;
+import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.OneShot;
+import io.acko.adapters.kubernetes.client.RequestLimit;
+import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.adapters.kubernetes.informer.InformerTemplateCatalog;
+import io.acko.adapters.kubernetes.informer.WholeWatch;
+import io.acko.adapters.kubernetes.leader.ApiLeaseStore;
+import io.acko.adapters.kubernetes.leader.LeaseCampaign;
+import io.acko.adapters.kubernetes.leader.LeaseElector;
+import io.acko.adapters.kubernetes.leader.LeaseLeadership;
+import io.acko.adapters.kubernetes.leader.LeaseStore;
+import io.acko.adapters.kubernetes.read.KubernetesClusterRecords;
+import io.acko.adapters.kubernetes.read.KubernetesLatestVersions;
+import io.acko.adapters.kubernetes.read.KubernetesSurveyor;
+import io.acko.adapters.kubernetes.read.ListingClusterObserver;
+import io.acko.adapters.kubernetes.read.ListingTemplateCatalog;
+import io.acko.adapters.kubernetes.read.WaitingPods;
+import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
+import io.acko.adapters.kubernetes.webhook.KubernetesWebhookRegistry;
+import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
+import io.acko.adapters.kubernetes.write.EventNoticeBoard;
+import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
+import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
+import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterEditor;
 import io.acko.application.port.ClusterObserver;
@@ -62,7 +95,7 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ApiServer api(
+  public static ApiServer api(
       KubernetesSession session, KubernetesSettings settings, Leadership leadership) {
     RequestLimit limit = new RequestLimit(settings.requestsInFlight(), leadership);
     return new ApiServer(session.client(), settings.requestTimeout(), limit);
@@ -126,7 +159,7 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ClusterWriter writer(
+  public static ClusterWriter writer(
       ApiServer api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
     return new KubernetesClusterWriter(api.forLeader(), mapper, settings.fieldManager());
   }

@@ -2,10 +2,15 @@ package io.acko.adapters.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.crd.ClusterMapping;
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.StatusMapping;
-import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
+import io.acko.adapters.crd.mapping.ClusterMapping;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.kubernetes.client.ApiAnswer;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.read.ControllingOwner;
+import io.acko.adapters.kubernetes.read.PodReading;
 import io.acko.adapters.testkit.cluster.Definitions;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
@@ -40,7 +45,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 
 /** A real API server as the world of the contracts, with a user of its own beside the operator. */
-final class ApiContractWorld implements ContractWorld, AutoCloseable {
+public final class ApiContractWorld implements ContractWorld, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** A controller that lost its watches takes its time to find the way back. */
@@ -53,12 +58,12 @@ final class ApiContractWorld implements ContractWorld, AutoCloseable {
   private final ScratchNamespace namespace;
   private final AtomicInteger names = new AtomicInteger();
 
-  ApiContractWorld(ControlPlane controlPlane) {
+  public ApiContractWorld(ControlPlane controlPlane) {
     this(installed(controlPlane.newClient()));
   }
 
   /** A world whose API server knows clusters already. */
-  ApiContractWorld(KubernetesClient client) {
+  public ApiContractWorld(KubernetesClient client) {
     this.client = client;
     api = new ApiServer(client, PATIENCE);
     namespace = ScratchNamespace.create(client, "contract");
@@ -73,11 +78,11 @@ final class ApiContractWorld implements ContractWorld, AutoCloseable {
     return client;
   }
 
-  KubernetesClient client() {
+  public KubernetesClient client() {
     return client;
   }
 
-  ApiServer api() {
+  public ApiServer api() {
     return api;
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapBuilder;
 import io.acko.domain.document.MapValue;

@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.RequestTally;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.acko.adapters.kubernetes.informer.ClusterWatch;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.domain.cluster.ClusterSelector;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;

@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.RequestTally;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.testkit.apiclient.Weather;
 import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;

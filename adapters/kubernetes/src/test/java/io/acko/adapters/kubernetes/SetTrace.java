@@ -1,6 +1,9 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
+import io.acko.adapters.kubernetes.client.ApiAnswer;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;

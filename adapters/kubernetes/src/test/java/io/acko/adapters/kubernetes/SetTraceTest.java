@@ -2,10 +2,11 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiclient.Strand;
 import io.acko.adapters.testkit.apiserver.Desk;

@@ -1,8 +1,11 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.ApiAnswer.Accepted;
-import io.acko.adapters.kubernetes.ApiAnswer.Rejected;
-import io.acko.adapters.kubernetes.ApiAnswer.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiAnswer;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.domain.document.Json;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapBuilder;

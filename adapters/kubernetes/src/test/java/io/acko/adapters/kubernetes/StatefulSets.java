@@ -7,10 +7,10 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.observation.ClusterResource;
 
 /** The StatefulSet of a test. */
-final class StatefulSets {
+public final class StatefulSets {
   private StatefulSets() {}
 
-  static Manifest of(ClusterResource owner) {
+  public static Manifest of(ClusterResource owner) {
     MapValue labels = MapValue.ofTexts(owner.names().selector());
     MapValue container =
         MapValue.build().put("name", ObjectNames.SERVER_CONTAINER).put("image", "a:1").build();

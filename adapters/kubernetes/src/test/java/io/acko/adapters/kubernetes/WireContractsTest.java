@@ -1,11 +1,20 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.OneShot;
+import io.acko.adapters.kubernetes.read.KubernetesClusterRecords;
+import io.acko.adapters.kubernetes.read.KubernetesSurveyor;
+import io.acko.adapters.kubernetes.write.EventNoticeBoard;
+import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
+import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
+import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiclient.Strand;
 import io.acko.adapters.testkit.apiserver.Desk;

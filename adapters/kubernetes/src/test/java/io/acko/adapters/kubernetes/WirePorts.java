@@ -1,5 +1,20 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.OneShot;
+import io.acko.adapters.kubernetes.informer.ConversionCache;
+import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
+import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
+import io.acko.adapters.kubernetes.informer.InformerTemplateCatalog;
+import io.acko.adapters.kubernetes.informer.WholeWatch;
+import io.acko.adapters.kubernetes.read.KubernetesLatestVersions;
+import io.acko.adapters.kubernetes.read.KubernetesSurveyor;
+import io.acko.adapters.kubernetes.read.WaitingPods;
+import io.acko.adapters.kubernetes.write.EventNoticeBoard;
+import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.application.port.ClusterObserver;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
-import io.acko.adapters.simulation.fabric.AnsweringNodes;
+import io.acko.adapters.simulation.aerospike.AnsweringNodes;
 import io.acko.adapters.simulation.operator.StoreContractWorld;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeProbe;

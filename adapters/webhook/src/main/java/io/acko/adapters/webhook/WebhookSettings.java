@@ -1,5 +1,6 @@
 package io.acko.adapters.webhook;
 
+import io.acko.adapters.webhook.certificate.ServingNames;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.adapters.crd.JsonPatches;
+import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.domain.decision.Manifest;
 import io.acko.domain.document.BooleanValue;
 import io.acko.domain.document.Json;

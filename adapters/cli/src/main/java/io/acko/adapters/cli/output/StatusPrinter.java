@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.adapters.crd.StatusMapping;
+import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.ui.text.Ago;
 import io.acko.adapters.ui.text.Paper;
 import io.acko.application.port.ClusterRecords.Told;

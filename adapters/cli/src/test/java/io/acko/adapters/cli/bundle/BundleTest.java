@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.story.Rehearsal;
+import io.acko.adapters.simulation.scenario.story.Rehearsal;
 import io.acko.application.plan.Outlook;
 import io.acko.application.plan.PlanCluster;
 import io.acko.application.port.ClusterRecords.Told;

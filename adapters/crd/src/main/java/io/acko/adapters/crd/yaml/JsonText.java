@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.yaml;
 
-import io.acko.adapters.crd.JsonConverter;
+import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.domain.document.Value;
 
 /** Writes documents as JSON for programs that people look over the shoulder of. */

@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.yaml;
 
-import io.acko.adapters.crd.JsonConverter;
+import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.campaign.Mixture;
 import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.campaign.Mixture;
 
 /** The worlds in which everything follows from a seed. */
 public enum RandomWorld {

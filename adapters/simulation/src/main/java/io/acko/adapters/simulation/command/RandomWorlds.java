@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.campaign.Campaign;
-import io.acko.adapters.simulation.campaign.FailureReport;
-import io.acko.adapters.simulation.campaign.Summary;
-import io.acko.adapters.simulation.chart.Performance;
-import io.acko.adapters.simulation.chart.SeedReplay;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.Counterfactual;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.shrink.ScenarioSource;
-import io.acko.adapters.simulation.shrink.Shrinker;
-import io.acko.adapters.simulation.shrink.Shrunk;
-import io.acko.adapters.simulation.shrink.ShrunkText;
+import io.acko.adapters.simulation.scenario.campaign.Campaign;
+import io.acko.adapters.simulation.scenario.campaign.FailureReport;
+import io.acko.adapters.simulation.scenario.campaign.Summary;
+import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.chart.SeedReplay;
+import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
+import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import io.acko.adapters.simulation.scenario.shrink.Shrunk;
+import io.acko.adapters.simulation.scenario.shrink.ShrunkText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.LocalDate;

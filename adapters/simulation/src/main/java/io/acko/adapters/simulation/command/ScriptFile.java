@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.crd.yaml.GivenResource;
-import io.acko.adapters.simulation.rehearse.Clusters;
-import io.acko.adapters.simulation.rehearse.ScriptReader;
-import io.acko.adapters.simulation.rehearse.UnusableScriptException;
-import io.acko.adapters.simulation.script.Script;
+import io.acko.adapters.simulation.scenario.script.Script;
+import io.acko.adapters.simulation.scenario.script.file.Clusters;
+import io.acko.adapters.simulation.scenario.script.file.ScriptReader;
+import io.acko.adapters.simulation.scenario.script.file.UnusableScriptException;
 import io.acko.adapters.ui.file.GivenCluster;
 import io.acko.adapters.ui.file.GivenFiles;
 import io.acko.adapters.ui.file.Judged;

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.script.Player;
-import io.acko.adapters.simulation.script.Script;
-import io.acko.adapters.simulation.story.Story;
+import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.script.Player;
+import io.acko.adapters.simulation.scenario.script.Script;
+import io.acko.adapters.simulation.scenario.story.Story;
 import io.acko.adapters.ui.file.OwnFile;
 import io.acko.adapters.ui.file.WrongInput;
 import java.io.Console;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;

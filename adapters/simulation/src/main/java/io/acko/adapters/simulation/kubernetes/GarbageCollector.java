@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.domain.cluster.Uid;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.World;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.Value;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer.Refused;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

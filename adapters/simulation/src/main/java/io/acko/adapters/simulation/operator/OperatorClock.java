@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.application.port.Timekeeper;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.application.port.Execution;
 import io.acko.application.port.PassJournal;
 import io.acko.application.port.PassJournal.PassReport;

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.ClusterAnnotator;
 import io.acko.application.port.ClusterEditor;
 import io.acko.application.port.ClusterObserver;

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.Leadership;
 import io.acko.application.port.NodeProbe;
 import io.acko.application.reconcile.Call;

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.crd.StatusMapping;
+import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Store;

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.client.Client;
-import io.acko.adapters.simulation.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.Client;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
 import java.util.List;
 
 /** Every acknowledged write is found once all is quiet. */

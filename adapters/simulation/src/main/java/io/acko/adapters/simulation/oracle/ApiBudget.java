@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ApiFront.Verb;
@@ -10,7 +11,6 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.application.reconcile.PassEnd;

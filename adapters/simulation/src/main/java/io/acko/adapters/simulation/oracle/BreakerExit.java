@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.PassJournal.PassReport;
 import io.acko.application.reconcile.PassEnd;
 import io.acko.domain.breaker.Breaker;

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.LatestVersions.Unread;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.World;
 import java.util.ArrayList;
 import java.util.List;
 

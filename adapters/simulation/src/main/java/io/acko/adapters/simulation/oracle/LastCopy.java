@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.client.Client;
-import io.acko.adapters.simulation.client.Ledger.Verdict;
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.client.Client;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.Written;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.Written;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

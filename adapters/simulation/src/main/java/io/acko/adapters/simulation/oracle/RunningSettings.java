@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.server.Server;
 import io.acko.domain.document.MapValue;
 import java.util.Optional;
 

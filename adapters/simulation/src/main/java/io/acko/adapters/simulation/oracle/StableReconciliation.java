@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.World;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.chart.Level;
-import io.acko.adapters.simulation.chart.Performance;
-import io.acko.adapters.simulation.chart.Timeline;
-import io.acko.adapters.simulation.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.Level;
+import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.chart.Timeline;
+import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
 import io.acko.adapters.ui.text.Paper;
 import java.io.PrintWriter;
 import java.time.Duration;

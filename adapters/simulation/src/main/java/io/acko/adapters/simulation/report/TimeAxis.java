@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.chart.Timeline;
-import io.acko.adapters.simulation.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.Timeline;
+import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.chart.Chart;
-import io.acko.adapters.simulation.chart.Lane;
-import io.acko.adapters.simulation.chart.Level;
-import io.acko.adapters.simulation.chart.Performance;
-import io.acko.adapters.simulation.chart.Stay;
-import io.acko.adapters.simulation.chart.Timeline;
-import io.acko.adapters.simulation.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.Chart;
+import io.acko.adapters.simulation.scenario.chart.Lane;
+import io.acko.adapters.simulation.scenario.chart.Level;
+import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.chart.Stay;
+import io.acko.adapters.simulation.scenario.chart.Timeline;
+import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import java.time.Duration;
 
 /**

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.oracle.ThereAndBack;
-import io.acko.adapters.simulation.world.RandomStream;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.client.Client;
+import io.acko.adapters.simulation.aerospike.client.Client;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.oracle.ApiBudget;
@@ -26,7 +27,6 @@ import io.acko.adapters.simulation.oracle.TruthfulStatus;
 import io.acko.adapters.simulation.oracle.UnknownIsNotNo;
 import io.acko.adapters.simulation.oracle.Views;
 import io.acko.adapters.simulation.oracle.WriteEconomy;
-import io.acko.adapters.simulation.world.World;
 import java.util.List;
 
 /** All oracles of a run, told of everything that happens on a stage. */

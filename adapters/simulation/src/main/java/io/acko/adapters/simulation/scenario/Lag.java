@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.world.RandomStream;
+import io.acko.adapters.simulation.engine.RandomStream;
 import java.time.Duration;
 
 /** How late the operator may hear of what has changed. */

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.client.Client;
-import io.acko.adapters.simulation.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.Client;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.server.data.DataPath;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
-import io.acko.adapters.simulation.world.RandomStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

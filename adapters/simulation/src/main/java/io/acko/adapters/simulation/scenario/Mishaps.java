@@ -1,7 +1,9 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decider.Planned;
-import io.acko.adapters.simulation.decision.Turn;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.decision.Decider.Planned;
+import io.acko.adapters.simulation.engine.decision.Turn;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Change;
@@ -9,8 +11,6 @@ import io.acko.adapters.simulation.kubernetes.Evictions;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.document.Value;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decided;
-import io.acko.adapters.simulation.decision.Decisions;
+import io.acko.adapters.simulation.engine.Trace;
+import io.acko.adapters.simulation.engine.decision.Decided;
+import io.acko.adapters.simulation.engine.decision.Decisions;
 import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.adapters.simulation.world.Trace;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Turn;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.decision.Turn;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.RandomStream;
 import java.util.List;
 
 /** The pod that something is done to. */

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.simulation.driver.Scene;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.scenario.driver.Scene;
 import io.acko.domain.document.MapValue;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

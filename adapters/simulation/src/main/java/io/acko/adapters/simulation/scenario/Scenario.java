@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decisions;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.decision.Decisions;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.Sabotage;
-import io.acko.adapters.simulation.server.MeshSettings;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorWatch;
 import io.acko.adapters.simulation.oracle.AckedWrites;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ClusterKey;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decider;
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.decision.Decider;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;

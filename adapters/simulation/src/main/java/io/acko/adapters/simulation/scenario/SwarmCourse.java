@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decider;
-import io.acko.adapters.simulation.decision.Exposure;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.decision.Decider;
+import io.acko.adapters.simulation.engine.decision.Exposure;
 import io.acko.adapters.simulation.kubernetes.PodFate;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.document.MapBuilder;
 import io.acko.domain.document.MapValue;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decider;
-import io.acko.adapters.simulation.decision.Exposure;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.decision.Decider;
+import io.acko.adapters.simulation.engine.decision.Exposure;
 import io.acko.adapters.simulation.kubernetes.ApiFront;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

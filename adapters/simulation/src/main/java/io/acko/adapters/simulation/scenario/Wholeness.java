@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.Standing;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.server.Standing;
 import io.acko.domain.document.Value;
 import java.util.List;
 import java.util.Optional;

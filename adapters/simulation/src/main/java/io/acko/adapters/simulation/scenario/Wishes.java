@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Decider.Planned;
-import io.acko.adapters.simulation.decision.Turn;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.decision.Decider.Planned;
+import io.acko.adapters.simulation.engine.decision.Turn;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
 

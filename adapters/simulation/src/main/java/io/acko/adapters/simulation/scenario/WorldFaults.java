@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.decision.Exposure;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.engine.decision.Exposure;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.HostRoom;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WatchHub;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ObjectKind;
 import java.time.Duration;
 import java.util.Collection;

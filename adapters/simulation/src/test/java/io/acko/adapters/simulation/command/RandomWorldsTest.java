@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.chart.Performance;
 import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.chart.Performance;
 import io.acko.application.reconcile.Answer;
 import io.acko.application.reconcile.Call;
 import io.acko.domain.decision.StepOutcome;

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.example;
 
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.Lease;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.inquiry.NodeInquiry;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.acko.adapters.simulation.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer.Accepted;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer.Refused;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;

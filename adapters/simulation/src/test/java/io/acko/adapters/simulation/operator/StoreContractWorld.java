@@ -1,6 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Expectation;
@@ -11,8 +13,6 @@ import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.application.port.ContractWorld;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ObjectKind;

@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.chart.Chart;
-import io.acko.adapters.simulation.chart.Performance;
-import io.acko.adapters.simulation.chart.SeedReplay;
-import io.acko.adapters.simulation.chart.Timeline;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.story.Story;
+import io.acko.adapters.simulation.scenario.chart.Chart;
+import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.chart.SeedReplay;
+import io.acko.adapters.simulation.scenario.chart.Timeline;
+import io.acko.adapters.simulation.scenario.story.Story;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ class SimulationReportTest {
             PERFORMANCE.timeline(),
             PERFORMANCE.chart(),
             List.of(
-                new io.acko.adapters.simulation.chart.Problem(
+                new io.acko.adapters.simulation.scenario.chart.Problem(
                     Duration.ofSeconds(61), "3 < 5 records & more")));
 
     assertThat(texts(parsed(SimulationReport.render(broken)), "p"))

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.driver.Blunder;
-import io.acko.adapters.simulation.driver.Repertoire;
-import io.acko.adapters.simulation.driver.Scene;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.PodFate;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.scenario.driver.Blunder;
+import io.acko.adapters.simulation.scenario.driver.Repertoire;
+import io.acko.adapters.simulation.scenario.driver.Scene;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.status.ClusterStatus;

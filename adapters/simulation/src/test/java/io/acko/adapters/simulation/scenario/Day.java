@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.driver.Put;
-import io.acko.adapters.simulation.driver.Scene;
-import io.acko.adapters.simulation.driver.Variation;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Fault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.scenario.driver.Put;
+import io.acko.adapters.simulation.scenario.driver.Scene;
+import io.acko.adapters.simulation.scenario.driver.Variation;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.time.Duration;

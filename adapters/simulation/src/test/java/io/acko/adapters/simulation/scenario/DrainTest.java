@@ -2,7 +2,9 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.decision.Decisions;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.decision.Decisions;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.Evictions;
@@ -11,8 +13,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Truth;
 import io.acko.domain.status.ConditionType;

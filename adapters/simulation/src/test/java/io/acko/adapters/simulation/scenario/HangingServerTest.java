@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodFate;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Phase;
 import java.time.Duration;

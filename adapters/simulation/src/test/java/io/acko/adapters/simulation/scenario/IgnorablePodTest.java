@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -9,8 +11,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;

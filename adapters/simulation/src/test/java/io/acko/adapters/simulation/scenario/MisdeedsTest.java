@@ -3,10 +3,10 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.oracle.Finding;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.adapters.simulation.server.MeshSettings;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;

@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.PodFate;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.disruption.Consent;

@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.status.ClusterStatus;

@@ -3,13 +3,13 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.acko.adapters.simulation.aerospike.data.Pace;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.Tempo;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.Tempo;
-import io.acko.adapters.simulation.server.data.Pace;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.disruption.Delays;
 import io.acko.domain.status.Phase;
 import java.time.Duration;

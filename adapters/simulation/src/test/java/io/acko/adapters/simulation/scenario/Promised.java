@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.Effect;
 import io.acko.adapters.crd.schema.Fields;
-import io.acko.adapters.simulation.driver.Leaf;
+import io.acko.adapters.simulation.scenario.driver.Leaf;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.data.DataPath;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.time.Duration;

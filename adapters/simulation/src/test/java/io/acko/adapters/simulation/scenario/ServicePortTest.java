@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.Optional;

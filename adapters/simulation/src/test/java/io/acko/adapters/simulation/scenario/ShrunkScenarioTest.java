@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.decision.Decision;
-import io.acko.adapters.simulation.decision.Decisions;
-import io.acko.adapters.simulation.shrink.ScenarioSource;
-import io.acko.adapters.simulation.shrink.Shrinker;
-import io.acko.adapters.simulation.shrink.Shrunk;
-import io.acko.adapters.simulation.shrink.ShrunkText;
+import io.acko.adapters.simulation.engine.decision.Decision;
+import io.acko.adapters.simulation.engine.decision.Decisions;
+import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
+import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import io.acko.adapters.simulation.scenario.shrink.Shrunk;
+import io.acko.adapters.simulation.scenario.shrink.ShrunkText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

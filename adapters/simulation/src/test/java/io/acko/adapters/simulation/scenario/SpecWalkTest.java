@@ -3,9 +3,9 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.driver.Leaf;
-import io.acko.adapters.simulation.driver.Repertoire;
 import io.acko.adapters.simulation.scenario.Walk.Walked;
+import io.acko.adapters.simulation.scenario.driver.Leaf;
+import io.acko.adapters.simulation.scenario.driver.Repertoire;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;

@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StartOrder;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.server.Mounts;
-import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.server.StartOrder;
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.conf.PodConf;
-import io.acko.adapters.simulation.server.conf.ServerConf;
-import io.acko.adapters.simulation.world.Seed;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;

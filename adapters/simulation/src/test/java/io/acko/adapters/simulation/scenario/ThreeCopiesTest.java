@@ -2,9 +2,9 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.simulation.driver.Variation;
+import io.acko.adapters.simulation.scenario.driver.Variation;
 import io.acko.domain.admission.Admission;
 import io.acko.domain.admission.AdmissionPolicy;
 import io.acko.domain.admission.AdmissionRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.driver.Scene;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Expectation;
@@ -13,7 +13,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.scenario.driver.Scene;
 import io.acko.domain.claim.VolumeState;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.MapValue;

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.driver.Scene;
-import io.acko.adapters.simulation.driver.Variation;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.scenario.driver.Scene;
+import io.acko.adapters.simulation.scenario.driver.Variation;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.failure.Finding;

@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.decision.Decisions;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.decision.Decisions;
 import io.acko.adapters.simulation.scenario.WorldFaults.Family;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.world.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.acko.adapters.statuspage.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.ClusterMapping;
+import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.domain.Clusters;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.observation.ClusterResource;

@@ -3,11 +3,10 @@ package io.acko.adapters.statuspage.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.observability.HealthCheck;
-import io.acko.adapters.simulation.chart.SeedReplay;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.story.Story;
+import io.acko.adapters.simulation.scenario.chart.SeedReplay;
+import io.acko.adapters.simulation.scenario.story.Story;
 import io.acko.adapters.statuspage.http.ShownPage;
 import io.acko.adapters.statuspage.http.StatusPageServer;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -182,17 +180,5 @@ class PagesInABrowserTest {
   private StatusPageServer endpoint(int port) {
     return new StatusPageServer(
         port, new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
-  }
-
-  private static final class Well implements HealthCheck {
-    @Override
-    public Optional<String> illness() {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> unreadiness() {
-      return Optional.empty();
-    }
   }
 }

@@ -2,15 +2,15 @@ package io.acko.adapters.statuspage.page;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 
 /** How long clusters take to notice what happened and to move what has to move. */
 public record FabricTiming(MeshSettings settings) {

@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.server.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.Optional;
 import java.util.function.Function;
 

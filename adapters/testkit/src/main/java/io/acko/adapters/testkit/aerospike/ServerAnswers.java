@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.info.InfoDesk;
+import io.acko.adapters.simulation.aerospike.info.InfoDesk;
 import java.time.Duration;
 
 /** The answers of a CE server of the model, at the time at which they are asked for. */

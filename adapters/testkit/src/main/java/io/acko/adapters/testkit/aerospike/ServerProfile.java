@@ -1,9 +1,9 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.Mounts;
-import io.acko.adapters.simulation.server.StartOrder;
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.StartOrder;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.Mesh;
-import io.acko.adapters.simulation.server.Server;
-import io.acko.adapters.simulation.server.data.NodeId;
-import io.acko.adapters.simulation.server.info.InfoDesk;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.aerospike.data.NodeId;
+import io.acko.adapters.simulation.aerospike.info.InfoDesk;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.engine.Seed;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.info.Connections;
+import io.acko.adapters.simulation.aerospike.info.Connections;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts what came over the wire to one server, for its own statistics and for tests. */

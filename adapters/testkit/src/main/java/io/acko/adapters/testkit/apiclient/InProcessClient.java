@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.apiclient;
 
-import io.acko.adapters.crd.JsonConverter;
+import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;
 import io.acko.adapters.testkit.apiserver.WatchStreams;

@@ -1,13 +1,13 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.crd.StatusMapping;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.simulation.engine.VirtualClock;
 import io.acko.adapters.simulation.kubernetes.Evictions;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.world.VirtualClock;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;

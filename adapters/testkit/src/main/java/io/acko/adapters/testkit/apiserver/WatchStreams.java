@@ -1,9 +1,9 @@
 package io.acko.adapters.testkit.apiserver;
 
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.crd.JsonPatches;
-import io.acko.adapters.crd.StatusMapping;
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ApiAnswer.Accepted;

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.server.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;

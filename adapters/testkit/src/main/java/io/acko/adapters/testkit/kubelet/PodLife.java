@@ -1,9 +1,9 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.conf.PodConf;
-import io.acko.adapters.simulation.server.conf.ServerConf;
-import io.acko.adapters.simulation.server.conf.StartRefusal;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.StartRefusal;
 import io.acko.adapters.testkit.aerospike.ServerProfile;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.document.MapValue;

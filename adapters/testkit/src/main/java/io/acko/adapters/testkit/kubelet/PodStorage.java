@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.Mounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;

@@ -1,8 +1,8 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.server.Mounts;
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.server.Mounts;
 import io.acko.adapters.testkit.aerospike.ServerProfile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.fabric.AnsweringNodes;
-import io.acko.adapters.simulation.server.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.AnsweringNodes;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.application.port.NodeControl;
 import io.acko.application.port.NodeControlContract;
 import io.acko.domain.observation.NodeAddress;

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.server.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

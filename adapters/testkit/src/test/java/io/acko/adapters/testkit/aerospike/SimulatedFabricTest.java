@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.server.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.client.Client;
-import io.acko.adapters.simulation.client.Ledger.Verdict;
-import io.acko.adapters.simulation.server.data.DataPath;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.aerospike.client.Client;
+import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

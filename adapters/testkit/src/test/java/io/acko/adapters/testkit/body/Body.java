@@ -1,8 +1,8 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.Locale;
 
 /** A body of the model: servers that can be started, stopped, asked and written to. */

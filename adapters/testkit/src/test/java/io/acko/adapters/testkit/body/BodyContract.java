@@ -2,8 +2,8 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.world.RandomStream;
-import io.acko.adapters.simulation.world.Seed;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.server.Lab;
-import io.acko.adapters.simulation.server.Mounts;
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
-import io.acko.adapters.simulation.world.VirtualClock;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.server.Lab;
+import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.engine.VirtualClock;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.InfoClient;
 import io.acko.adapters.testkit.aerospike.Membership;

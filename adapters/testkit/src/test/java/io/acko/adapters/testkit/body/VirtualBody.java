@@ -1,6 +1,13 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.fabric.Fabric;
+import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -8,13 +15,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.adapters.simulation.server.MeshSettings;
-import io.acko.adapters.simulation.server.conf.HostFacts;
-import io.acko.adapters.simulation.server.data.DataPath;
-import io.acko.adapters.simulation.server.data.DataPath.Read;
-import io.acko.adapters.simulation.server.data.DataPath.Write;
-import io.acko.adapters.simulation.world.Seed;
-import io.acko.adapters.simulation.world.World;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapBuilder;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.acko.adapters.simulation.fabric.RefusedStartContract;
-import io.acko.adapters.simulation.server.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostFacts;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.SimulatedFabric;
+import io.acko.adapters.testkit.body.RefusedStartContract;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -1,0 +1,5 @@
+/** The custom resource types from which the CRDs are generated. */
+@NullMarked
+package io.acko.adapters.crd.model;
+
+import org.jspecify.annotations.NullMarked;

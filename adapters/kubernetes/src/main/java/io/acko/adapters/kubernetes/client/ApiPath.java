@@ -1,0 +1,52 @@
+package io.acko.adapters.kubernetes.client;
+
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.cluster.ObjectRef;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** Where an object is found below the API server's address. */
+public record ApiPath(String text) {
+
+  public static ApiPath of(ClusterKey key) {
+    return of(key, new ObjectNames(key).self());
+  }
+
+  /** An object in the namespace of a cluster. */
+  public static ApiPath of(ClusterKey key, ObjectRef ref) {
+    return collection(key.namespace(), ref.kind().apiVersion(), ref.kind().plural())
+        .below(ref.name());
+  }
+
+  public static ApiPath pod(ClusterKey key, String name) {
+    return of(key, new ObjectRef(ObjectKind.POD, name));
+  }
+
+  public static ApiPath collection(String namespace, String apiVersion, String plural) {
+    return new ApiPath(root(apiVersion) + "/namespaces/" + encoded(namespace) + "/" + plural);
+  }
+
+  /** An object that belongs to no namespace. */
+  public static ApiPath ofNoNamespace(String apiVersion, String plural, String name) {
+    return new ApiPath(root(apiVersion) + "/" + plural).below(name);
+  }
+
+  /** The oldest group has a root of its own. */
+  private static String root(String apiVersion) {
+    return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
+  }
+
+  public ApiPath below(String part) {
+    return new ApiPath(text + "/" + encoded(part));
+  }
+
+  public ApiPath with(String parameter, String value) {
+    return new ApiPath(text + (text.contains("?") ? "&" : "?") + parameter + "=" + encoded(value));
+  }
+
+  private static String encoded(String part) {
+    return URLEncoder.encode(part, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,69 @@
+package io.acko.adapters.kubernetes.leader;
+
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.kubernetes.client.ApiAnswer;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
+import io.acko.adapters.kubernetes.client.ApiAnswer.Unanswered;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.domain.document.MapValue;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** The lease as an object of the API server. */
+public final class ApiLeaseStore implements LeaseStore {
+  private static final String API_VERSION = "coordination.k8s.io/v1";
+
+  private final ApiServer api;
+  private final String namespace;
+  private final String name;
+
+  public ApiLeaseStore(ApiServer api, String namespace, String name) {
+    this.api = api;
+    this.namespace = namespace;
+    this.name = name;
+  }
+
+  @Override
+  public Answer read() {
+    return answer(api.get(leases().below(name)));
+  }
+
+  @Override
+  public Answer create(Lease lease) {
+    return answer(api.create(leases(), body(lease, null)));
+  }
+
+  @Override
+  public Answer replace(Lease lease) {
+
+    return answer(api.replace(leases().below(name), body(lease, lease.version().text())));
+  }
+
+  private static Answer answer(ApiAnswer answer) {
+    return switch (answer) {
+      case Accepted(MapValue body) -> new Present(Lease.read(body));
+      case Rejected no when no.code() == 404 -> new Absent();
+      case Rejected no when no.code() == 409 -> new Raced();
+      case Rejected no -> new Unknown(no.message());
+      case Unanswered(Throwable cause) -> new Unknown(String.valueOf(cause));
+    };
+  }
+
+  private ApiPath leases() {
+    return ApiPath.collection(namespace, API_VERSION, "leases");
+  }
+
+  private MapValue body(Lease lease, @Nullable String resourceVersion) {
+    return JsonConverter.fromModel(
+        new LeaseBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .withNamespace(namespace)
+            .withResourceVersion(resourceVersion)
+            .endMetadata()
+            .withSpec(lease.spec())
+            .build());
+  }
+}

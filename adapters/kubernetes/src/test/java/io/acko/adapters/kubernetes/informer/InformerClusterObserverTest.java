@@ -1,0 +1,215 @@
+package io.acko.adapters.kubernetes.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.StatefulSets;
+import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.OneShot;
+import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.read.WaitingPods;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ClusterObserver;
+import io.acko.application.port.ClusterObserverContract;
+import io.acko.application.port.ContractWorld;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@WithControlPlane
+class InformerClusterObserverTest extends ClusterObserverContract {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final ControlPlane controlPlane;
+  private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
+  private ApiContractWorld world;
+  private KubernetesClient client;
+  private InformerClusterWatch watch;
+  private ClusterObserver observer;
+
+  InformerClusterObserverTest(ControlPlane controlPlane) {
+    this.controlPlane = controlPlane;
+  }
+
+  @BeforeEach
+  void begin() {
+    world = new ApiContractWorld(controlPlane);
+    follow(Set.of(world.namespace()));
+    watch.start(dirty::add);
+  }
+
+  private void follow(Set<String> namespaces) {
+    follow(namespaces, ClusterSelector.ALL);
+  }
+
+  private void follow(Set<String> namespaces, ClusterSelector selector) {
+    client =
+        KubernetesClients.create(
+            Optional.of(controlPlane.kubeconfig()),
+            "test",
+            Duration.ofSeconds(10),
+            new RequestTally());
+    ConversionCache conversions = new ConversionCache();
+    watch = new InformerClusterWatch(client, namespaces, selector, conversions, Instant::now);
+    observer =
+        new InformerClusterObserver(
+            watch,
+            conversions,
+            new WaitingPods(
+                new OneShot(
+                    new ApiServer(client, Duration.ofSeconds(10)), new KubernetesFailureMapper())));
+  }
+
+  @AfterEach
+  void end() {
+    watch.close();
+    client.close();
+    world.close();
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected ClusterObserver observer() {
+    return observer;
+  }
+
+  @Test
+  void nothingIsClearBeforeTheFirstList() {
+    KubernetesClient started = client;
+    InformerClusterWatch running = watch;
+    follow(Set.of());
+
+    assertThat(observer.observe(new ClusterKey(world.namespace(), "any")))
+        .isInstanceOf(ReadResult.Unknown.class);
+    assertThat(watch.synced()).isFalse();
+
+    running.close();
+    started.close();
+  }
+
+  @Test
+  void aNamespaceThatIsNotWatchedIsNeverClear() {
+    await().atMost(PATIENCE).until(watch::synced);
+
+    assertThat(observer.observe(new ClusterKey("kube-system", "any")))
+        .isEqualTo(new ReadResult.Unknown<>("the namespace kube-system is not watched"));
+  }
+
+  /** The webhook asks this observer, and answers for all. */
+  @Test
+  void aClusterOfAnotherOperatorIsSeenAllTheSameAndBecomesOursWithItsLabel() {
+    KubernetesClient started = client;
+    InformerClusterWatch running = watch;
+    follow(Set.of(world.namespace()), ClusterSelector.parse("shard=east").orElseThrow());
+    watch.start(dirty::add);
+    ClusterKey key = world.createCluster().key();
+
+    await().atMost(PATIENCE).until(() -> observer.observe(key) instanceof ReadResult.Found);
+    assertThat(watch.isSelected(key)).isFalse();
+
+    world
+        .client()
+        .genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster")
+        .inNamespace(key.namespace())
+        .withName(key.name())
+        .edit(
+            found -> {
+              found.getMetadata().setLabels(Map.of("shard", "east"));
+              return found;
+            });
+    await().atMost(PATIENCE).until(() -> watch.isSelected(key));
+
+    running.close();
+    started.close();
+  }
+
+  @Test
+  @Tag("F151")
+  void everyChangeOfWhatBelongsToAClusterMarksIt() {
+    ClusterResource cluster = world.createCluster();
+    marks(cluster);
+    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+    marks(cluster);
+    world.touch(cluster.key(), set.ref());
+    marks(cluster);
+    world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
+    marks(cluster);
+    world.deleteCluster(cluster.key());
+    marks(cluster);
+  }
+
+  @Test
+  void whatBelongsToNobodyMarksNobody() {
+    ClusterResource cluster = world.createCluster();
+    marks(cluster);
+    var stranger =
+        new ConfigMapBuilder()
+            .withNewMetadata()
+            .withName(cluster.names().configMap(0).name())
+            .withNamespace(world.namespace())
+            .withLabels(cluster.names().labels())
+            .endMetadata()
+            .withData(Map.of("a", "b"))
+            .build();
+    world.client().resource(stranger).create();
+    ClusterResource later = world.createCluster();
+
+    marks(later);
+
+    assertThat(dirty).doesNotContain(cluster.key());
+  }
+
+  @Test
+  void cachedObjectsCarryNoManagedFields() {
+    ClusterResource cluster = world.createCluster();
+    var set = world.create(cluster.key(), StatefulSets.of(cluster));
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                observer.observe(cluster.key()) instanceof ReadResult.Found(var view)
+                    && view.object(set.ref()).isPresent());
+
+    ObservedCluster observed = observer.observe(cluster.key()).found().orElseThrow();
+    assertThat(observed.object(set.ref()).orElseThrow().body().map("metadata").get("managedFields"))
+        .isEmpty();
+  }
+
+  /** Waits until the cluster was marked and then quiet. */
+  private void marks(ClusterResource cluster) {
+    await().atMost(PATIENCE).until(() -> dirty.contains(cluster.key()));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              dirty.clear();
+              world.letTimePass();
+              world.letTimePass();
+              return dirty.isEmpty();
+            });
+  }
+}

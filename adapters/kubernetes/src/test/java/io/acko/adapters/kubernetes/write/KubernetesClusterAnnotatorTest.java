@@ -1,0 +1,30 @@
+package io.acko.adapters.kubernetes.write;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ClusterAnnotator;
+import io.acko.application.port.ClusterAnnotatorContract;
+import io.acko.application.port.ContractWorld;
+import org.junit.jupiter.api.AutoClose;
+
+/** The real API server keeps the contract of the port. */
+@WithControlPlane
+class KubernetesClusterAnnotatorTest extends ClusterAnnotatorContract {
+  @AutoClose private final ApiContractWorld world;
+
+  KubernetesClusterAnnotatorTest(ControlPlane controlPlane) {
+    world = new ApiContractWorld(controlPlane);
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected ClusterAnnotator annotator() {
+    return new KubernetesClusterAnnotator(world.api(), new KubernetesFailureMapper());
+  }
+}

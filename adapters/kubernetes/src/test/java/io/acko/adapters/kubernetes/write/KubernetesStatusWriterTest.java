@@ -1,0 +1,29 @@
+package io.acko.adapters.kubernetes.write;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.StatusWriter;
+import io.acko.application.port.StatusWriterContract;
+import org.junit.jupiter.api.AutoClose;
+
+@WithControlPlane
+class KubernetesStatusWriterTest extends StatusWriterContract {
+  @AutoClose private final ApiContractWorld world;
+
+  KubernetesStatusWriterTest(ControlPlane controlPlane) {
+    world = new ApiContractWorld(controlPlane);
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected StatusWriter writer() {
+    return new KubernetesStatusWriter(world.api(), new KubernetesFailureMapper(), "acko");
+  }
+}

@@ -1,0 +1,84 @@
+package io.acko.adapters.observability.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the metrics and the health probes. */
+public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
+  private static final int FINE = 200;
+  private static final int UNAVAILABLE = 503;
+  private static final int NOT_FOUND = 404;
+
+  private final int port;
+  private final PrometheusRegistry registry;
+  private final HealthCheck health;
+  private @Nullable Listener metrics;
+
+  public HttpTelemetryEndpoint(int port, PrometheusRegistry registry, HealthCheck health) {
+    this.port = port;
+    this.registry = registry;
+    this.health = health;
+  }
+
+  @Override
+  public synchronized void start() {
+    if (port != 0 && metrics == null) {
+      listen(port);
+    }
+  }
+
+  /** Listens on a port; 0 lets the system choose one, for tests. */
+  public synchronized void listen(int where) {
+    metrics =
+        Listener.on(
+            new InetSocketAddress(where),
+            Map.of(
+                "/metrics",
+                new MetricsHandler(registry),
+                "/healthz",
+                probe(health::illness),
+                "/readyz",
+                probe(health::unreadiness),
+                "/",
+                exchange -> answer(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
+  }
+
+  @Override
+  public synchronized OptionalInt port() {
+    return metrics == null ? OptionalInt.empty() : OptionalInt.of(metrics.port());
+  }
+
+  @Override
+  public synchronized void close() {
+    if (metrics != null) {
+      metrics.close();
+      metrics = null;
+    }
+  }
+
+  private static HttpHandler probe(Supplier<Optional<String>> trouble) {
+    return exchange -> {
+      Optional<String> found = trouble.get();
+      answer(exchange, found.isEmpty() ? FINE : UNAVAILABLE, found.orElse("ok"));
+    };
+  }
+
+  private static void answer(HttpExchange exchange, int code, String text) throws IOException {
+    byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
+    try (exchange) {
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      exchange.sendResponseHeaders(code, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.acko.adapters.observability.metrics;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.Consumer;
+
+/** Registers metrics as {@link Metric} describes them. */
+record Meters(PrometheusRegistry registry) {
+  private static final String TOTAL = "_total";
+  private static final double FIRST_BUCKET = 0.1;
+  private static final int BUCKETS = 10;
+
+  Counter counter(Metric metric) {
+    return Counter.builder()
+        .name(stem(metric))
+        .help(metric.help())
+        .labelNames(labels(metric))
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  Gauge gauge(Metric metric) {
+    return Gauge.builder()
+        .name(metric.text())
+        .help(metric.help())
+        .labelNames(labels(metric))
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  /** With the peer's bounds: a tenth of a second, doubled nine times. */
+  Histogram histogram(Metric metric) {
+    return Histogram.builder()
+        .name(metric.text())
+        .help(metric.help())
+        .labelNames(labels(metric))
+        .classicExponentialUpperBounds(FIRST_BUCKET, 2, BUCKETS)
+        .classicOnly()
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  /** A gauge whose values are asked for at every scrape. */
+  void asked(Metric metric, Consumer<GaugeWithCallback.Callback> values) {
+    GaugeWithCallback.builder()
+        .name(metric.text())
+        .help(metric.help())
+        .labelNames(labels(metric))
+        .callback(values)
+        .register(registry);
+  }
+
+  /** A counter whose values are asked for at every scrape. */
+  void counted(Metric metric, Consumer<CounterWithCallback.Callback> values) {
+    CounterWithCallback.builder()
+        .name(stem(metric))
+        .help(metric.help())
+        .labelNames(labels(metric))
+        .callback(values)
+        .register(registry);
+  }
+
+  private static String[] labels(Metric metric) {
+    return metric.labels().toArray(String[]::new);
+  }
+
+  /** The library puts the ending behind it. */
+  private static String stem(Metric metric) {
+    String text = metric.text();
+    return text.endsWith(TOTAL) ? text.substring(0, text.length() - TOTAL.length()) : text;
+  }
+}

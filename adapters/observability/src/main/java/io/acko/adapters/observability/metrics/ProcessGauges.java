@@ -1,0 +1,56 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.adapters.observability.metrics.PassQueue.Standing;
+import io.acko.application.port.Leadership;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
+import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.ToDoubleFunction;
+
+/** How the process stands: its queue, its lead, its version and the Java machine it runs on. */
+public final class ProcessGauges {
+  private static final double MILLIS = 1000.0;
+
+  private ProcessGauges() {}
+
+  public static void register(
+      PrometheusRegistry registry, PassQueue queue, Leadership leadership, String version) {
+    Meters meters = new Meters(registry);
+    queue(meters, Metric.QUEUE_CLUSTERS, queue, Standing::clusters);
+    queue(meters, Metric.QUEUE_RUNNING, queue, Standing::running);
+    queue(meters, Metric.QUEUE_OVERDUE, queue, now -> now.overdue().toMillis() / MILLIS);
+    queue(meters, Metric.QUEUE_DEPTH, queue, Standing::waiting, Metric.CONTROLLER);
+    queue(
+        meters,
+        Metric.LONGEST_PASS,
+        queue,
+        now -> now.longest().toMillis() / MILLIS,
+        Metric.CONTROLLER);
+    meters.asked(Metric.LEADER, told -> told.call(leadership.holds() ? 1 : 0));
+    meters.asked(
+        Metric.RUNTIME_LEADER, told -> told.call(leadership.holds() ? 1 : 0, Metric.CONTROLLER));
+    meters.gauge(Metric.BUILD_INFO).labelValues(version).set(1);
+    machine(registry);
+  }
+
+  /** What dashboards for Java programs ask for; no more, since each costs time at every scrape. */
+  static void machine(PrometheusRegistry registry) {
+    ProcessMetrics.builder().register(registry);
+    JvmRuntimeInfoMetric.builder().register(registry);
+    JvmMemoryMetrics.builder().register(registry);
+    JvmGarbageCollectorMetrics.builder().register(registry);
+    JvmThreadsMetrics.builder().register(registry);
+  }
+
+  private static void queue(
+      Meters meters,
+      Metric metric,
+      PassQueue queue,
+      ToDoubleFunction<Standing> value,
+      String... labels) {
+    meters.asked(metric, told -> told.call(value.applyAsDouble(queue.standing()), labels));
+  }
+}

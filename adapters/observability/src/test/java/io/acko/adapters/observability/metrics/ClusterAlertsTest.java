@@ -1,0 +1,211 @@
+package io.acko.adapters.observability.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.observability.metrics.RuleEngine.Told;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.SmallWorld;
+import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.document.Json;
+import io.acko.domain.observation.Lookup;
+import io.acko.domain.observation.Reading;
+import io.acko.domain.observation.Surroundings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What is written for Prometheus with each cluster warns where it should and keeps silent where it
+ * should, on Prometheus' engine, of what Aerospike's exporter and the operator tell.
+ */
+@Tag("integration")
+class ClusterAlertsTest {
+  private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
+  private static final String RULES = rules();
+  private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
+  private static final Duration LONG = Duration.ofMinutes(60);
+
+  /** When whatever is wrong in a scenario begins. */
+  private static final Duration BEGIN = Duration.ofMinutes(20);
+
+  /** What the exporter tells of a server of three at rest, one namespace in memory, one on disk. */
+  private static final String SCRAPE =
+      """
+      aerospike_node_up{build="8.1.0.0",cluster_name="demo",service="10.0.0.1:3000"} 1
+      aerospike_node_stats_cluster_size{cluster_name="demo",service="10.0.0.1:3000"} 3
+      aerospike_namespace_stop_writes{cluster_name="demo",ns="hot",service="10.0.0.1:3000",storage_engine="memory"} 0
+      aerospike_namespace_stop_writes{cluster_name="demo",ns="cold",service="10.0.0.1:3000",storage_engine="device"} 0
+      aerospike_namespace_data_used_pct{cluster_name="demo",ns="hot",service="10.0.0.1:3000",storage_engine="memory"} 0
+      aerospike_namespace_data_used_pct{cluster_name="demo",ns="cold",service="10.0.0.1:3000",storage_engine="device"} 41
+      """;
+
+  /** All that Prometheus asks: the operator, and the exporter beside each server. */
+  private record Targets(Recording operator, List<Recording> servers) {
+
+    static Targets atRest() {
+      return new Targets(
+          new Recording(), IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
+    }
+
+    Recording first() {
+      return servers.getFirst();
+    }
+
+    void others(Consumer<Recording> say) {
+      servers.stream().skip(1).forEach(say);
+    }
+
+    String scrapes() {
+      return Stream.concat(Stream.of(operator), servers.stream())
+          .map(target -> target.lasting(LONG))
+          .collect(Collectors.joining());
+    }
+  }
+
+  /** What makes each of them fire, and no other. */
+  private static final Map<String, Consumer<Targets>> SCENARIOS =
+      new TreeMap<>(
+          Map.of(
+              "AerospikeNodeDown",
+              all -> {
+                all.first().with("aerospike_node_up", since(0, 1));
+                all.first().with("aerospike_node_stats_", since(Double.NaN, 3));
+                all.first().with("aerospike_namespace_", since(Double.NaN, 0));
+                all.others(one -> one.with("aerospike_node_stats_cluster_size", since(2, 3)));
+              },
+              "AerospikeNamespaceStopWrites",
+              all -> all.first().with("aerospike_namespace_stop_writes.*\"hot\"", since(1, 0)),
+              "AerospikeHighDiskUsage",
+              all -> all.first().with("aerospike_namespace_data_used_pct.*\"cold\"", since(61, 60)),
+              "AerospikeHighMemoryUsage",
+              all -> all.first().with("aerospike_namespace_data_used_pct.*\"hot\"", since(61, 60)),
+              "AerospikeReconcileStale",
+              all -> all.operator().with("acko_next_pass_timestamp_seconds" + DEMO, soon()),
+              "AerospikeClusterSizeMismatch",
+              all -> {
+                all.first().with("aerospike_node_stats_cluster_size", since(1, 3));
+                all.others(one -> one.with("aerospike_node_stats_cluster_size", since(2, 3)));
+              },
+              "AerospikeOperatorCircuitBreakerActive",
+              all -> all.operator().with("acko_circuit_breaker_active" + DEMO, since(1, 0))));
+
+  private static RuleEngine engine;
+
+  @BeforeAll
+  static void build() throws IOException, InterruptedException {
+    engine = RuleEngine.built();
+  }
+
+  static Stream<String> alerts() {
+    return RuleEngine.alertsIn(RULES).stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("alerts")
+  void firesOnceItIsSoAndAlone(String alert) throws IOException, InterruptedException {
+    Consumer<Targets> scenario = Objects.requireNonNull(SCENARIOS.get(alert), "no scenario");
+    for (boolean renaming : List.of(false, true)) {
+      Targets targets = Targets.atRest();
+      scenario.accept(targets);
+      assertThat(played(targets, renaming))
+          .isNotEmpty()
+          .allSatisfy(
+              one -> {
+                assertThat(one.alert()).isEqualTo(alert);
+                assertThat(one.firing()).isTrue();
+                assertThat(one.at()).isAfterOrEqualTo(Recording.BEGIN.plus(BEGIN));
+                assertThat(one.label("cluster")).isEqualTo("demo");
+                assertThat(one.notes())
+                    .contains("description=")
+                    .doesNotContain("<no value>", "error expanding", "%!");
+              });
+    }
+  }
+
+  /** The servers are as many as before, and say so. */
+  @Test
+  void anExporterThatDoesNotAnswerIsNotTakenForASplitCluster()
+      throws IOException, InterruptedException {
+    Targets targets = Targets.atRest();
+    targets.first().up(since(0, 1));
+    assertThat(played(targets, false)).extracting(Told::alert).containsExactly("AerospikeNodeDown");
+  }
+
+  @Test
+  void aServerOfAnotherClusterThatJoinedIsToldOf() throws IOException, InterruptedException {
+    Targets targets = Targets.atRest();
+    targets.servers().forEach(one -> one.with("aerospike_node_stats_cluster_size", since(4, 3)));
+    assertThat(played(targets, false))
+        .extracting(Told::alert)
+        .containsOnly("AerospikeClusterSizeMismatch");
+  }
+
+  @Test
+  void nothingIsSaidOfAClusterAtRest() throws IOException, InterruptedException {
+    assertThat(alerts()).hasSize(7);
+    assertThat(played(Targets.atRest(), false)).isEmpty();
+    assertThat(played(Targets.atRest(), true)).isEmpty();
+  }
+
+  /** Prometheus renames the operator's label {@code namespace} unless told to honour it. */
+  private static List<Told> played(Targets targets, boolean renaming)
+      throws IOException, InterruptedException {
+    if (renaming) {
+      targets.operator().renamingLabels();
+    }
+    return engine.play(RULES, targets.scrapes());
+  }
+
+  /** A target as a ServiceMonitor makes it: the job is the Service. */
+  private static Recording exporter(int number) {
+    String service = NAMES.metricsService().name();
+    return Recording.of(
+        "job=%s service=%s namespace=data pod=demo-0-%d instance=10.0.0.%d:9145"
+            .formatted(service, service, number, number + 1),
+        SCRAPE.replace("10.0.0.1:", "10.0.0." + (number + 1) + ':'));
+  }
+
+  private static ToDoubleFunction<Duration> since(double then, double before) {
+    return at -> at.compareTo(BEGIN) < 0 ? before : then;
+  }
+
+  /** A time that comes, and after which nothing happens. */
+  private static double soon() {
+    return (double) Recording.BEGIN.plus(BEGIN).getEpochSecond();
+  }
+
+  /** The object that a pass writes. */
+  private static String rules() {
+    ClusterSpec spec =
+        ClusterSpec.read(
+            Clusters.specDocument(3)
+                .overlaidBy(
+                    Doc.of("{monitoring: {enabled: true, prometheusRule: {enabled: true}}}")));
+    ObjectRef wanted = NAMES.prometheusRule();
+    SmallWorld world =
+        SmallWorld.calm(spec)
+            .surroundings(
+                new Surroundings(
+                    new TreeMap<>(Map.of(wanted, new Lookup.Absent())),
+                    new Reading.Unknown<>("not asked"),
+                    new TreeMap<>()));
+    world.pass();
+    return Json.print(world.view().object(wanted).orElseThrow().body());
+  }
+}

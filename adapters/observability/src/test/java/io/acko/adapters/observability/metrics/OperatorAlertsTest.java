@@ -1,0 +1,305 @@
+package io.acko.adapters.observability.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.observability.metrics.RuleEngine.Told;
+import io.acko.domain.Clusters;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every warning fires where it should and keeps silent where it should, on Prometheus' engine. */
+@Tag("integration")
+class OperatorAlertsTest {
+  private static final String RULES = WatchFiles.alerts("acko", "acko-system");
+  private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
+  private static final Duration LONG = Duration.ofMinutes(150);
+
+  /** When whatever is wrong in a scenario begins, and ends. */
+  private static final Duration BEGIN = Duration.ofMinutes(20);
+
+  private static final Duration END = Duration.ofMinutes(120);
+
+  /** What makes each of them fire, between {@link #BEGIN} and {@link #END}. */
+  private static final Map<String, UnaryOperator<Recording>> SCENARIOS =
+      new TreeMap<>(
+          Map.ofEntries(
+              Map.entry("AerospikeOperatorDown", r -> r.up(during(0, 1))),
+              Map.entry("AerospikeOperatorNoLeader", r -> r.with("acko_leader", during(0, 1))),
+              Map.entry(
+                  "AerospikeOperatorPodRestarts",
+                  r ->
+                      r.with(
+                          "process_start_time_seconds",
+                          at -> inside(at) ? at.toMinutes() / 10 * 600.0 : 1)),
+              Map.entry(
+                  "AerospikeOperatorHighMemory",
+                  r ->
+                      r.with(
+                              "jvm_memory_pool_collection_used_bytes\\{pool=\"[^\"]*(Tenured|Old)",
+                              during(95, 20))
+                          .with(
+                              "jvm_memory_pool_collection_max_bytes\\{pool=\"[^\"]*(Tenured|Old)",
+                              100)),
+              Map.entry(
+                  "AerospikeOperatorPassesOverdue",
+                  r -> r.with("acko_queue_overdue_seconds", during(90, 0))),
+              Map.entry(
+                  "AerospikeOperatorSlowReconcile",
+                  r ->
+                      r.with(
+                              "controller_runtime_reconcile_time_seconds_bucket\\{.*le=\"(51.2|\\+Inf)\"",
+                              OperatorAlertsTest::growing)
+                          .with(
+                              "controller_runtime_reconcile_time_seconds_bucket\\{.*le=\"[^5+]",
+                              0)),
+              Map.entry(
+                  "AerospikeOperatorReconcileErrors",
+                  r -> r.with("acko_reconcile_failures_total", OperatorAlertsTest::growing)),
+              Map.entry(
+                  "AerospikeOperatorWatchSilent",
+                  r -> r.with("acko_watch_age_seconds\\{kind=\"Pod\"}", during(1000, 360))),
+              Map.entry(
+                  "AerospikeOperatorForbidden",
+                  r ->
+                      r.with("acko_api_requests_total\\{code=\"403\"", at -> growing(at) / 100)
+                          .with("acko_api_requests_total\\{code=\"200\"", Duration::toSeconds)),
+              Map.entry(
+                  "AerospikeOperatorApiErrors",
+                  r ->
+                      r.with("acko_api_requests_total\\{code=\"500\"", OperatorAlertsTest::growing)
+                          .with("acko_api_requests_total\\{code=\"200\"", Duration::toSeconds)),
+              Map.entry(
+                  "AerospikeOperatorWebhookCertificateEnding",
+                  r ->
+                      r.with(
+                          "acko_webhook_certificate_expiry_timestamp_seconds",
+                          during(in(Duration.ofDays(29)), in(Duration.ofDays(200))))),
+              Map.entry(
+                  "AerospikeCircuitBreakerOpen",
+                  r -> r.with("acko_circuit_breaker_state" + DEMO, during(2, 0))),
+              Map.entry(
+                  "AerospikeReconcileOverdue",
+                  r ->
+                      r.with(
+                          "acko_next_pass_timestamp_seconds" + DEMO,
+                          at -> in(inside(at) ? BEGIN : at.plusSeconds(60)))),
+              Map.entry(
+                  "AerospikeClusterPodsMissing",
+                  r -> r.with("acko_cluster_ready_pods" + DEMO, during(2, 3))),
+              Map.entry(
+                  "AerospikeServersDisagree",
+                  r -> r.with("acko_cluster_as_size" + DEMO, during(0, 3))),
+              Map.entry(
+                  "AerospikeMigrationsStuck",
+                  r -> r.with("acko_cluster_migrating_partitions" + DEMO, during(7, 0))),
+              Map.entry("AerospikeDisruptionOverdue", r -> condition(r, "DisruptionOverdue")),
+              Map.entry("AerospikeConfigDegraded", r -> condition(r, "ConfigDegraded")),
+              Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
+              Map.entry(
+                  "AerospikeClusterPausedLong",
+                  r -> r.with("acko_cluster_paused_duration_seconds" + DEMO, during(90_000, 0))),
+              Map.entry(
+                  "AerospikeClusterDeletionStuck",
+                  r -> r.with("acko_cluster_phase" + DEMO, during(10, 2)))));
+
+  /** What looks alike and is as it should be: of each, nothing is to be said. */
+  private static final Map<String, UnaryOperator<Recording>> HARMLESS =
+      new TreeMap<>(
+          Map.ofEntries(
+              Map.entry("an idle cluster", r -> r),
+              Map.entry("labels that are renamed", Recording::renamingLabels),
+              Map.entry(
+                  "an operator that is replaced within a minute", r -> r.up(at -> brief(at, 1, 0))),
+              Map.entry(
+                  "an hour of migrations",
+                  r ->
+                      r.with(
+                          "acko_cluster_migrating_partitions" + DEMO,
+                          at -> inside(at) ? END.minus(at).toSeconds() : 0)),
+              Map.entry(
+                  "a roll: one pod after the other for five minutes each",
+                  r ->
+                      r.with(
+                          "acko_cluster_ready_pods" + DEMO,
+                          at -> inside(at) && at.toMinutes() % 6 < 5 ? 2 : 3)),
+              Map.entry(
+                  "a pause of two hours with a pod down",
+                  r ->
+                      r.with("acko_cluster_paused_duration_seconds" + DEMO, Duration::toSeconds)
+                          .with("acko_cluster_phase" + DEMO, 9)
+                          .with("acko_cluster_ready_pods" + DEMO, 2)),
+              Map.entry(
+                  "a pause in which no size is known",
+                  r ->
+                      r.with("acko_cluster_phase" + DEMO, 9)
+                          .with("acko_cluster_as_size" + DEMO, 0)),
+              Map.entry(
+                  "migrations that stand still for the first twenty minutes of a new leader",
+                  r ->
+                      r.with(
+                          "acko_cluster_migrating_partitions" + DEMO,
+                          at -> at.compareTo(BEGIN) < 0 ? 7 : 0)),
+              Map.entry(
+                  "one failed pass",
+                  r ->
+                      r.with(
+                          "acko_reconcile_failures_total", at -> at.compareTo(BEGIN) < 0 ? 1 : 2)),
+              Map.entry(
+                  "a watch with nothing to say",
+                  r -> r.with("acko_watch_age_seconds", at -> at.toSeconds() % 390)),
+              Map.entry(
+                  "a trial of an open breaker that succeeds",
+                  r -> r.with("acko_circuit_breaker_state" + DEMO, at -> brief(at, 0, 1)))));
+
+  private static RuleEngine engine;
+
+  @BeforeAll
+  static void build() throws IOException, InterruptedException {
+    engine = RuleEngine.built();
+  }
+
+  static Stream<String> alerts() {
+    return RuleEngine.alertsIn(RULES).stream();
+  }
+
+  static Stream<String> harmless() {
+    return HARMLESS.keySet().stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("alerts")
+  void firesWhileItIsSoAndEndsWhenItIsNot(String alert) throws IOException, InterruptedException {
+    assertThat(SCENARIOS).as("a scenario for each").containsKey(alert);
+    for (UnaryOperator<Recording> way :
+        List.<UnaryOperator<Recording>>of(r -> r, Recording::renamingLabels)) {
+      Recording recording = way.apply(SCENARIOS.get(alert).apply(new Recording()));
+      List<Told> told = engine.play(RULES, recording.lasting(LONG));
+      assertThat(told.stream().filter(one -> one.alert().equals(alert)).map(Told::firing))
+          .as(told.toString())
+          .containsExactly(true, false);
+      assertThat(told).allSatisfy(one -> assertThat(one.alert()).isEqualTo(alert));
+      assertThat(told)
+          .allSatisfy(
+              one -> {
+                assertThat(one.notes())
+                    .contains("description=", "summary=")
+                    .doesNotContain("%%", "<no value>", "error expanding", "%!");
+                assertThat(one.label("severity")).isIn("critical", "warning", "info");
+                if (one.label("name").equals("demo")) {
+                  assertThat(one.notes()).contains("data/demo");
+                }
+              });
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("harmless")
+  @Tag("B156")
+  @Tag("F142")
+  @Tag("F149")
+  void saysNothingOfWhatIsAsItShouldBe(String what) throws IOException, InterruptedException {
+    assertThat(engine.play(RULES, HARMLESS.get(what).apply(new Recording()).lasting(LONG)))
+        .as(what)
+        .isEmpty();
+  }
+
+  @Test
+  void serversThatAreNotAskedBehindAnOpenBreakerAreNotSaidToDisagree()
+      throws IOException, InterruptedException {
+    Recording open =
+        new Recording()
+            .with("acko_circuit_breaker_state" + DEMO, 2)
+            .with("acko_cluster_as_size" + DEMO, 0);
+
+    assertThat(engine.play(RULES, open.lasting(BEGIN)))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeCircuitBreakerOpen");
+  }
+
+  @Test
+  void aReplicaThatStandsByIsWarnedOfOnlyWithoutALeader() throws IOException, InterruptedException {
+    String standby =
+        Recording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
+            .lasting(BEGIN);
+
+    assertThat(engine.play(RULES, new Recording().lasting(BEGIN) + standby)).isEmpty();
+    assertThat(engine.play(RULES, standby))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeOperatorNoLeader");
+  }
+
+  @Test
+  void thereIsNoScenarioWithoutItsAlert() {
+    assertThat(SCENARIOS.keySet()).containsExactlyInAnyOrderElementsOf(RuleEngine.alertsIn(RULES));
+  }
+
+  @Test
+  void aClusterThatIsGoneIsWarnedOfNoMore() throws IOException, InterruptedException {
+    Recording gone =
+        new Recording()
+            .with("acko_\\w+" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 2 : Double.NaN)
+            .with("acko_cluster_phase" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 10 : Double.NaN);
+    List<Told> told = engine.play(RULES, gone.lasting(LONG));
+    assertThat(told.stream().filter(Told::firing).map(Told::alert).distinct())
+        .isNotEmpty()
+        .allSatisfy(
+            alert ->
+                assertThat(told.stream().filter(one -> one.alert().equals(alert)))
+                    .anySatisfy(one -> assertThat(one.firing()).isFalse()));
+  }
+
+  @Test
+  void aCertificateForADayIsWarnedOfInItsLastHoursOnly() throws IOException, InterruptedException {
+    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(8)))).isEmpty();
+    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(3))))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeOperatorWebhookCertificateEnding");
+  }
+
+  private static String aDaysCertificateEndingIn(Duration left) {
+    return new Recording()
+        .with("acko_webhook_certificate_lifetime_seconds", 86_400)
+        .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left))
+        .lasting(LONG);
+  }
+
+  private static boolean inside(Duration at) {
+    return at.compareTo(BEGIN) >= 0 && at.compareTo(END) < 0;
+  }
+
+  private static ToDoubleFunction<Duration> during(double inside, double outside) {
+    return at -> inside(at) ? inside : outside;
+  }
+
+  /** For one scrape of many. */
+  private static double brief(Duration at, double usual, double once) {
+    return at.equals(BEGIN) ? once : usual;
+  }
+
+  /** A counter that counts while it is so. */
+  private static double growing(Duration at) {
+    if (at.compareTo(BEGIN) < 0) {
+      return 1;
+    }
+    return 1.0 + (inside(at) ? at : END).minus(BEGIN).toSeconds();
+  }
+
+  private static double in(Duration time) {
+    return (double) Clusters.NOON.plus(time).getEpochSecond();
+  }
+
+  private static Recording condition(Recording recording, String type) {
+    return recording.with("acko_cluster_condition" + DEMO + ",type=\"" + type + '"', during(1, 0));
+  }
+}

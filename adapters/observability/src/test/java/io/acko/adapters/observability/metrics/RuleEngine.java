@@ -1,0 +1,135 @@
+package io.acko.adapters.observability.metrics;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Prometheus' own engine, which {@code rule-engine/build} builds once. Without Go, tests are
+ * skipped unless real things are required of this run.
+ */
+final class RuleEngine {
+  private static final int NO_GO = 3;
+  private static final long MINUTES = 8;
+  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
+
+  /**
+   * Something that began or ended to fire.
+   *
+   * @param firing false where it ended
+   * @param labels as Prometheus prints them
+   * @param notes the annotations with everything filled in
+   */
+  record Told(Instant at, boolean firing, String labels, String notes) {
+
+    String label(String name) {
+      return LABEL
+          .matcher(labels)
+          .results()
+          .filter(found -> found.group(1).equals(name))
+          .map(found -> found.group(2))
+          .findFirst()
+          .orElse("");
+    }
+
+    String alert() {
+      return label("alertname");
+    }
+  }
+
+  private final Path program;
+
+  private RuleEngine(Path program) {
+    this.program = program;
+  }
+
+  static RuleEngine built() throws IOException, InterruptedException {
+    Process build =
+        new ProcessBuilder("rule-engine/build")
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String said = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (!build.waitFor(MINUTES, TimeUnit.MINUTES) || build.exitValue() != 0) {
+      if (build.exitValue() == NO_GO && !Boolean.getBoolean("control-plane.required")) {
+        abort("Go is missing: whether alerts fire IS NOT TESTED");
+      }
+      throw new IllegalStateException("rule-engine/build ended with " + build.exitValue());
+    }
+    return new RuleEngine(Path.of(said.strip()));
+  }
+
+  /** Plays scrapes to rules. */
+  List<Told> play(String rules, String scrapes) throws IOException, InterruptedException {
+    Path file = Files.createTempFile("rules", ".yaml");
+    try {
+      Files.writeString(file, rules);
+      return run(List.of("-rules", file.toString()), scrapes).stream()
+          .map(line -> line.split("\t", 4))
+          .map(
+              part ->
+                  new Told(
+                      Instant.ofEpochSecond(Long.parseLong(part[0])),
+                      part[1].equals("firing"),
+                      part[2],
+                      part[3]))
+          .toList();
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  /** How many series each expression gives at the end, in their order. */
+  List<Integer> ask(List<String> expressions, String scrapes)
+      throws IOException, InterruptedException {
+    Path file = Files.createTempFile("queries", ".txt");
+    try {
+      Files.write(file, expressions);
+      return run(List.of("-queries", file.toString()), scrapes).stream()
+          .map(line -> Integer.valueOf(line.split("\t", 3)[1]))
+          .toList();
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  private List<String> run(List<String> arguments, String scrapes)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(arguments);
+    Path input = Files.createTempFile("scrapes", ".txt");
+    Path errors = Files.createTempFile("errors", ".txt");
+    try {
+      Files.writeString(input, scrapes);
+      Process process =
+          new ProcessBuilder(command)
+              .redirectInput(input.toFile())
+              .redirectError(errors.toFile())
+              .start();
+      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (process.waitFor() != 0) {
+        throw new IllegalStateException(Files.readString(errors));
+      }
+      return said.lines().toList();
+    } finally {
+      Files.delete(input);
+      Files.delete(errors);
+    }
+  }
+
+  /** The names of the alerts in rules, in their order. */
+  static List<String> alertsIn(String rules) {
+    return Pattern.compile("\"?alert\"?: ?\"?(\\w+)")
+        .matcher(rules)
+        .results()
+        .map(found -> found.group(1))
+        .toList();
+  }
+}

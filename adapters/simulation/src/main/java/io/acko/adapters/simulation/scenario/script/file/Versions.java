@@ -1,0 +1,145 @@
+package io.acko.adapters.simulation.scenario.script.file;
+
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.simulation.scenario.script.Deed;
+import io.acko.adapters.ui.file.Judged;
+import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.document.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster as one event after the other makes it; each version is judged as admission would. */
+final class Versions {
+  private static final int MAX_CHANGES_SHOWN = 3;
+
+  private static final String NAMESPACE = "default";
+
+  private final Clusters clusters;
+  private final boolean webhook;
+  private final List<String> mistakes;
+  private final ClusterKey key;
+  private MapValue current;
+
+  private Versions(Clusters clusters, boolean webhook, List<String> mistakes, GivenResource first) {
+    this.clusters = clusters;
+    this.webhook = webhook;
+    this.mistakes = mistakes;
+    String namespace = first.namespace().isEmpty() ? NAMESPACE : first.namespace();
+    key = new ClusterKey(namespace, first.name());
+    judge(first, Optional.empty());
+    current = clusters.completed(first, Optional.empty());
+    refuse(first, "templateRef", "a rehearsal reads no template", "write its values into the spec");
+    if (current.map("spec").text("paused").equals(Optional.of("true"))) {
+      refuse(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
+    }
+  }
+
+  /** The first version. */
+  static Versions of(
+      GivenResource first, Clusters clusters, boolean webhook, List<String> mistakes) {
+    return new Versions(clusters, webhook, mistakes, first);
+  }
+
+  private void refuse(GivenResource given, String field, String why, String fix) {
+    String path = "spec." + field;
+    if (current.map("spec").get(field).isPresent()) {
+      mistakes.add(given.place(path) + ": " + path + ": " + why + "; " + fix);
+    }
+  }
+
+  ClusterKey key() {
+    return key;
+  }
+
+  /** The spec as it is by now. */
+  MapValue spec() {
+    return current.map("spec");
+  }
+
+  /** Whether a pod of the cluster may have this name. */
+  boolean canHavePod(String name) {
+    return name.startsWith(key.name() + "-");
+  }
+
+  /** A pod's name for messages. */
+  String aPod() {
+    return key.name() + "-0-1";
+  }
+
+  /** A merge patch on what is there. */
+  Optional<Deed> changed(Part part) {
+    if (!part.isObject("write {spec: {...}} with what is to be another")) {
+      return Optional.empty();
+    }
+    part.knowsOnly(List.of("spec"));
+    MapValue patch = part.value().asMap();
+    MapValue patched = JsonPatches.merge(current, patch);
+    return next(part.file().part(part.path(), patched), summary(patch));
+  }
+
+  /** Describes the first few changes of a merge patch. */
+  private static String summary(MapValue patch) {
+    List<String> changes = changes("", patch).toList();
+    int more = changes.size() - MAX_CHANGES_SHOWN;
+    return "changes "
+        + changes.stream().limit(MAX_CHANGES_SHOWN).collect(Collectors.joining(", "))
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private static Stream<String> changes(String path, Value value) {
+    return value instanceof MapValue map
+        ? map.entries().entrySet().stream()
+            .flatMap(
+                entry ->
+                    changes(
+                        path.isEmpty() ? entry.getKey() : path + "." + entry.getKey(),
+                        entry.getValue()))
+        : Stream.of(path + value.asText().map(text -> " to " + text).orElse(""));
+  }
+
+  /** Another file's cluster of the same name. */
+  Optional<Deed> replaced(Part part) {
+    Optional<GivenResource> given = part.cluster(clusters, "write the name of a file");
+    if (given.filter(one -> !one.name().equals(key.name())).isPresent()) {
+      part.wrong(
+          "has the cluster '" + given.get().name() + "'", "give it the name '" + key.name() + "'");
+      return Optional.empty();
+    }
+    return given.flatMap(one -> next(one, "applies " + part.value().asText().orElse("")));
+  }
+
+  /** The same, paused or not. */
+  Optional<Deed> paused(Part part, boolean paused) {
+    MapValue next = current.with("spec", spec().with("paused", Value.of(paused)));
+    return next(
+        part.file().part(part.path(), next), paused ? "pauses the cluster" : "resumes the cluster");
+  }
+
+  private Optional<Deed> next(GivenResource given, String words) {
+    judge(given, Optional.of(current));
+    current = clusters.completed(given, Optional.of(current));
+    return Optional.of(new Deed.Apply(spec(), words));
+  }
+
+  private void judge(GivenResource given, Optional<MapValue> before) {
+    for (Judged.Remark remark : clusters.judge(given, before).remarks()) {
+      if (remark.isError() && webhook) {
+        mistakes.add(
+            given.place(remark.path())
+                + ": "
+                + remark.path()
+                + " "
+                + remark.message()
+                + " ["
+                + remark.rule()
+                + "]; "
+                + remark.fix()
+                + ", or say `webhook: false` to see what happens without one");
+      }
+    }
+  }
+}

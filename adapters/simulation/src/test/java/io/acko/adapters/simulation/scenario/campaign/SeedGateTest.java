@@ -1,0 +1,124 @@
+package io.acko.adapters.simulation.scenario.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.scenario.Outcome;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * What every change has to pass: so many seeds of the {@link Mixture} of worlds, and no oracle
+ * finds anything in any of them.
+ *
+ * <p>{@code -Dseeds=200000} plays more, {@code -Dseeds.from=5001} others. One in 49 is played again
+ * from the list of what fired in it, and has to be the same run to the last event. {@code -Dseed=27
+ * -Dworld=promise} plays one and prints its whole trace.
+ */
+class SeedGateTest {
+  private static final long FROM = Long.getLong("seeds.from", 1);
+
+  /** Has no factor in common with the mixture's twenty, so that every world has its share. */
+  private static final int AGAIN = 49;
+
+  private static final int WHOLE_TRACE = 1_000_000;
+  private static final int TELLINGS = 20;
+  private static final long ENOUGH_TO_MEET_ALL = 1_000;
+  private static final List<String> TO_BE_MET =
+      List.of(
+          "event: PermanentError",
+          "event: CircuitBreakerActive",
+          "event: CircuitBreakerTrial",
+          "event: ReconcileRecovered",
+          "event: RackScaled",
+          "closed: InputChanged",
+          "closed: Forced",
+          "closed: TrialSucceeded",
+          "answer: 409",
+          "answer: 429",
+          "answer: 500",
+          "answer: 503",
+          "answer: none",
+          "deaths",
+          "broken watches",
+          "clock settings",
+          "late writes",
+          "upgrades",
+          "failed reads",
+          "revocations");
+
+  private final Queue<String> different = new ConcurrentLinkedQueue<>();
+
+  long defaultSeeds() {
+    return 200;
+  }
+
+  @Test
+  @DisabledIfSystemProperty(named = "seed", matches = ".+")
+  void noOracleFindsAnythingInAnySeed() {
+    long seeds = Long.getLong("seeds", defaultSeeds());
+    Summary summary =
+        new Campaign(Mixture::of, this::playAndSometimesAgain, SeedGateTest::tell)
+            .play(FROM, seeds);
+
+    System.out.print(summary.text());
+    System.out.println("seeds that met: " + summary.met());
+    assertThat(different).isEmpty();
+    assertThat(summary.failures()).as(() -> report(summary)).isZero();
+    if (seeds >= ENOUGH_TO_MEET_ALL) {
+      assertThat(summary.met().keySet()).containsAll(TO_BE_MET);
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "seed", matches = ".+")
+  void oneSeedAgainWithItsWholeTrace() {
+    Profile world = Profile.valueOf(System.getProperty("world", "swarm").toUpperCase(Locale.ROOT));
+    Outcome outcome = Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
+
+    System.out.println(outcome.text());
+    assertThat(outcome.holds()).isTrue();
+  }
+
+  private Outcome playAndSometimesAgain(Scenario scenario) {
+    Outcome outcome = Simulation.run(scenario);
+    if (scenario.seed() % AGAIN == 1) {
+      Outcome again = Simulation.run(scenario.deciding(outcome.decisions()));
+      if (again.traceHash() != outcome.traceHash() || !again.decided().equals(outcome.decided())) {
+        different.add(outcome.profile().text() + " " + outcome.seed());
+      }
+    }
+    return outcome;
+  }
+
+  private static String report(Summary summary) {
+    return FailureReport.of(
+        summary,
+        failed -> Scenario.of(failed.profile(), failed.seed()),
+        new Shrinker(Shrinker.MOST_RUNS, SeedGateTest::tell),
+        LocalDate.now(ZoneId.systemDefault()));
+  }
+
+  private static void tell(int runs, int mostRuns, int left) {
+    if (runs % 50 == 0) {
+      System.out.printf("%d of at most %d runs, %d decisions left%n", runs, mostRuns, left);
+    }
+  }
+
+  private static void tell(long done, long all, long failed, Duration took) {
+    if (done < all && done * TELLINGS / all > (done - 1) * TELLINGS / all) {
+      System.out.printf("%d of %d seeds, %d failed, %d s%n", done, all, failed, took.toSeconds());
+    }
+  }
+}

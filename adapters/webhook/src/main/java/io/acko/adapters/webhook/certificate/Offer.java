@@ -1,0 +1,37 @@
+package io.acko.adapters.webhook.certificate;
+
+import io.acko.application.port.CertificateJournal.Term;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a source of keys has to offer.
+ *
+ * @param identity what may be served from now on; absent if what is served is to stay
+ * @param terms how long the certificates in use hold, by what they are for
+ * @param trouble what keeps the keys from being as they should be, for a person
+ */
+public record Offer(
+    Optional<Identity> identity, SortedMap<String, Term> terms, Optional<String> trouble) {
+  static final String SERVING = "serving";
+  static final String AUTHORITY = "authority";
+
+  public Offer {
+    terms = Collections.unmodifiableSortedMap(new TreeMap<>(terms));
+  }
+
+  public static Offer nothing(String trouble) {
+    return new Offer(Optional.empty(), new TreeMap<>(), Optional.of(trouble));
+  }
+
+  static Term term(X509Certificate certificate) {
+    return new Term(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
+  }
+
+  Offer but(Optional<String> other) {
+    return new Offer(identity, terms, other.or(() -> trouble));
+  }
+}
