@@ -12,6 +12,7 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <verify.forks>2</verify.forks>
   </properties>
 
   <build>

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * update of with {@code --from}. One thing only no file can tell: that a template does not exist.
  * Such a template is unknown to the command line, and must be judged as an unknown one.
  */
+@Tag("slow")
 class CommandLineAgreesTest {
   private static final ReadResult<MapValue> NOT_GIVEN =
       new ReadResult.Unknown<>("it is not among the given files (add it with -f)");

@@ -12,9 +12,11 @@ import io.acko.domain.server.review.EffectiveConfig;
 import io.acko.domain.server.review.Review;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** For the core: the file is read back as the same tree, and nothing is to be said of it. */
+@Tag("slow")
 class AcceptedSpecsTest extends AcceptedSpecsContract {
   @Override
   protected int count() {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules answer for every document, however it is malformed, and always the same. */
+@Tag("slow")
 class AnyDocumentTest {
   private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
 

@@ -10,10 +10,12 @@ import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.status.Phase;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What comes between while a cluster falls asleep, sleeps or wakes. */
+@Tag("slow")
 class DisturbedSleepTest {
 
   /** The user changes their mind after so many seconds. */

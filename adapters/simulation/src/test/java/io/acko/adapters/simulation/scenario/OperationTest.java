@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The whole operator and operations on demand in a cluster that is written to. */
+@Tag("slow")
 class OperationTest {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
   private static final List<String> ALL = List.of("demo-0-0", "demo-0-1", "demo-0-2");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every oracle can fail: a fault planted for it is found by it. */
+@Tag("slow")
 class OracleSensitivityTest {
 
   @Test

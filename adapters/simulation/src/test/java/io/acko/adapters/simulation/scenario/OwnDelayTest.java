@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What a roll takes beside what its pods take to stop, start, join and move records, and beside the
  * time between the two looks of the gate: that is the operator's own delay.
  */
+@Tag("slow")
 class OwnDelayTest {
   private static final Duration MOST = Duration.ofSeconds(2);
   private static final Duration SAMPLE = Duration.ofMillis(50);

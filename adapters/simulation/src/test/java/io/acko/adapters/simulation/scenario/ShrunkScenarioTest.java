@@ -20,10 +20,12 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run with a fault in it is made small enough to be understood, and becomes a test. */
+@Tag("slow")
 class ShrunkScenarioTest {
   private static final long NOISY = 44;
   private static final int FEW = 10;

@@ -7,9 +7,11 @@ import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a new cluster costs the API server. */
+@Tag("slow")
 class WriteBudgetTest {
   /** Eleven as a rule; a server joins the others only after its pod is ready, which is told. */
   private static final int MOST_WRITES = 13;

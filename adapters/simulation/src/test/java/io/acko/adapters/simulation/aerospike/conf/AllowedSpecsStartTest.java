@@ -6,10 +6,12 @@ import io.acko.domain.admission.AcceptedSpecs;
 import io.acko.domain.admission.AcceptedSpecsContract;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.server.parameter.ServerVersion;
+import org.junit.jupiter.api.Tag;
 
 /**
  * For the simulated server, which reads files by rules transcribed apart from those of admission.
  */
+@Tag("slow")
 class AllowedSpecsStartTest extends AcceptedSpecsContract {
   @Override
   protected int count() {
