@@ -18,7 +18,6 @@ import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.revision.PodInputs;
 import io.acko.domain.server.ServerConfig;
 import io.acko.domain.status.ClusterStatus;
@@ -167,24 +166,12 @@ public final class Clusters {
   /** A pod of the first rack, made as a spec wants it. */
   public static ObservedPod pod(String name, boolean ready, ClusterSpec spec) {
     Rack rack = spec.racks().getFirst();
-    return new ObservedPod(
-        name,
-        new Uid("uid-" + name),
-        new ResourceVersion("150"),
-        rack.id(),
-        "10.0.0.1",
-        "192.168.0.1",
-        3000,
-        spec.image(),
-        "rev-1",
-        ServerConfig.of(spec, rack).hash(),
-        PodInputs.digest(spec, rack),
-        false,
-        ready,
-        ready ? ServerContainer.READY : ServerContainer.RUNNING,
-        false,
-        ready ? Optional.empty() : Optional.of(NOON),
-        "");
+    return TestPod.named(name)
+        .rack(rack.id())
+        .revision(
+            "rev-1", spec.image(), ServerConfig.of(spec, rack).hash(), PodInputs.digest(spec, rack))
+        .ready(ready)
+        .build();
   }
 
   /** A member of a cluster of so many that is at rest but for its migrations. */

@@ -63,7 +63,7 @@ public final class SmallWorld {
     private int runs = 1;
     private Optional<String> configHash = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
-    private Optional<ObservedPod.Told> told = Optional.empty();
+    private Optional<String> told = Optional.empty();
     private Optional<VolumePreparation> volumes = Optional.empty();
     private boolean gated;
     private boolean satisfied;
@@ -138,7 +138,7 @@ public final class SmallWorld {
 
     /** It has a volume for its addresses, and this is in it. */
     public Pod told(String addresses) {
-      told = Optional.of(new ObservedPod.Told(addresses));
+      told = Optional.of(addresses);
       return this;
     }
 
@@ -181,31 +181,32 @@ public final class SmallWorld {
 
     private ObservedPod observed() {
       boolean ready = server == ServerContainer.READY && (satisfied || !gated);
-      return new ObservedPod(
-          name,
-          new Uid(uid),
-          new ResourceVersion("150"),
-          made.rack(),
-          "10.0.0." + (1 + Math.floorMod(name.hashCode(), 250)),
-          "192.168.0.1",
-          3000,
-          made.image(),
-          "rev-" + made.inputs(),
-          configHash.orElse(made.config()),
-          made.inputs(),
-          terminating,
-          ready,
-          server,
-          satisfied,
-          ready ? Optional.empty() : Optional.of(Clusters.NOON),
-          trouble,
-          "run-" + runs,
-          changedIn,
-          told,
-          volumes,
-          gated,
-          machine,
-          "");
+      return TestPod.named(name)
+          .uid(new Uid(uid))
+          .rack(made.rack())
+          .terminating(terminating)
+          .revision(
+              "rev-" + made.inputs(), made.image(), configHash.orElse(made.config()), made.inputs())
+          .network(
+              new ObservedPod.Network(
+                  nonEmpty(machine),
+                  Optional.of("10.0.0." + (1 + Math.floorMod(name.hashCode(), 250))),
+                  Optional.of("192.168.0.1"),
+                  3000,
+                  told.isPresent(),
+                  told.flatMap(Pod::nonEmpty)))
+          .containers(
+              new ObservedPod.Containers(
+                  server, nonEmpty(trouble), Optional.of("run-" + runs), changedIn))
+          .readiness(
+              new ObservedPod.Readiness(
+                  ready, ready ? Optional.empty() : Optional.of(Clusters.NOON), gated, satisfied))
+          .volumes(volumes)
+          .build();
+    }
+
+    private static Optional<String> nonEmpty(String text) {
+      return Optional.of(text).filter(value -> !value.isEmpty());
     }
   }
 
@@ -565,10 +566,10 @@ public final class SmallWorld {
     List<ObservedPod> seen = new ArrayList<>();
     pods.values().forEach(pod -> seen.add(pod.observed()));
     Duration up = Duration.between(Clusters.NOON.minus(Duration.ofHours(2)), now);
-    long asked = seen.stream().filter(ObservedPod::serves).count();
+    long asked = seen.stream().filter(ObservedPod::isServerReady).count();
     TreeMap<String, Reading<ObservedNode>> nodes = new TreeMap<>();
     for (ObservedPod pod : seen) {
-      if (pod.serves()) {
+      if (pod.isServerReady()) {
         nodes.put(
             pod.name(),
             pods.get(pod.name())

@@ -38,10 +38,13 @@ public record ConfigurationOutlook(int rack, List<String> pods, Optional<Running
       ServerConfig next = ServerConfig.of(wanted, rack);
       TreeMap<String, List<String>> byHash = new TreeMap<>();
       pods.stream()
-          .filter(pod -> pod.rack() == rack.id() && !pod.configHash().equals(next.hash()))
+          .filter(
+              pod -> pod.rack() == rack.id() && !pod.revision().configHash().equals(next.hash()))
           .forEach(
               pod ->
-                  byHash.computeIfAbsent(pod.configHash(), _ -> new ArrayList<>()).add(pod.name()));
+                  byHash
+                      .computeIfAbsent(pod.revision().configHash(), _ -> new ArrayList<>())
+                      .add(pod.name()));
       byHash.forEach(
           (hash, names) ->
               all.add(

@@ -105,15 +105,15 @@ final class PodOutlooks {
 
   /** Why another pod is wanted in its place; nothing if none is. */
   private Optional<String> template(ObservedPod pod, ObjectRef set) {
-    if (!pod.image().isEmpty() && !pod.image().equals(wanted.image())) {
-      return Optional.of("image " + pod.image() + " → " + wanted.image());
+    if (!pod.revision().image().isEmpty() && !pod.revision().image().equals(wanted.image())) {
+      return Optional.of("image " + pod.revision().image() + " → " + wanted.image());
     }
     if (!before.podSpecHash(set).equals(after.podSpecHash(set))) {
       return Optional.of("its pod template becomes another");
     }
     return seen.object(set)
         .flatMap(object -> Blueprint.podSpecHash(object.body()))
-        .filter(hash -> !hash.equals(pod.podSpecHash()))
+        .filter(hash -> !hash.equals(pod.revision().podSpecHash()))
         .map(_ -> "it was made from an older template than its StatefulSet has");
   }
 

@@ -9,6 +9,7 @@ import io.acko.application.port.NodeProbe;
 import io.acko.application.port.TemplateCatalog;
 import io.acko.application.reconcile.ObedientServers;
 import io.acko.domain.Clusters;
+import io.acko.domain.TestPod;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.decision.Course;
@@ -300,24 +301,7 @@ class PlanClusterTest {
   }
 
   private static ObservedPod madeFrom(String hash, ObservedPod pod) {
-    return new ObservedPod(
-        pod.name(),
-        pod.uid(),
-        pod.version(),
-        pod.rack(),
-        pod.address(),
-        pod.hostAddress(),
-        pod.servicePort(),
-        pod.image(),
-        pod.revision(),
-        pod.configHash(),
-        hash,
-        pod.terminating(),
-        pod.ready(),
-        pod.server(),
-        pod.readinessGateSatisfied(),
-        pod.notReadySince(),
-        pod.trouble());
+    return TestPod.from(pod).podSpecHash(hash).build();
   }
 
   private static ClusterSpec spec(int size, UnaryOperator<MapValue> change) {

@@ -66,8 +66,8 @@ public final class Advertising {
 
   private Reading<String> address(ObservedPod pod, Advertised one) {
     return switch (one.origin()) {
-      case POD -> known(pod.address());
-      case HOST -> known(pod.hostAddress());
+      case POD -> known(pod.network().podIp().orElse(""));
+      case HOST -> known(pod.network().hostIp().orElse(""));
       case HOST_EXTERNAL ->
           observed.host(pod.name()).then(host -> host.external(one.channel())).then(this::known);
       case HOST_CONFIGURED ->

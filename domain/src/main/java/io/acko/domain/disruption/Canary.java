@@ -69,7 +69,7 @@ public final class Canary {
         .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> scene.pod(name).stream())
-        .filter(pod -> pod.serves() && scene.revisions().isCurrent(pod.name()))
+        .filter(pod -> pod.isServerReady() && scene.revisions().isCurrent(pod.name()))
         .map(ObservedPod::name)
         .findFirst();
   }

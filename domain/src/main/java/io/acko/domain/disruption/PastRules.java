@@ -48,7 +48,7 @@ final class PastRules {
   }
 
   private static boolean serves(Scene scene, String name) {
-    return scene.pod(name).filter(ObservedPod::serves).isPresent();
+    return scene.pod(name).filter(ObservedPod::isServerReady).isPresent();
   }
 
   private static boolean hasLeft(Scene scene, String name) {
@@ -131,7 +131,7 @@ final class PastRules {
 
   private static boolean isMissed(Scene scene, String name, Uid uid) {
     Optional<ObservedPod> same = scene.pod(name).filter(pod -> pod.uid().equals(uid));
-    return same.filter(ObservedPod::serves).isEmpty()
+    return same.filter(ObservedPod::isServerReady).isEmpty()
         || hasRestarted(scene, name)
         || (isSilent(scene, name) && hasChanged(scene));
   }

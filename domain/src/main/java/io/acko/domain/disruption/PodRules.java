@@ -38,7 +38,7 @@ final class PodRules {
           && !ShutOut.isShutOut(scene.observed(), name)
           && !isAskedFor(scene, pod.get())
           && !scene.isStranded(name)
-          && !scene.spec().blockedMachines().contains(pod.get().machine())) {
+          && !pod.get().isOnAnyNodeOf(scene.spec().blockedMachines())) {
         against.add(name + " is as wanted" + trouble(pod.get()));
       }
     }
@@ -111,7 +111,7 @@ final class PodRules {
   }
 
   private static String trouble(ObservedPod pod) {
-    return pod.trouble().isEmpty() ? "" : ": " + pod.trouble();
+    return pod.problem().map(problem -> ": " + problem).orElse("");
   }
 
   static List<String> leftOver(Scene scene) {

@@ -45,7 +45,7 @@ public record Drift(String pod, LiveSetting setting, Optional<String> has) {
     return observed
         .pod(pod)
         .filter(one -> one.uid().equals(trial.servers().get(pod)) && one.node().isPresent())
-        .filter(one -> !one.configHash().equals(trial.wanted().get(pod)))
+        .filter(one -> !one.revision().configHash().equals(trial.wanted().get(pod)))
         .isPresent();
   }
 

@@ -115,7 +115,7 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
       for (ObservedPod pod : pods(observed, set)) {
         boolean whole =
             live
-                && !pod.process().isEmpty()
+                && pod.containers().containerRunId().isPresent()
                 && Optional.ofNullable(revisions.superseded().get(pod.name()))
                     .equals(Optional.of(RestartReason.CONFIG_CHANGED));
         Optional<List<LiveSetting>> settings = whole ? all : shared;
@@ -136,7 +136,7 @@ public record LivePlan(String wish, SortedMap<String, Target> targets) {
       return observed.pods().stream()
           .filter(pod -> set.pods().contains(pod.name()))
           .filter(pod -> pod.server() == ServerContainer.READY && !pod.terminating())
-          .filter(pod -> started.contains(pod.configHash()) && !pod.hasLostSettings())
+          .filter(pod -> started.contains(pod.revision().configHash()) && !pod.hasLostSettings())
           .toList();
     }
 

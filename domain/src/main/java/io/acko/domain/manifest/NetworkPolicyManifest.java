@@ -41,7 +41,7 @@ public final class NetworkPolicyManifest {
       open.add(config.servicePort());
     }
     // The operator must still reach pods that run with an earlier configuration.
-    observed.pods().forEach(pod -> open.add(pod.servicePort()));
+    observed.pods().forEach(pod -> open.add(pod.network().servicePort()));
     if (spec.monitoring().isEnabled()) {
       open.add(spec.monitoring().port());
     }

@@ -4,229 +4,149 @@ import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.cluster.Uid;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * A pod of the cluster as the API server last told.
+ * A pod of the cluster, as last read from the API server.
  *
- * @param rack from the label {@code acko.io/rack}
- * @param address its IP; empty before it has one
- * @param servicePort the port that the server container names {@code service}
- * @param revision the StatefulSet revision it was made from
- * @param configHash as {@link ConfigHash} has it
- * @param ready phase Running and condition Ready
- * @param server how the server's container stands
- * @param notReadySince when the Ready condition last became false
- * @param trouble why a container waits or ended, such as {@code CrashLoopBackOff: …}; empty if none
- * @param process names the run of the server's container: another after each start; empty without
- * @param changedIn the process whose settings were changed while it ran; absent if none were
- * @param told of its addresses; absent where it needs to be told none
- * @param volumes how the preparation of its volumes stands; absent if it starts without one
- * @param gated whether Kubernetes waits for the operator's word before it calls the pod ready
- * @param machine the Kubernetes node it is bound to; empty before it is
- * @param keepsOff which nodes it was made to keep off; empty if none
+ * @param rack the value of the label {@code acko.io/rack}
+ * @param volumes the progress of volume initialization; absent if the pod starts without it
  */
 public record ObservedPod(
     String name,
     Uid uid,
     ResourceVersion version,
     int rack,
-    String address,
-    String hostAddress,
-    int servicePort,
-    String image,
-    String revision,
-    String configHash,
-    String podSpecHash,
     boolean terminating,
-    boolean ready,
-    ServerContainer server,
-    boolean readinessGateSatisfied,
-    Optional<Instant> notReadySince,
-    String trouble,
-    String process,
-    Optional<String> changedIn,
-    Optional<Told> told,
-    Optional<VolumePreparation> volumes,
-    boolean gated,
-    String machine,
-    String keepsOff) {
+    Revision revision,
+    Network network,
+    Containers containers,
+    Readiness readiness,
+    Optional<VolumePreparation> volumes) {
 
   /**
-   * What a pod that does not know all its addresses by itself was told of them.
+   * What the pod was created from. The strings are compared with those of the desired revision; a
+   * missing annotation is the empty string.
    *
-   * @param text nothing if it still waits
+   * @param name the StatefulSet revision, from the label {@code controller-revision-hash}
+   * @param configHash see {@link ConfigHash}
+   * @param blockedNodes identifies the node block list that the pod was created with
    */
-  public record Told(String text) {
-
-    public boolean isAwaited() {
-      return text.isEmpty();
-    }
-  }
-
-  /** A pod that starts without a word about its volumes. */
-  public ObservedPod(
-      String name,
-      Uid uid,
-      ResourceVersion version,
-      int rack,
-      String address,
-      String hostAddress,
-      int servicePort,
+  public record Revision(
+      Optional<String> name,
       String image,
-      String revision,
       String configHash,
       String podSpecHash,
-      boolean terminating,
-      boolean ready,
-      ServerContainer server,
-      boolean readinessGateSatisfied,
-      Optional<Instant> notReadySince,
-      String trouble,
-      String process,
-      Optional<String> changedIn) {
-    this(
-        name,
-        uid,
-        version,
-        rack,
-        address,
-        hostAddress,
-        servicePort,
-        image,
-        revision,
-        configHash,
-        podSpecHash,
-        terminating,
-        ready,
-        server,
-        readinessGateSatisfied,
-        notReadySince,
-        trouble,
-        process,
-        changedIn,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        "",
-        "");
-  }
+      String blockedNodes) {}
 
-  /** A pod whose server was started with its file and runs with it. */
-  public ObservedPod(
-      String name,
-      Uid uid,
-      ResourceVersion version,
-      int rack,
-      String address,
-      String hostAddress,
+  /**
+   * Where the pod runs and how it is reached.
+   *
+   * @param nodeName the Kubernetes node; absent until the pod is scheduled
+   * @param servicePort the server container's port named {@code service}
+   * @param needsAdvertisedAddresses whether the server starts only after the operator has annotated
+   *     the pod with its access addresses
+   * @param advertisedAddresses the value of that annotation
+   */
+  public record Network(
+      Optional<String> nodeName,
+      Optional<String> podIp,
+      Optional<String> hostIp,
       int servicePort,
-      String image,
-      String revision,
-      String configHash,
-      String podSpecHash,
-      boolean terminating,
-      boolean ready,
+      boolean needsAdvertisedAddresses,
+      Optional<String> advertisedAddresses) {}
+
+  /**
+   * The state of the pod's containers.
+   *
+   * @param problem why a container is waiting or has terminated, such as {@code CrashLoopBackOff}
+   * @param containerRunId identifies the current run of the server container; changes on each start
+   * @param dynamicConfigRunId the run in which the configuration was last changed dynamically
+   */
+  public record Containers(
       ServerContainer server,
-      boolean readinessGateSatisfied,
-      Optional<Instant> notReadySince,
-      String trouble) {
-    this(
-        name,
-        uid,
-        version,
-        rack,
-        address,
-        hostAddress,
-        servicePort,
-        image,
-        revision,
-        configHash,
-        podSpecHash,
-        terminating,
-        ready,
-        server,
-        readinessGateSatisfied,
-        notReadySince,
-        trouble,
-        "",
-        Optional.empty());
+      Optional<String> problem,
+      Optional<String> containerRunId,
+      Optional<String> dynamicConfigRunId) {}
+
+  /**
+   * The pod's readiness conditions.
+   *
+   * @param ready whether the phase is Running and the condition Ready is true
+   * @param notReadySince when the condition Ready last became false
+   * @param hasGate whether the pod spec has the operator's readiness gate
+   * @param gateSatisfied whether the condition of that gate is true
+   */
+  public record Readiness(
+      boolean ready, Optional<Instant> notReadySince, boolean hasGate, boolean gateSatisfied) {}
+
+  /** Returns the state of the server container. */
+  public ServerContainer server() {
+    return containers.server();
   }
 
-  /** The same bound to a Kubernetes node. */
-  public ObservedPod on(String node) {
-    return gated(gated, readinessGateSatisfied, node);
+  /** Returns why a container is waiting or has terminated, if one is. */
+  public Optional<String> problem() {
+    return containers.problem();
   }
 
-  /** The same with a readiness gate that holds or does not. */
-  public ObservedPod behindGate(boolean satisfied) {
-    return gated(true, satisfied, machine);
+  /** Returns the Kubernetes node; absent until the pod is scheduled. */
+  public Optional<String> nodeName() {
+    return network.nodeName();
   }
 
-  private ObservedPod gated(boolean behind, boolean satisfied, String node) {
-    return new ObservedPod(
-        name,
-        uid,
-        version,
-        rack,
-        address,
-        hostAddress,
-        servicePort,
-        image,
-        revision,
-        configHash,
-        podSpecHash,
-        terminating,
-        ready,
-        server,
-        satisfied,
-        notReadySince,
-        trouble,
-        process,
-        changedIn,
-        told,
-        volumes,
-        behind,
-        node,
-        keepsOff);
+  /** Returns whether the pod is scheduled on one of the given Kubernetes nodes. */
+  public boolean isOnAnyNodeOf(Set<String> nodeNames) {
+    return nodeName().filter(nodeNames::contains).isPresent();
   }
 
-  /** Whether Kubernetes waits for nothing but the operator's word to call it ready. */
+  /** Returns whether the whole pod is ready, including sidecars and readiness gates. */
+  public boolean ready() {
+    return readiness.ready();
+  }
+
+  /** Returns whether the server container is ready and the pod is not terminating. */
+  public boolean isServerReady() {
+    return server() == ServerContainer.READY && !terminating;
+  }
+
+  /** Returns whether the server is ready but the readiness gate is not yet satisfied. */
   public boolean waitsForGate() {
-    return gated && !readinessGateSatisfied && serves();
+    return readiness.hasGate() && !readiness.gateSatisfied() && isServerReady();
   }
 
-  /** Whether the scheduler has found no node for it yet. */
+  /** Returns whether the pod is waiting to be scheduled. */
   public boolean awaitsNode() {
-    return machine.isEmpty() && !terminating;
+    return nodeName().isEmpty() && !terminating;
   }
 
-  /** Whether its server cannot start before it is told its addresses. */
+  /** Returns whether the server is waiting for the annotation with its access addresses. */
   public boolean awaitsAddresses() {
-    return told.filter(Told::isAwaited).isPresent() && !terminating;
+    return network.needsAdvertisedAddresses()
+        && network.advertisedAddresses().isEmpty()
+        && !terminating;
   }
 
   /**
-   * Whether its server was started again since its settings were changed while it ran: it has those
-   * of its file then, which is as old as the pod.
+   * Returns whether the server container restarted after a dynamic configuration change. It then
+   * runs with the configuration file that the pod was created with.
    */
   public boolean hasLostSettings() {
-    return changedIn.filter(changed -> !changed.equals(process)).isPresent();
+    return containers.dynamicConfigRunId().isPresent()
+        && !containers.dynamicConfigRunId().equals(containers.containerRunId());
   }
 
-  /** The hash of the configuration that its server has, whatever the pod was made for. */
+  /** Returns the hash of the configuration that the server actually runs with. */
   public String runningHash() {
-    return configHash.substring(configHash.lastIndexOf(ConfigHash.AND) + 1);
+    String hash = revision.configHash();
+    return hash.substring(hash.lastIndexOf(ConfigHash.AND) + 1);
   }
 
-  /** Whether its server serves as far as Kubernetes knows, and nobody has told the pod to go. */
-  public boolean serves() {
-    return server == ServerContainer.READY && !terminating;
-  }
-
-  /** Where its server can be asked, if it serves. */
+  /** Returns the endpoint for info commands; absent unless the server is ready. */
   public Optional<NodeAddress> node() {
-    return serves() && !address.isEmpty()
-        ? Optional.of(new NodeAddress(name, address, servicePort))
-        : Optional.empty();
+    return network
+        .podIp()
+        .filter(_ -> isServerReady())
+        .map(ip -> new NodeAddress(name, ip, network.servicePort()));
   }
 }

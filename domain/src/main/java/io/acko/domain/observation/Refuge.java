@@ -58,9 +58,9 @@ public final class Refuge {
       ObservedCluster cluster, ObservedPod pod, SortedSet<String> machines) {
     TreeSet<String> free = new TreeSet<>(machines);
     free.removeAll(cluster.resource().spec().blockedMachines());
-    free.remove(pod.machine());
+    pod.nodeName().ifPresent(free::remove);
     if (!cluster.resource().spec().pod().multiPodPerHost()) {
-      cluster.pods().forEach(other -> free.remove(other.machine()));
+      cluster.pods().forEach(other -> other.nodeName().ifPresent(free::remove));
     }
     return free;
   }

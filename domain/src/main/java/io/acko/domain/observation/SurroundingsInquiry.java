@@ -38,7 +38,7 @@ public record SurroundingsInquiry(
         cluster.pods().stream()
             .filter(
                 pod ->
-                    resource.spec().blockedMachines().contains(pod.machine())
+                    pod.isOnAnyNodeOf(resource.spec().blockedMachines())
                         || mayBeStranded(resource, pod))
             .toList();
     TreeSet<String> volumes = new TreeSet<>();

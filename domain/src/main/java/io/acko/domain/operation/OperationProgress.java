@@ -116,7 +116,7 @@ public final class OperationProgress {
   }
 
   private void complete(String name, Uid uid) {
-    if (other(name, uid).filter(ObservedPod::serves).isPresent()) {
+    if (other(name, uid).filter(ObservedPod::isServerReady).isPresent()) {
       due.remove(name);
       completed.add(name);
     }
@@ -131,7 +131,7 @@ public final class OperationProgress {
   }
 
   private boolean isGivenUp(ObservedPod pod) {
-    return !pod.trouble().isEmpty()
+    return pod.problem().isPresent()
         && madeAnew(pod).filter(since -> !now.isBefore(since.plus(PATIENCE))).isPresent();
   }
 
@@ -140,7 +140,7 @@ public final class OperationProgress {
         .undertaking()
         .filter(one -> one.pods().containsKey(pod.name()))
         .map(one -> one.since())
-        .or(pod::notReadySince);
+        .or(pod.readiness()::notReadySince);
   }
 
   /** Whatever keeps one from coming up, the next would meet the same. */
@@ -148,7 +148,7 @@ public final class OperationProgress {
     for (ObservedPod pod : broken) {
       due.remove(pod.name());
       failed.add(pod.name());
-      told.add(pod.name() + " does not come up: " + pod.trouble());
+      told.add(pod.name() + " does not come up: " + pod.problem().orElseThrow());
     }
     if (!broken.isEmpty() && !due.isEmpty()) {
       told.add("not restarted: " + String.join(", ", due.keySet()));

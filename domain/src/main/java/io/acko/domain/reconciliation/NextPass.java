@@ -83,7 +83,7 @@ final class NextPass {
     return new Requeue(
         decision.observed().pods().stream()
             .filter(ObservedPod::waitsForGate)
-            .map(pod -> pod.notReadySince().orElse(now))
+            .map(pod -> pod.readiness().notReadySince().orElse(now))
             .max(Instant::compareTo)
             .map(since -> now.plus(clamped(Duration.between(since, now).dividedBy(4), delays))));
   }
@@ -132,7 +132,7 @@ final class NextPass {
       return Requeue.at(inCompany(now.plus(SERVERS_SETTLED)));
     }
     boolean anyServes =
-        decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.serves());
+        decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.isServerReady());
     return anyServes ? Requeue.at(now.plus(settlingWait(status, now, delays))) : Requeue.ON_CHANGE;
   }
 

@@ -91,8 +91,7 @@ record Health(
 
   private static List<String> troubles(ObservedCluster observed) {
     return observed.pods().stream()
-        .filter(pod -> !pod.trouble().isEmpty())
-        .map(pod -> pod.name() + ": " + pod.trouble())
+        .flatMap(pod -> pod.problem().map(problem -> pod.name() + ": " + problem).stream())
         .toList();
   }
 
@@ -118,7 +117,7 @@ record Health(
         .filter(
             pod ->
                 pod.hasLostSettings()
-                    || !pod.configHash().equals(hashes.getOrDefault(pod.rack(), "")))
+                    || !pod.revision().configHash().equals(hashes.getOrDefault(pod.rack(), "")))
         .map(ObservedPod::name)
         .toList();
   }

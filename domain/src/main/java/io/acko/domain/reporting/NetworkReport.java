@@ -27,7 +27,7 @@ record NetworkReport(Truth truth, String reason, String message) {
         .ifPresent(
             kind -> all.put(ConditionType.NETWORK_POLICY_APPLIED, isolation(observed, kind)));
     List<ObservedPod> told =
-        observed.pods().stream().filter(pod -> pod.told().isPresent()).toList();
+        observed.pods().stream().filter(pod -> pod.network().needsAdvertisedAddresses()).toList();
     if (!told.isEmpty()) {
       all.put(ConditionType.ADDRESSES_KNOWN, addresses(new Advertising(observed), told));
     }
@@ -59,7 +59,7 @@ record NetworkReport(Truth truth, String reason, String message) {
     List<String> unknown = new ArrayList<>();
     List<String> changed = new ArrayList<>();
     for (ObservedPod pod : pods) {
-      String told = pod.told().map(ObservedPod.Told::text).orElse("");
+      String told = pod.network().advertisedAddresses().orElse("");
       switch (advertising.of(pod)) {
         case Reading.Unknown<String>(String why) when pod.awaitsAddresses() ->
             unknown.add(pod.name() + " waits to start: " + why);

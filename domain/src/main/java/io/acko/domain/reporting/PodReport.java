@@ -31,18 +31,18 @@ final class PodReport {
     ObservedCluster observed = result.observed();
     Optional<ObservedNode> node = observed.node(pod.name()).known();
     return new PodStatus(
-        pod.address(),
-        pod.hostAddress(),
-        pod.image(),
-        pod.servicePort(),
-        new Advertising(observed).nodePort(pod).known().orElse(pod.servicePort()),
+        pod.network().podIp().orElse(""),
+        pod.network().hostIp().orElse(""),
+        pod.revision().image(),
+        pod.network().servicePort(),
+        new Advertising(observed).nodePort(pod).known().orElse(pod.network().servicePort()),
         pod.rack(),
         pod.ready(),
-        pod.configHash(),
-        pod.podSpecHash(),
+        pod.revision().configHash(),
+        pod.revision().podSpecHash(),
         liveChange(result, pod),
-        pod.readinessGateSatisfied(),
-        pod.ready() ? Optional.empty() : pod.notReadySince(),
+        pod.readiness().gateSatisfied(),
+        pod.ready() ? Optional.empty() : pod.readiness().notReadySince(),
         lastRestart(result, pod),
         node.flatMap(told -> told.nodeId().known()),
         node.flatMap(told -> told.clusterName().known()),
@@ -71,7 +71,7 @@ final class PodReport {
 
   /** Whether its server runs with more than its file says. */
   private static boolean hasChanged(ObservedPod pod) {
-    return pod.changedIn().isPresent() && !pod.hasLostSettings();
+    return pod.containers().dynamicConfigRunId().isPresent() && !pod.hasLostSettings();
   }
 
   /** Told once another pod is in the place of the one that was to go, and then kept. */

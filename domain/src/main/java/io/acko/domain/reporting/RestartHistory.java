@@ -76,8 +76,8 @@ final class RestartHistory {
   }
 
   private PodRestart ended(ObservedPod pod) {
-    String trouble = pod.trouble().isEmpty() ? "nobody says why" : pod.trouble();
-    return told(now, pod, "its server ended: " + trouble);
+
+    return told(now, pod, "its server ended: " + pod.problem().orElse("nobody says why"));
   }
 
   private boolean isUntold(ObservedPod pod) {

@@ -54,8 +54,8 @@ record Waiting(String reason, String message) {
     String troubles =
         result.observed().pods().stream()
             .filter(pod -> undertaking.pods().containsKey(pod.name()))
-            .filter(pod -> !pod.trouble().isEmpty() && !pod.terminating())
-            .map(Waiting::trouble)
+            .filter(pod -> !pod.terminating())
+            .flatMap(pod -> problem(pod).stream())
             .collect(Collectors.joining("; "));
     return troubles.isEmpty()
         ? Optional.empty()
@@ -64,8 +64,8 @@ record Waiting(String reason, String message) {
                 "RestartFailed", "no other pod is taken until this is mended: " + troubles));
   }
 
-  private static String trouble(ObservedPod pod) {
-    return pod.name() + " does not come up: " + pod.trouble();
+  private static Optional<String> problem(ObservedPod pod) {
+    return pod.problem().map(problem -> pod.name() + " does not come up: " + problem);
   }
 
   /** When the oldest wait becomes too long; absent if nobody waits, or it was told already. */

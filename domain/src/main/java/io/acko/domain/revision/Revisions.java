@@ -61,7 +61,7 @@ public record Revisions(
         .object(observed.resource().names().configMap(set.id()))
         .map(file -> ConfigHash.in(file.body().map("data")))
         .map(file -> ConfigHash.of(wanted.configHash(), file))
-        .filter(pod.configHash()::equals)
+        .filter(pod.revision().configHash()::equals)
         .map(wanted::withConfigHash)
         .orElse(wanted);
   }

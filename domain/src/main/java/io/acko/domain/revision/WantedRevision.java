@@ -53,10 +53,10 @@ public record WantedRevision(
 
   /** Why a pod is not what the user wants any more, if it is not. */
   public Optional<RestartReason> supersedes(ObservedPod pod) {
-    if (!pod.image().equals(image)) {
+    if (!pod.revision().image().equals(image)) {
       return Optional.of(RestartReason.IMAGE_CHANGED);
     }
-    if (!pod.configHash().equals(configHash) || pod.hasLostSettings()) {
+    if (!pod.revision().configHash().equals(configHash) || pod.hasLostSettings()) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
     return isOfSameInputs(pod) ? Optional.empty() : Optional.of(RestartReason.POD_SPEC_CHANGED);
@@ -68,12 +68,15 @@ public record WantedRevision(
    */
   public boolean isNewerRecipeOf(ObservedPod pod) {
     return supersedes(pod).isEmpty()
-        && keepsOff.equals(pod.keepsOff())
-        && revision.filter(name -> !name.equals(pod.revision())).isPresent();
+        && keepsOff.equals(pod.revision().blockedNodes())
+        && revision.isPresent()
+        && !revision.equals(pod.revision().name());
   }
 
   private boolean isOfSameInputs(ObservedPod pod) {
-    return pod.podSpecHash().equals(podSpecHash)
-        || adopted.filter(one -> one.makesEqual(pod.podSpecHash(), podSpecHash)).isPresent();
+    return pod.revision().podSpecHash().equals(podSpecHash)
+        || adopted
+            .filter(one -> one.makesEqual(pod.revision().podSpecHash(), podSpecHash))
+            .isPresent();
   }
 }

@@ -33,7 +33,7 @@ public final class Quorum {
   /** Those of a sleeping cluster that do not serve. */
   public static List<String> missing(ObservedCluster observed, Sleep sleep) {
     return sleep.served().keySet().stream()
-        .filter(pod -> observed.pod(pod).filter(ObservedPod::serves).isEmpty())
+        .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerReady).isEmpty())
         .toList();
   }
 }

@@ -268,7 +268,7 @@ class EveryConditionTest {
     SmallWorld world = SmallWorld.calm(3);
     assertThat(pending(world, "rev-1").truth()).isEqualTo(Truth.TRUE);
     assertThat(pending(world, "rev-1").message()).contains("demo-0-0");
-    String made = world.view().pods().getFirst().revision();
+    String made = world.view().pods().getFirst().revision().name().orElseThrow();
     assertThat(pending(world, made).truth()).isEqualTo(Truth.FALSE);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Nodes;
 import io.acko.domain.SmallWorld;
+import io.acko.domain.TestPod;
 import io.acko.domain.breaker.Breaker;
 import io.acko.domain.breaker.BreakerEvent;
 import io.acko.domain.breaker.BreakerPolicy;
@@ -16,7 +17,6 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.observation.inquiry.NodeInquiry;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.status.ClusterStatus;
@@ -67,25 +67,7 @@ class StatusPolicyTest {
     ObservedCluster settled = settled();
     List<ObservedPod> pods = new ArrayList<>(settled.pods());
     ObservedPod last = pods.removeLast();
-    pods.add(
-        new ObservedPod(
-            last.name(),
-            last.uid(),
-            last.version(),
-            0,
-            last.address(),
-            last.hostAddress(),
-            3000,
-            last.image(),
-            last.revision(),
-            last.configHash(),
-            last.podSpecHash(),
-            true,
-            true,
-            ServerContainer.READY,
-            false,
-            last.notReadySince(),
-            ""));
+    pods.add(TestPod.from(last).terminating(true).build());
     ClusterStatus status =
         compose(
             new ObservedCluster(

@@ -6,6 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.SmallWorld;
 import io.acko.domain.Statuses;
+import io.acko.domain.TestPod;
 import io.acko.domain.breaker.BreakerPolicy;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
@@ -24,7 +25,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.observation.TemplateUse;
 import io.acko.domain.reconciliation.Reconciliation;
 import io.acko.domain.server.ServerConfig;
@@ -233,23 +233,6 @@ class RevisionsTest {
   }
 
   private static ObservedPod peersPod(String name, ClusterSpec spec, String config) {
-    return new ObservedPod(
-        name,
-        new Uid("uid-" + name),
-        new ResourceVersion("95"),
-        0,
-        "10.0.0.7",
-        "192.168.0.1",
-        3000,
-        spec.image(),
-        "demo-0-5d9f7",
-        config,
-        PEERS,
-        false,
-        true,
-        ServerContainer.READY,
-        false,
-        Optional.empty(),
-        "");
+    return TestPod.named(name).revision("demo-0-5d9f7", spec.image(), config, PEERS).build();
   }
 }

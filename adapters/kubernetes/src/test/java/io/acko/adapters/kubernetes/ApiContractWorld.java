@@ -229,7 +229,8 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
   @Override
   public boolean gateHolds(ClusterKey key, String pod) {
     return PodReading.of(client.pods().inNamespace(key.namespace()).withName(pod).require())
-        .readinessGateSatisfied();
+        .readiness()
+        .gateSatisfied();
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class BlockListPolicy implements Concern {
         Formation.of(situation.observed()).sets().stream()
             .flatMap(set -> set.pods().reversed().stream())
             .flatMap(name -> situation.observed().pod(name).stream())
-            .filter(pod -> !pod.terminating() && blocked.contains(pod.machine()))
+            .filter(pod -> !pod.terminating() && pod.isOnAnyNodeOf(blocked))
             .toList();
     Optional<ObservedPod> down =
         all.stream().filter(pod -> pod.server().isKnownToBeDown()).findFirst();
@@ -59,12 +59,13 @@ public final class BlockListPolicy implements Concern {
 
   private static Verdict move(Situation situation, ObservedPod pod) {
     boolean down = pod.server().isKnownToBeDown();
-    String why = RestartReason.NODE_BLOCKED.text() + ": leaves node " + pod.machine();
+    String why =
+        RestartReason.NODE_BLOCKED.text() + ": leaves node " + pod.nodeName().orElseThrow();
     return situation.disrupt(
         down
             ? new Intent.Repair(pod.name(), RestartReason.NODE_BLOCKED)
             : new Intent.Restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
-        "the move of " + pod.name() + " off node " + pod.machine(),
+        "the move of " + pod.name() + " off node " + pod.nodeName().orElseThrow(),
         List.of(situation.take(pod, why)));
   }
 
@@ -74,7 +75,7 @@ public final class BlockListPolicy implements Concern {
             "NoOtherNode",
             pod.name()
                 + " stays on node "
-                + pod.machine()
+                + pod.nodeName().orElseThrow()
                 + ", which is on the block list: "
                 + obstacle(situation, pod).orElse(""),
             Optional.of(AGAIN)));

@@ -109,7 +109,7 @@ public final class CustodyPolicy implements Concern {
             .toList();
     return situation.ledger().sleep().isEmpty()
         && situation.observed().pods().stream()
-            .anyMatch(pod -> pod.serves() && !known.contains(pod.runningHash()));
+            .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
   }
 
   private static Optional<ClusterSpec> reached(Situation situation) {

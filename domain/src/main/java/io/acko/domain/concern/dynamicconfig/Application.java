@@ -144,7 +144,7 @@ record Application(Situation situation, LivePlan plan) {
                 new Step.Mark(
                     target.pod().name(),
                     target.configHash(),
-                    target.pod().process(),
+                    target.pod().containers().containerRunId().orElseThrow(),
                     new Precondition(target.pod().uid(), target.pod().version())))
         .toList();
   }

@@ -79,7 +79,7 @@ public final class HibernationPolicy implements Concern {
     formation.sets().forEach(set -> replicas.put(set.name(), set.held()));
     TreeMap<String, Uid> served = new TreeMap<>();
     situation.observed().pods().stream()
-        .filter(pod -> pod.serves() && formation.pods().contains(pod.name()))
+        .filter(pod -> pod.isServerReady() && formation.pods().contains(pod.name()))
         .forEach(pod -> served.put(pod.name(), pod.uid()));
     return new Sleep(replicas, served, situation.now().truncatedTo(ChronoUnit.MILLIS));
   }

@@ -62,12 +62,13 @@ record Waking(Situation situation, Sleep sleep) {
     return situation
         .observed()
         .pod(name)
-        .map(pod -> !pod.terminating() && pod.trouble().isEmpty() && isNew(pod))
+        .map(pod -> !pod.terminating() && pod.problem().isEmpty() && isNew(pod))
         .orElseGet(() -> isToBeMade(name));
   }
 
   private boolean isNew(ObservedPod pod) {
-    return pod.notReadySince()
+    return pod.readiness()
+        .notReadySince()
         .filter(since -> !since.plus(STARTING).isAfter(situation.now()))
         .isEmpty();
   }
@@ -94,8 +95,12 @@ record Waking(Situation situation, Sleep sleep) {
   }
 
   private String told(String name) {
-    String trouble = situation.observed().pod(name).map(ObservedPod::trouble).orElse("");
-    return trouble.isEmpty() ? name : name + " (" + trouble + ")";
+    return situation
+        .observed()
+        .pod(name)
+        .flatMap(ObservedPod::problem)
+        .map(problem -> name + " (" + problem + ")")
+        .orElse(name);
   }
 
   /**
@@ -112,7 +117,7 @@ record Waking(Situation situation, Sleep sleep) {
       }
       situation.observed().pods().stream()
           .filter(pod -> !pod.terminating())
-          .filter(pod -> !pod.serves() || !pod.uid().equals(sleep.served().get(pod.name())))
+          .filter(pod -> !pod.isServerReady() || !pod.uid().equals(sleep.served().get(pod.name())))
           .map(Waking::mark)
           .forEach(steps::add);
     }
@@ -122,8 +127,12 @@ record Waking(Situation situation, Sleep sleep) {
 
   private static Step mark(ObservedPod pod) {
     Precondition seen = new Precondition(pod.uid(), pod.version());
-    return pod.serves()
-        ? new Step.Mark(pod.name(), pod.configHash(), pod.process(), seen)
+    return pod.isServerReady()
+        ? new Step.Mark(
+            pod.name(),
+            pod.revision().configHash(),
+            pod.containers().containerRunId().orElse(""),
+            seen)
         : new Step.Annotate(
             new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.CHANGED_IN, UNTOLD, seen);
   }

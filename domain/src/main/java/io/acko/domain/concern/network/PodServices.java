@@ -73,7 +73,7 @@ final class PodServices {
     racks.forEach(rack -> byRack.put(rack.id(), ServerConfig.of(spec, rack).servicePort()));
     TreeMap<String, Integer> ports = new TreeMap<>();
     for (ObservedPod pod : situation.observed().pods()) {
-      ports.put(pod.name(), byRack.getOrDefault(pod.rack(), pod.servicePort()));
+      ports.put(pod.name(), byRack.getOrDefault(pod.rack(), pod.network().servicePort()));
     }
     for (RackSet set : Formation.of(situation.observed()).sets()) {
       Optional<Integer> port = Optional.ofNullable(byRack.get(set.id()));

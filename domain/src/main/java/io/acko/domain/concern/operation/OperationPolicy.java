@@ -90,8 +90,7 @@ public final class OperationPolicy implements Concern {
     return situation
         .observed()
         .pod(name)
-        .map(ObservedPod::trouble)
-        .filter(trouble -> !trouble.isEmpty())
+        .flatMap(ObservedPod::problem)
         .map(trouble -> " (" + trouble + ")")
         .orElse("");
   }

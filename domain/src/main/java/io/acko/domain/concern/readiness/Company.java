@@ -24,7 +24,8 @@ record Company(Optional<String> key, List<ObservedMembership> all) {
   }
 
   static Company of(ObservedCluster observed) {
-    List<ObservedPod> serving = observed.pods().stream().filter(ObservedPod::serves).toList();
+    List<ObservedPod> serving =
+        observed.pods().stream().filter(ObservedPod::isServerReady).toList();
     List<ObservedMembership> told =
         serving.stream()
             .flatMap(pod -> observed.node(pod.name()).known().stream())

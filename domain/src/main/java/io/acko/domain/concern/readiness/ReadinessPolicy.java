@@ -21,7 +21,7 @@ public final class ReadinessPolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
     List<ObservedPod> gated =
-        situation.observed().pods().stream().filter(ObservedPod::gated).toList();
+        situation.observed().pods().stream().filter(pod -> pod.readiness().hasGate()).toList();
     return gated.isEmpty() ? new Verdict.Satisfied() : judge(situation, gated);
   }
 
@@ -29,7 +29,7 @@ public final class ReadinessPolicy implements Concern {
     Company company = Company.of(situation.observed());
     return Verdict.of(
         gated.stream()
-            .filter(ObservedPod::serves)
+            .filter(ObservedPod::isServerReady)
             .flatMap(pod -> word(situation, company, pod).stream())
             .toList());
   }
@@ -37,7 +37,7 @@ public final class ReadinessPolicy implements Concern {
   /** What is to be told of a pod; nothing where that is what was told, or where it is not known. */
   private static Optional<Step> word(Situation situation, Company company, ObservedPod pod) {
     Optional<ObservedNode> node = situation.observed().node(pod.name()).known();
-    return pod.readinessGateSatisfied()
+    return pod.readiness().gateSatisfied()
         ? node.filter(one -> company.isSurelyWithout(one.membership()))
             .map(_ -> vouch(situation, pod, false))
         : node.filter(one -> company.includes(one.membership()))

@@ -76,7 +76,7 @@ public final class ReplicationPolicy implements Concern {
   private static Verdict settle(Situation situation, Servers servers) {
     Optional<ObservedPod> shutOut =
         situation.observed().pods().stream()
-            .filter(ObservedPod::serves)
+            .filter(ObservedPod::isServerReady)
             .filter(pod -> ShutOut.isShutOut(situation.observed(), pod.name()))
             .findFirst();
     if (shutOut.isPresent()) {

@@ -116,7 +116,7 @@ record Rollout(
   private boolean hasCanary(RackSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
-        .anyMatch(pod -> pod.serves() && revisions.isCurrent(pod.name()));
+        .anyMatch(pod -> pod.isServerReady() && revisions.isCurrent(pod.name()));
   }
 
   /** Whether servers as they were would serve nobody in a cluster as small as it is to become. */

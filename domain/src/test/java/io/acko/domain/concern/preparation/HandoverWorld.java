@@ -1,6 +1,7 @@
 package io.acko.domain.concern.preparation;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.TestPod;
 import io.acko.domain.claim.VolumeState;
 import io.acko.domain.cluster.ClearingMethod;
 import io.acko.domain.cluster.ResourceVersion;
@@ -271,31 +272,7 @@ record HandoverWorld(
     private Pods() {}
 
     static ObservedPod waiting(Uid uid, ResourceVersion version, VolumePreparation volumes) {
-      return new ObservedPod(
-          POD.name(),
-          uid,
-          version,
-          0,
-          "",
-          "",
-          3000,
-          POD.image(),
-          "",
-          "",
-          "",
-          false,
-          false,
-          POD.server(),
-          false,
-          Optional.empty(),
-          "",
-          "",
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(volumes),
-          false,
-          "",
-          "");
+      return TestPod.from(POD).uid(uid).version(version).volumes(Optional.of(volumes)).build();
     }
   }
 }

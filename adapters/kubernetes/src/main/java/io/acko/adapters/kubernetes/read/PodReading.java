@@ -34,48 +34,63 @@ public final class PodReading {
 
   public static ObservedPod of(Pod pod) {
     ObjectMeta meta = pod.getMetadata();
-    Optional<Container> server = server(pod);
-    Optional<PodCondition> ready = condition(pod, "Ready");
     return new ObservedPod(
         meta.getName(),
         new Uid(meta.getUid()),
         new ResourceVersion(meta.getResourceVersion()),
         rack(meta),
-        status(pod, PodStatus::getPodIP),
-        status(pod, PodStatus::getHostIP),
-        server.flatMap(PodReading::servicePort).orElse(SERVICE_PORT),
-        server.map(Container::getImage).orElse(""),
-        text(meta.getLabels(), REVISION_LABEL),
+        meta.getDeletionTimestamp() != null,
+        revision(pod),
+        network(pod),
+        containers(pod),
+        readiness(pod),
+        volumes(pod));
+  }
+
+  private static ObservedPod.Revision revision(Pod pod) {
+    ObjectMeta meta = pod.getMetadata();
+    return new ObservedPod.Revision(
+        nonEmpty(text(meta.getLabels(), REVISION_LABEL)),
+        server(pod).map(Container::getImage).orElse(""),
         ConfigHash.of(name -> annotation(meta, name), copiedFile(pod)),
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
-        meta.getDeletionTimestamp() != null,
-        status(pod, PodStatus::getPhase).equals("Running")
-            && ready.filter(PodReading::isTrue).isPresent(),
-        ServerContainerReading.of(pod),
-        condition(pod, ObjectNames.READINESS_GATE).filter(PodReading::isTrue).isPresent(),
-        ready
-            .filter(condition -> !isTrue(condition))
-            .flatMap(condition -> time(condition.getLastTransitionTime())),
-        PodTrouble.of(pod),
-        process(pod),
-        annotation(meta, ObjectNames.CHANGED_IN),
-        told(pod),
-        volumes(pod),
-        isGated(pod),
-        Optional.ofNullable(pod.getSpec()).map(PodSpec::getNodeName).orElse(""),
         text(meta.getAnnotations(), ObjectNames.KEEPS_OFF));
   }
 
-  /** A pod that is told addresses has a volume for them. */
-  private static Optional<ObservedPod.Told> told(Pod pod) {
-    boolean listens =
-        pod.getSpec() != null
-            && pod.getSpec().getVolumes().stream()
-                .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
-    return listens
-        ? Optional.of(
-            new ObservedPod.Told(text(pod.getMetadata().getAnnotations(), ObjectNames.ADVERTISED)))
-        : Optional.empty();
+  private static ObservedPod.Network network(Pod pod) {
+    return new ObservedPod.Network(
+        Optional.ofNullable(pod.getSpec()).map(PodSpec::getNodeName).flatMap(PodReading::nonEmpty),
+        status(pod, PodStatus::getPodIP),
+        status(pod, PodStatus::getHostIP),
+        server(pod).flatMap(PodReading::servicePort).orElse(SERVICE_PORT),
+        hasAddressVolume(pod),
+        annotation(pod.getMetadata(), ObjectNames.ADVERTISED));
+  }
+
+  private static ObservedPod.Containers containers(Pod pod) {
+    return new ObservedPod.Containers(
+        ServerContainerReading.of(pod),
+        nonEmpty(PodTrouble.of(pod)),
+        containerRunId(pod),
+        annotation(pod.getMetadata(), ObjectNames.CHANGED_IN));
+  }
+
+  private static ObservedPod.Readiness readiness(Pod pod) {
+    Optional<PodCondition> ready = condition(pod, "Ready");
+    return new ObservedPod.Readiness(
+        status(pod, PodStatus::getPhase).equals(Optional.of("Running"))
+            && ready.filter(PodReading::isTrue).isPresent(),
+        ready
+            .filter(condition -> !isTrue(condition))
+            .flatMap(condition -> time(condition.getLastTransitionTime())),
+        isGated(pod),
+        condition(pod, ObjectNames.READINESS_GATE).filter(PodReading::isTrue).isPresent());
+  }
+
+  private static boolean hasAddressVolume(Pod pod) {
+    return pod.getSpec() != null
+        && pod.getSpec().getVolumes().stream()
+            .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
   }
 
   /** Only of a pod whose StatefulSet marks its claims. */
@@ -109,7 +124,11 @@ public final class PodReading {
   }
 
   private static Optional<String> annotation(ObjectMeta meta, String name) {
-    return Optional.of(text(meta.getAnnotations(), name)).filter(text -> !text.isEmpty());
+    return nonEmpty(text(meta.getAnnotations(), name));
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   private static boolean isGated(Pod pod) {
@@ -131,14 +150,14 @@ public final class PodReading {
   }
 
   /** The identity that the runtime gave the server's container, new at each start. */
-  private static String process(Pod pod) {
+  private static Optional<String> containerRunId(Pod pod) {
     return pod.getStatus() == null
-        ? ""
+        ? Optional.empty()
         : pod.getStatus().getContainerStatuses().stream()
             .filter(container -> ObjectNames.SERVER_CONTAINER.equals(container.getName()))
             .flatMap(container -> Optional.ofNullable(container.getContainerID()).stream())
             .findFirst()
-            .orElse("");
+            .flatMap(PodReading::nonEmpty);
   }
 
   private static Optional<Container> server(Pod pod) {
@@ -162,8 +181,8 @@ public final class PodReading {
     return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 0;
   }
 
-  private static String status(Pod pod, Function<PodStatus, String> of) {
-    return Optional.ofNullable(pod.getStatus()).map(of).orElse("");
+  private static Optional<String> status(Pod pod, Function<PodStatus, String> of) {
+    return Optional.ofNullable(pod.getStatus()).map(of).flatMap(PodReading::nonEmpty);
   }
 
   private static String text(Map<String, String> map, String key) {

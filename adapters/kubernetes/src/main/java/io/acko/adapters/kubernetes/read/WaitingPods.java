@@ -29,7 +29,9 @@ public final class WaitingPods {
       if (pod.awaitsAddresses()) {
         hosts.put(
             pod.name(),
-            pod.awaitsNode() ? new Reading.Unknown<>("it has no host yet") : host(pod.machine()));
+            pod.nodeName()
+                .map(this::host)
+                .orElseGet(() -> new Reading.Unknown<>("it has no host yet")));
       }
     }
     return hosts;

@@ -62,19 +62,20 @@ class PodReadingTest {
                 new Uid("u1"),
                 new ResourceVersion("17"),
                 2,
-                "10.0.0.7",
-                "192.168.0.1",
-                4000,
-                "aerospike:ce-8.1.2.0",
-                "db-2-abc",
-                "c1",
-                "p1",
                 false,
-                true,
-                ServerContainer.READY,
-                true,
-                Optional.empty(),
-                ""));
+                new ObservedPod.Revision(
+                    Optional.of("db-2-abc"), "aerospike:ce-8.1.2.0", "c1", "p1", ""),
+                new ObservedPod.Network(
+                    Optional.empty(),
+                    Optional.of("10.0.0.7"),
+                    Optional.of("192.168.0.1"),
+                    4000,
+                    false,
+                    Optional.empty()),
+                new ObservedPod.Containers(
+                    ServerContainer.READY, Optional.empty(), Optional.empty(), Optional.empty()),
+                new ObservedPod.Readiness(true, Optional.empty(), false, true),
+                Optional.empty()));
   }
 
   @Test
@@ -89,7 +90,7 @@ class PodReadingTest {
             """);
 
     assertThat(pod.ready()).isFalse();
-    assertThat(pod.notReadySince()).contains(Instant.parse("2026-01-02T02:04:05Z"));
+    assertThat(pod.readiness().notReadySince()).contains(Instant.parse("2026-01-02T02:04:05Z"));
   }
 
   @ParameterizedTest
@@ -153,7 +154,7 @@ class PodReadingTest {
     Pod pod = YAML.unmarshal(POD + status, Pod.class);
     pod.getMetadata().getAnnotations().put("acko.io/settings-changed-in", changedIn);
 
-    assertThat(PodReading.of(pod).configHash()).isEqualTo(hash);
+    assertThat(PodReading.of(pod).revision().configHash()).isEqualTo(hash);
   }
 
   @Test
@@ -189,7 +190,7 @@ class PodReadingTest {
     ObservedPod pod =
         PodReading.of(YAML.unmarshal(gated + status.formatted(ready, gate), Pod.class));
     assertThat(pod.server()).isEqualTo(wanted);
-    assertThat(pod.gated()).isTrue();
+    assertThat(pod.readiness().hasGate()).isTrue();
   }
 
   @Test
@@ -207,9 +208,9 @@ class PodReadingTest {
             YAML.unmarshal(
                 "kind: Pod\nmetadata: {name: p, uid: u, resourceVersion: '1'}", Pod.class));
 
-    assertThat(pod.servicePort()).isEqualTo(3000);
-    assertThat(pod.address()).isEmpty();
-    assertThat(pod.trouble()).isEmpty();
+    assertThat(pod.network().servicePort()).isEqualTo(3000);
+    assertThat(pod.network().podIp()).isEmpty();
+    assertThat(pod.problem()).isEmpty();
     assertThat(pod.ready()).isFalse();
   }
 
@@ -235,8 +236,8 @@ class PodReadingTest {
           {terminated: {exitCode: 1}} | Terminated: s, exit code 1
           """)
   void theStateOfAContainerIsTroubleOrNot(String state, String trouble) {
-    assertThat(read("status: {containerStatuses: [{name: s, state: " + state + "}]}").trouble())
-        .isEqualTo(trouble == null ? "" : trouble);
+    assertThat(read("status: {containerStatuses: [{name: s, state: " + state + "}]}").problem())
+        .hasValue(trouble == null ? "" : trouble);
   }
 
   @Test
@@ -251,8 +252,8 @@ class PodReadingTest {
                 state: {waiting: {reason: CrashLoopBackOff, message: back-off 10s}}
                 lastState: {terminated: {exitCode: 1}}
             """)
-                .trouble())
-        .isEqualTo("CrashLoopBackOff: aerospike-server, exit code 1: back-off 10s");
+                .problem())
+        .hasValue("CrashLoopBackOff: aerospike-server, exit code 1: back-off 10s");
   }
 
   @Test
@@ -272,8 +273,8 @@ class PodReadingTest {
                       WARNING (as): SIGINT received, aborting
                       WARNING (as): startup was not complete, exiting immediately
             """)
-                .trouble())
-        .isEqualTo(
+                .problem())
+        .hasValue(
             "CrashLoopBackOff: aerospike-server, exit code 1: CRITICAL (config): (cfg.c:1) line 37"
                 + " :: 'rack-id' is enterprise-only");
   }
@@ -283,8 +284,8 @@ class PodReadingTest {
     assertThat(
             read("status: {containerStatuses: [{name: s, state: {terminated: {exitCode: 2,"
                     + " message: \"one\\ntwo\\n\\n\"}}}]}")
-                .trouble())
-        .isEqualTo("Terminated: s, exit code 2: two");
+                .problem())
+        .hasValue("Terminated: s, exit code 2: two");
   }
 
   @Test
@@ -299,14 +300,14 @@ class PodReadingTest {
                 reason: Unschedulable
                 message: "0/3 nodes are available"
             """)
-                .trouble())
-        .isEqualTo("Unschedulable: 0/3 nodes are available");
+                .problem())
+        .hasValue("Unschedulable: 0/3 nodes are available");
   }
 
   @Test
   void anEvictedPodSaysWhy() {
-    assertThat(read("status: {phase: Failed, reason: Evicted, message: low on memory}").trouble())
-        .isEqualTo("Evicted: low on memory");
+    assertThat(read("status: {phase: Failed, reason: Evicted, message: low on memory}").problem())
+        .hasValue("Evicted: low on memory");
   }
 
   private static ObservedPod read(String status) {

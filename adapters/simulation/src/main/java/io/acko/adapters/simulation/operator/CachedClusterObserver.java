@@ -64,7 +64,7 @@ final class CachedClusterObserver implements ClusterObserver {
     TreeMap<String, Reading<HostAddresses>> hosts = new TreeMap<>();
     pods.stream()
         .filter(ObservedPod::awaitsAddresses)
-        .forEach(pod -> hosts.put(pod.name(), host(pod.hostAddress())));
+        .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
     return new ObservedCluster(
             stored.as(RESOURCE), objects, pods, new TreeMap<>(), caches.seenUpTo())
         .withHosts(hosts);

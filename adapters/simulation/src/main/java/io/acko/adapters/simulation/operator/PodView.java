@@ -31,41 +31,44 @@ final class PodView {
         pod.uid(),
         pod.resourceVersion(),
         pod.label(ObjectNames.RACK_LABEL).flatMap(text -> Value.of(text).asInteger()).orElse(0),
-        state.address(),
-        state.node(),
-        servicePort(server),
-        server.text("image").orElse(""),
-        pod.label("controller-revision-hash").orElse(""),
-        ConfigHash.of(pod::annotation, state.copiedHash()),
-        pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
         pod.terminating(),
-        state.ready(),
-        server(state),
-        state.gateOpen(),
-        state.notReadySince(),
-        state.trouble(),
-        // Each run gets another address here.
-        state.address(),
-        pod.annotation(ObjectNames.CHANGED_IN),
-        told(pod),
+        new ObservedPod.Revision(
+            pod.label("controller-revision-hash"),
+            server.text("image").orElse(""),
+            ConfigHash.of(pod::annotation, state.copiedHash()),
+            pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
+            pod.annotation(ObjectNames.KEEPS_OFF).orElse("")),
+        new ObservedPod.Network(
+            nonEmpty(state.node()),
+            nonEmpty(state.address()),
+            nonEmpty(state.node()),
+            servicePort(server),
+            hasAddressVolume(pod),
+            pod.annotation(ObjectNames.ADVERTISED).flatMap(PodView::nonEmpty)),
+        new ObservedPod.Containers(
+            server(state),
+            nonEmpty(state.trouble()),
+            // The simulator gives each run a new IP, so the IP identifies the run.
+            nonEmpty(state.address()),
+            pod.annotation(ObjectNames.CHANGED_IN)),
+        new ObservedPod.Readiness(
+            state.ready(), state.notReadySince(), isGated(pod), state.gateOpen()),
         pod.annotation(ObjectNames.CLAIM_MARK)
             .map(
                 mark ->
                     new VolumePreparation(
                         mark,
                         pod.annotation(ObjectNames.VOLUME_ORDER).orElse(""),
-                        state.prepared())),
-        isGated(pod),
-        state.node(),
-        pod.annotation(ObjectNames.KEEPS_OFF).orElse(""));
+                        state.prepared())));
   }
 
-  /** A pod that is told addresses has a volume for them. */
-  private static Optional<ObservedPod.Told> told(StoredObject pod) {
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+
+  private static boolean hasAddressVolume(StoredObject pod) {
     return pod.spec().list("volumes").maps().stream()
-        .filter(one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)))
-        .findFirst()
-        .map(_ -> new ObservedPod.Told(pod.annotation(ObjectNames.ADVERTISED).orElse("")));
+        .anyMatch(one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
   }
 
   private static boolean isGated(StoredObject pod) {

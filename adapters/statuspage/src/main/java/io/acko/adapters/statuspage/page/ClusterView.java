@@ -195,11 +195,11 @@ final class ClusterView {
         pod.name(),
         pod.name().startsWith(prefix) ? pod.name().substring(prefix.length()) : pod.name(),
         PodDisplayState.of(pod),
-        Redaction.of(pod.trouble()),
+        Redaction.of(pod.problem().orElse("")),
         !pod.terminating() && status.pendingRestartPods().contains(pod.name()),
         pod.rack(),
-        pod.machine(),
-        abbreviate(pod.configHash()) + " / " + abbreviate(pod.podSpecHash()),
+        pod.nodeName().orElse(""),
+        abbreviate(pod.revision().configHash()) + " / " + abbreviate(pod.revision().podSpecHash()),
         reported.flatMap(PodStatus::migratingPartitions).orElse(0L),
         reported.flatMap(PodStatus::lastRestart).map(this::describe).orElse("none"));
   }

@@ -25,7 +25,7 @@ enum PodDisplayState {
     if (pod.terminating()) {
       return TERMINATING;
     }
-    if (pod.machine().isEmpty()) {
+    if (pod.nodeName().isEmpty()) {
       return UNSCHEDULED;
     }
     if (pod.ready()) {
@@ -34,7 +34,7 @@ enum PodDisplayState {
     return switch (pod.server()) {
       case UNKNOWN -> LOST;
       case ENDED -> FAILING;
-      case ABSENT, RUNNING, READY -> pod.trouble().isEmpty() ? STARTING : FAILING;
+      case ABSENT, RUNNING, READY -> pod.problem().isEmpty() ? STARTING : FAILING;
     };
   }
 

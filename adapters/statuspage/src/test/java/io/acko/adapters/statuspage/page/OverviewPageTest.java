@@ -73,7 +73,7 @@ class OverviewPageTest {
                       .anyMatch(
                           text ->
                               text.contains(PodDisplayState.of(pod).text())
-                                  && text.contains(pod.machine())
+                                  && text.contains(pod.nodeName().orElse(""))
                                   && text.contains(pod.name().replace(key.name() + "-", ""))));
     }
     assertThat(article("search/racks").getTextContent()).contains("rack 1", "rack 2");

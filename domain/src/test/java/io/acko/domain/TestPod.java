@@ -1,0 +1,140 @@
+package io.acko.domain;
+
+import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.cluster.Uid;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedPod.Containers;
+import io.acko.domain.observation.ObservedPod.Network;
+import io.acko.domain.observation.ObservedPod.Readiness;
+import io.acko.domain.observation.ObservedPod.Revision;
+import io.acko.domain.observation.ServerContainer;
+import io.acko.domain.observation.VolumePreparation;
+import java.util.Optional;
+
+/** Builds an {@link ObservedPod} for tests. */
+public final class TestPod {
+  private final String name;
+  private Uid uid;
+  private ResourceVersion version;
+  private int rack;
+  private boolean terminating;
+  private Revision revision;
+  private Network network;
+  private Containers containers;
+  private Readiness readiness;
+  private Optional<VolumePreparation> volumes;
+
+  private TestPod(ObservedPod pod) {
+    name = pod.name();
+    uid = pod.uid();
+    version = pod.version();
+    rack = pod.rack();
+    terminating = pod.terminating();
+    revision = pod.revision();
+    network = pod.network();
+    containers = pod.containers();
+    readiness = pod.readiness();
+    volumes = pod.volumes();
+  }
+
+  /** Starts with a copy of a pod. */
+  public static TestPod from(ObservedPod pod) {
+    return new TestPod(pod);
+  }
+
+  /** Starts with a ready pod in rack 0. */
+  public static TestPod named(String name) {
+    Optional<String> none = Optional.empty();
+    return from(
+        new ObservedPod(
+            name,
+            new Uid("uid-" + name),
+            new ResourceVersion("150"),
+            0,
+            false,
+            new Revision(none, "", "", "", ""),
+            new Network(
+                none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
+            new Containers(ServerContainer.READY, none, none, none),
+            new Readiness(true, Optional.empty(), false, false),
+            Optional.empty()));
+  }
+
+  public TestPod uid(Uid value) {
+    uid = value;
+    return this;
+  }
+
+  public TestPod version(ResourceVersion value) {
+    version = value;
+    return this;
+  }
+
+  public TestPod rack(int value) {
+    rack = value;
+    return this;
+  }
+
+  public TestPod terminating(boolean value) {
+    terminating = value;
+    return this;
+  }
+
+  public TestPod revision(String id, String image, String configHash, String podSpecHash) {
+    revision = new Revision(Optional.of(id), image, configHash, podSpecHash, "");
+    return this;
+  }
+
+  public TestPod podSpecHash(String hash) {
+    revision =
+        new Revision(
+            revision.name(),
+            revision.image(),
+            revision.configHash(),
+            hash,
+            revision.blockedNodes());
+    return this;
+  }
+
+  public TestPod network(Network value) {
+    network = value;
+    return this;
+  }
+
+  public TestPod containers(Containers value) {
+    containers = value;
+    return this;
+  }
+
+  public TestPod readiness(Readiness value) {
+    readiness = value;
+    return this;
+  }
+
+  /** Sets whether the running server container, and so the pod, is ready. */
+  public TestPod ready(boolean ready) {
+    containers =
+        new Containers(
+            ready ? ServerContainer.READY : ServerContainer.RUNNING,
+            containers.problem(),
+            containers.containerRunId(),
+            containers.dynamicConfigRunId());
+    readiness =
+        new Readiness(
+            ready,
+            ready ? Optional.empty() : Optional.of(Clusters.NOON),
+            readiness.hasGate(),
+            readiness.gateSatisfied());
+    return this;
+  }
+
+  public TestPod volumes(Optional<VolumePreparation> value) {
+    volumes = value;
+    return this;
+  }
+
+  public ObservedPod build() {
+    return new ObservedPod(
+        name, uid, version, rack, terminating, revision, network, containers, readiness, volumes);
+  }
+}
