@@ -13,89 +13,23 @@ public final class Statuses {
   private Statuses() {}
 
   public static ClusterStatus remembering(ClusterStatus status, Ledger ledger) {
-    return with(status, status.observedGeneration(), ledger);
-  }
+ return status.toBuilder().ledger(ledger).build();
+ }
 
   public static ClusterStatus observing(ClusterStatus status, long generation) {
-    return with(status, generation, status.ledger());
-  }
+ return status.toBuilder().observedGeneration(generation).build();
+ }
 
-  /** A status that tells that a spec was brought about. */
   public static ClusterStatus applied(ClusterStatus status, MapValue spec) {
-    return with(status, status.observedGeneration(), status.ledger(), Optional.of(spec));
-  }
+ return status.toBuilder().appliedSpec(Optional.of(spec)).build();
+ }
 
-  /** A status that keeps the copy of a template. */
   public static ClusterStatus keeping(ClusterStatus status, TemplateSnapshot copy) {
-    return with(
-        status,
-        status.observedGeneration(),
-        status.ledger(),
-        status.appliedSpec(),
-        Optional.of(copy));
-  }
+ return status.toBuilder().templateSnapshot(Optional.of(copy)).build();
+ }
 
-  /** A status of another phase and breaker. */
-  public static ClusterStatus showing(
-      ClusterStatus status, Optional<Phase> phase, Breaker breaker) {
-    return with(
-        status,
-        phase,
-        breaker,
-        status.observedGeneration(),
-        status.ledger(),
-        status.appliedSpec(),
-        status.templateSnapshot());
-  }
+  public static ClusterStatus showing(ClusterStatus status, Optional<Phase> phase, Breaker breaker) {
+ return status.toBuilder().phase(phase).breaker(breaker).build();
+ }
 
-  private static ClusterStatus with(ClusterStatus status, long generation, Ledger ledger) {
-    return with(status, generation, ledger, status.appliedSpec());
-  }
-
-  private static ClusterStatus with(
-      ClusterStatus status, long generation, Ledger ledger, Optional<MapValue> appliedSpec) {
-    return with(status, generation, ledger, appliedSpec, status.templateSnapshot());
-  }
-
-  private static ClusterStatus with(
-      ClusterStatus status,
-      long generation,
-      Ledger ledger,
-      Optional<MapValue> appliedSpec,
-      Optional<TemplateSnapshot> copy) {
-    return with(status, status.phase(), status.breaker(), generation, ledger, appliedSpec, copy);
-  }
-
-  private static ClusterStatus with(
-      ClusterStatus status,
-      Optional<Phase> phase,
-      Breaker breaker,
-      long generation,
-      Ledger ledger,
-      Optional<MapValue> appliedSpec,
-      Optional<TemplateSnapshot> copy) {
-    return new ClusterStatus(
-        phase,
-        status.phaseReason(),
-        status.size(),
-        status.health(),
-        status.conditions(),
-        status.pods(),
-        generation,
-        status.selector(),
-        status.aerospikeConfig(),
-        appliedSpec,
-        status.operatorVersion(),
-        status.lastReconcileTime(),
-        status.aerospikeClusterSize(),
-        status.migration(),
-        status.failedReconcileCount(),
-        status.lastReconcileError(),
-        breaker,
-        status.pendingRestartPods(),
-        ledger,
-        copy,
-        status.seedsEndpoint(),
-        status.restarts());
-  }
 }

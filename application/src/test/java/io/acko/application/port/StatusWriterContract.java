@@ -114,30 +114,7 @@ public abstract class StatusWriterContract {
     Condition ready =
         new Condition(
             ConditionType.READY, Condition.Truth.of(size > 0), "Tested", "as told", 1, since);
-    ClusterStatus none = ClusterStatus.NONE;
-    return new ClusterStatus(
-        Optional.of(phase),
-        "tested",
-        size,
-        "1/1",
-        new TreeMap<>(Map.of(ConditionType.READY, ready)),
-        none.pods(),
-        1,
-        "app.kubernetes.io/name=aerospike-cluster",
-        Optional.empty(),
-        Optional.empty(),
-        "0.1.0",
-        Optional.of(since),
-        Optional.of(size),
-        Optional.empty(),
-        0,
-        "",
-        none.breaker(),
-        none.pendingRestartPods(),
-        none.ledger(),
-        none.templateSnapshot(),
-        none.seedsEndpoint(),
-        none.restarts());
+    return ClusterStatus.builder().phase(Optional.of(phase)).phaseReason("tested").size(size).health("1/1").conditions(new TreeMap<>(Map.of(ConditionType.READY, ready))).observedGeneration(1).selector("app.kubernetes.io/name=aerospike-cluster").operatorVersion("0.1.0").lastReconcileTime(Optional.of(since)).aerospikeClusterSize(Optional.of(size)).build();
   }
 
   private static ResourceVersion done(StepOutcome outcome) {

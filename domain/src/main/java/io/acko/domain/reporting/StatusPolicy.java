@@ -42,31 +42,9 @@ public final class StatusPolicy {
     boolean completed = phase.phase() == Phase.COMPLETED;
     Optional<MapValue> config = resource.spec().aerospikeConfig();
     ClusterStatus next =
-        new ClusterStatus(
-            Optional.of(phase.phase()),
-            phase.reason(),
-            health.ready(),
-            health.ready() + "/" + health.wanted(),
-            ConditionPolicy.of(result, health, phase),
-            PodReport.of(result),
-            resource.generation(),
-            resource.names().selectorText(),
-            completed ? config.filter(StatusPolicy::fits) : before.aerospikeConfig(),
-            completed
+        ClusterStatus.builder().phase(Optional.of(phase.phase())).phaseReason(phase.reason()).size(health.ready()).health(health.ready() + "/" + health.wanted()).conditions(ConditionPolicy.of(result, health, phase)).pods(PodReport.of(result)).observedGeneration(resource.generation()).selector(resource.names().selectorText()).aerospikeConfig(completed ? config.filter(StatusPolicy::fits) : before.aerospikeConfig()).appliedSpec(completed
                 ? Optional.of(resource.spec().document()).filter(StatusPolicy::fits)
-                : before.appliedSpec(),
-            operatorVersion,
-            before.lastReconcileTime(),
-            health.size(),
-            migration(result, health, before),
-            result.breaker().state().failures(),
-            Text.cut(lastError(result), ERROR_BYTES),
-            result.breaker(),
-            health.outdated(),
-            result.ledger(),
-            resource.template().kept(before.templateSnapshot()),
-            Seeds.endpoint(result.observed()),
-            RestartHistory.after(result));
+                : before.appliedSpec()).operatorVersion(operatorVersion).lastReconcileTime(before.lastReconcileTime()).aerospikeClusterSize(health.size()).migration(migration(result, health, before)).failedReconcileCount(result.breaker().state().failures()).lastReconcileError(Text.cut(lastError(result), ERROR_BYTES)).breaker(result.breaker()).pendingRestartPods(health.outdated()).ledger(result.ledger()).templateSnapshot(resource.template().kept(before.templateSnapshot())).seedsEndpoint(Seeds.endpoint(result.observed())).restarts(RestartHistory.after(result)).build();
     return next.equals(before)
         ? before
         : next.reconciledAt(Optional.of(result.now().truncatedTo(ChronoUnit.SECONDS)));
@@ -77,7 +55,7 @@ public final class StatusPolicy {
       ClusterStatus before, List<Awaited> awaited, Instant now) {
     return awaited.stream()
         .findFirst()
-        .map(first -> before.leaving(first.message()))
+        .map(first -> before.toBuilder().phase(Optional.of(Phase.DELETING)).phaseReason(first.message()).build())
         .filter(next -> !next.equals(before))
         .map(next -> next.reconciledAt(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
   }

@@ -52,29 +52,6 @@ class NoticePolicyTest {
   private static ClusterStatus having(ConditionType type, String reason, Instant since) {
     TreeMap<ConditionType, Condition> conditions = new TreeMap<>();
     conditions.put(type, new Condition(type, Truth.TRUE, reason, "some words", 1, since));
-    ClusterStatus none = ClusterStatus.NONE;
-    return new ClusterStatus(
-        none.phase(),
-        none.phaseReason(),
-        none.size(),
-        none.health(),
-        conditions,
-        none.pods(),
-        none.observedGeneration(),
-        none.selector(),
-        none.aerospikeConfig(),
-        none.appliedSpec(),
-        none.operatorVersion(),
-        none.lastReconcileTime(),
-        none.aerospikeClusterSize(),
-        none.migration(),
-        none.failedReconcileCount(),
-        none.lastReconcileError(),
-        none.breaker(),
-        none.pendingRestartPods(),
-        none.ledger(),
-        none.templateSnapshot(),
-        none.seedsEndpoint(),
-        none.restarts());
+    return ClusterStatus.builder().conditions(conditions).build();
   }
 }
