@@ -23,149 +23,124 @@ public enum GateRule {
   /** What was decided on is what the user wants now, and the status says so. */
   GENERATION_OBSERVED(
       "GenerationNotObserved",
-      TimeRules::generation,
-      RESTART,
-      REPAIR,
-      SALVAGE,
-      REMOVAL,
-      DISCARD,
-      HALT,
-      SURRENDER),
+      TimeRules::generation, CheckGroup.EVERY_DISRUPTION),
   /** Nobody works on the cluster by hand. */
   NOT_PAUSED(
-      "Paused", TimeRules::paused, RESTART, REPAIR, SALVAGE, REMOVAL, DISCARD, HALT, SURRENDER),
+      "Paused", TimeRules::paused, CheckGroup.EVERY_DISRUPTION),
   /** The user lets serving pods be taken at this time; broken ones are no matter of time. */
-  MAINTENANCE_TIME("OutsideMaintenanceWindow", TimeRules::maintenance, RESTART, REMOVAL),
+  MAINTENANCE_TIME("OutsideMaintenanceWindow", TimeRules::maintenance, CheckGroup.PLANNED),
   /**
    * One disruption at a time in the whole cluster. A repair does not wait for another to end, which
    * may need it: it asks that all others serve, and counts who left before.
    */
-  ALONE("AnotherDisruption", TimeRules::alone, RESTART, REMOVAL, DISCARD, HALT),
+  ALONE("AnotherDisruption", TimeRules::alone, CheckGroup.EXCLUSIVE),
   /** It is known of what a pod would be made, and how many there are to be. */
   SETS_SETTLED(
       "StatefulSetNotSettled",
-      PodRules::sets,
-      RESTART,
-      REPAIR,
-      SALVAGE,
-      REMOVAL,
-      DISCARD,
-      HALT,
-      SURRENDER),
+      PodRules::sets, CheckGroup.EVERY_DISRUPTION),
   /** Who is to be restarted is one of the cluster. */
-  SUBJECT_SERVES("PodNotServing", PodRules::subjectServes, RESTART),
+  SUBJECT_SERVES("PodNotServing", PodRules::subjectServes, CheckGroup.ROLLING_RESTART),
   /**
    * A pod that is as wanted is never replaced for not being ready, since the next would be as it
    * is, unless a person asks for it, or it is where the next would not be.
    */
-  SUPERSEDED("PodAsWanted", PodRules::superseded, REPAIR, SALVAGE),
+  SUPERSEDED("PodAsWanted", PodRules::superseded, CheckGroup.POD_REPLACEMENT),
   /** What serves as one of the cluster is restarted, under the rules for that, and not repaired. */
-  SUBJECT_BROKEN("PodNotBroken", PastRules::broken, REPAIR, SALVAGE),
+  SUBJECT_BROKEN("PodNotBroken", PastRules::broken, CheckGroup.POD_REPLACEMENT),
   /** A pod of which nobody can tell whether its server runs is left alone. */
-  STATE_KNOWN("PodStateUnknown", PodRules::stateKnown, REPAIR, REMOVAL),
+  STATE_KNOWN("PodStateUnknown", PodRules::stateKnown, CheckGroup.TARGET_MAY_BE_UNREADY),
   /** No directory that dies with the pod holds records. */
-  NOTHING_DIES_WITH_THE_POD("RecordsInThePod", PodRules::nothingDies, SALVAGE),
+  NOTHING_DIES_WITH_THE_POD("RecordsInThePod", PodRules::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
   /** A broken pod may hold the last copy of a record, so the user has a say in its leaving. */
-  BROKEN_LEAVES_BY_CONSENT("BrokenPodMayHoldRecords", PodRules::brokenLeaves, REMOVAL),
+  BROKEN_LEAVES_BY_CONSENT("BrokenPodMayHoldRecords", PodRules::brokenLeaves, CheckGroup.SCALE_DOWN),
   /** Every other server is ready, and none is about to go. */
-  OTHERS_SERVE("PodNotReady", PodRules::others, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  OTHERS_SERVE("PodNotReady", PodRules::others, CheckGroup.CLUSTER_HEALTH),
   /** Who was told to go has gone. */
-  NOBODY_LEFT_OVER("PodNotGone", PodRules::leftOver, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  NOBODY_LEFT_OVER("PodNotGone", PodRules::leftOver, CheckGroup.CLUSTER_HEALTH),
   /** With pods left out of account, one server alone proves nothing. */
-  TWO_REMAIN("TooFewServers", PodRules::twoRemain, CALM, RESTART, REPAIR, REMOVAL, HALT),
+  TWO_REMAIN("TooFewServers", PodRules::twoRemain, CheckGroup.MEMBER_COUNT),
   /** Every server answers. */
   SERVERS_ANSWER(
-      "ServerNotAnswering", MemberRules::answers, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "ServerNotAnswering", MemberRules::answers, CheckGroup.CLUSTER_HEALTH),
   /** No two servers have one id: both would be left out of the cluster. */
-  IDS_DIFFER("NodeIdsRepeat", MemberRules::ids, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  IDS_DIFFER("NodeIdsRepeat", MemberRules::ids, CheckGroup.CLUSTER_HEALTH),
   /** All see a cluster of the expected size. */
-  SIZE("ClusterSize", MemberRules::size, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  SIZE("ClusterSize", MemberRules::size, CheckGroup.CLUSTER_HEALTH),
   /** No server knows of members that are gone. */
   INTEGRITY(
-      "ClusterIntegrity", MemberRules::integrity, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "ClusterIntegrity", MemberRules::integrity, CheckGroup.CLUSTER_HEALTH),
   /** Every server belongs to a cluster. */
   MEMBERSHIP(
-      "ServerNotMember", MemberRules::membership, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "ServerNotMember", MemberRules::membership, CheckGroup.CLUSTER_HEALTH),
   /** The rebalance after the last change is decided on: before it, counters read 0. */
   REBALANCED(
-      "RebalancePending", MemberRules::rebalanced, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "RebalancePending", MemberRules::rebalanced, CheckGroup.CLUSTER_SETTLED),
   /** No partition waits for its records. */
   NOTHING_MIGRATES(
       "PartitionsMigrating",
-      MemberRules::migrations,
-      CALM,
-      RESTART,
-      REPAIR,
-      REMOVAL,
-      DISCARD,
-      HALT),
+      MemberRules::migrations, CheckGroup.CLUSTER_HEALTH),
   /** All mean the same cluster. */
-  ONE_KEY("ClusterKeysDiffer", MemberRules::oneKey, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  ONE_KEY("ClusterKeysDiffer", MemberRules::oneKey, CheckGroup.CLUSTER_HEALTH),
   /** All call that cluster stable. */
-  STABLE("ClusterUnstable", MemberRules::stable, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  STABLE("ClusterUnstable", MemberRules::stable, CheckGroup.CLUSTER_SETTLED),
   /** Who left has been noticed: an answer from before proves nothing. */
   KEY_CHANGED(
-      "DepartureNotNoticed", PastRules::keyChanged, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "DepartureNotNoticed", PastRules::keyChanged, CheckGroup.CLUSTER_HEALTH),
   /** Every namespace is alike and whole, and on every server unless a roll adds or removes it. */
   NAMESPACES_AGREE(
-      "NamespacesDiffer", NamespaceRules::agree, CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+      "NamespacesDiffer", NamespaceRules::agree, CheckGroup.CLUSTER_HEALTH),
   /** No server comes back with another replication factor: unequal ones freeze a cluster. */
-  FACTORS_KEPT("ReplicationFactorChanges", NamespaceRules::factorsKept, RESTART, REPAIR, SALVAGE),
+  FACTORS_KEPT("ReplicationFactorChanges", NamespaceRules::factorsKept, CheckGroup.POD_RECREATION),
   /** No server refuses writes. */
-  WRITES_GO_ON("WritesStopped", NamespaceRules::writes, RESTART, REMOVAL),
+  WRITES_GO_ON("WritesStopped", NamespaceRules::writes, CheckGroup.PLANNED),
   /** Clocks are near enough to each other. */
-  CLOCKS_AGREE("ClocksDiffer", MemberRules::clocks, RESTART, REMOVAL),
+  CLOCKS_AGREE("ClocksDiffer", MemberRules::clocks, CheckGroup.PLANNED),
   /** Every record keeps a copy, or its user has consented by name. */
-  COPIES_REMAIN("NoCopyWouldRemain", NamespaceRules::copies, RESTART, REMOVAL),
+  COPIES_REMAIN("NoCopyWouldRemain", NamespaceRules::copies, CheckGroup.PLANNED),
   /** No record lives in the servers alone, or its user has consented by name. */
-  RECORDS_KEPT("RecordsWouldBeLost", NamespaceRules::forgetful, HALT),
+  RECORDS_KEPT("RecordsWouldBeLost", NamespaceRules::forgetful, CheckGroup.HIBERNATION),
 
   /** The user has seen the first pod of a roll, and lets it go on. */
-  CANARY_RELEASED("CanaryHeld", Canary::held, RESTART),
+  CANARY_RELEASED("CanaryHeld", Canary::held, CheckGroup.ROLLING_RESTART),
   /** It is known who left before. */
-  PAST_KNOWN("PastNotKnown", PastRules::known, REPAIR),
+  PAST_KNOWN("PastNotKnown", PastRules::known, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** With who has left, some copy of every record is still among the others. */
-  LOSSES_BEARABLE("TooManyNodesLost", NamespaceRules::losses, REPAIR),
+  LOSSES_BEARABLE("TooManyNodesLost", NamespaceRules::losses, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** Who serves in a cluster of its own has nothing that would end with it (chaos 83). */
-  STRAY_HAS_NOTHING("StrayHasRecords", Strays::records, REPAIR),
+  STRAY_HAS_NOTHING("StrayHasRecords", Strays::records, CheckGroup.UNREADY_POD_REPLACEMENT),
   /** As many nodes remain as there are to be copies, and as servers want for a cluster. */
-  NODES_REMAIN("TooFewNodesRemain", NamespaceRules::nodes, REMOVAL),
+  NODES_REMAIN("TooFewNodesRemain", NamespaceRules::nodes, CheckGroup.SCALE_DOWN),
   /** The others have room for what the leaving one holds. */
-  ROOM_REMAINS("NoRoomForRecords", RoomRules::room, REMOVAL),
+  ROOM_REMAINS("NoRoomForRecords", RoomRules::room, CheckGroup.SCALE_DOWN),
   /** The records are counted, so that it shows if some are missing afterwards. */
-  RECORDS_COUNTED("RecordsNotCounted", NamespaceRules::counted, REMOVAL);
+  RECORDS_COUNTED("RecordsNotCounted", NamespaceRules::counted, CheckGroup.SCALE_DOWN);
 
   private final String reason;
 
-  // A reference to a static method has no state, and nobody sees the set.
+  // A reference to a static method has no state.
   @SuppressWarnings("ImmutableEnumChecker")
   private final Function<Scene, List<String>> objections;
 
-  @SuppressWarnings("ImmutableEnumChecker")
-  private final Set<Occasion> occasions;
+  private final CheckGroup group;
 
-  GateRule(String reason, Function<Scene, List<String>> objections, Occasion... occasions) {
+  GateRule(String reason, Function<Scene, List<String>> objections, CheckGroup group) {
     this.reason = reason;
     this.objections = objections;
-    this.occasions = EnumSet.copyOf(List.of(occasions));
+    this.group = group;
   }
 
-  /** What a condition says when this rule is against it. */
+  /** Returns the reason of the condition that reports a failure of this check. */
   public String reason() {
     return reason;
   }
 
-  /** To thaw a cluster is to restart one of it, but for what a frozen one never says of itself. */
-  private boolean isAsked(Occasion occasion) {
-    return occasion == Occasion.THAW
-        ? occasions.contains(RESTART) && this != REBALANCED && this != STABLE
-        : occasions.contains(occasion);
+  boolean appliesTo(Occasion profile) {
+    return group.appliesTo(profile);
   }
 
-  List<Objection> judge(Scene scene, Occasion occasion) {
-    List<String> against = isAsked(occasion) ? objections.apply(scene) : List.of();
-    return against.isEmpty()
-        ? List.of()
-        : against.stream().map(text -> new Objection(this, text)).toList();
+  List<Objection> judge(Scene scene, Occasion profile) {
+    return appliesTo(profile)
+        ? objections.apply(scene).stream().map(text -> new Objection(this, text)).toList()
+        : List.of();
   }
 }
