@@ -15,7 +15,7 @@ import io.acko.domain.disruption.Approval;
 import io.acko.domain.disruption.Bookkeeping;
 import io.acko.domain.disruption.Delays;
 import io.acko.domain.disruption.GateRule;
-import io.acko.domain.disruption.Intent;
+
 import io.acko.domain.disruption.Objection;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.live.LivePlan;
@@ -40,8 +40,7 @@ import java.util.stream.Stream;
  */
 public record Situation(
     ObservedCluster observed, Ledger ledger, Instant now, Delays delays, JudgedSpec judged) {
-  private static final int TOLD = 5;
-  private static final Duration SOON = Duration.ofSeconds(1);
+  
 
   /** A view with what follows from it. */
   public Situation(ObservedCluster observed, Instant now) {
@@ -108,69 +107,5 @@ public record Situation(
   /** Whether anybody ever saw the servers as one cluster at rest. */
   public boolean hasEverComeTogether() {
     return ledger.calm().isPresent() || resource().status().appliedSpec().isPresent();
-  }
-
-  /** The step that takes a pod, as it was seen, once the gate allows it. */
-  public Step take(ObservedPod pod, String why) {
-    return new Step.Disrupt(
-        pod.name(),
-        new Precondition(pod.uid(), pod.version()),
-        why,
-        spec().disruptionBudgetDisabled() ? Step.Manner.EVICTED : Step.Manner.DELETED);
-  }
-
-  /**
-   * What comes of a wish to take pods away: it is begun, or announced, or waits for what is against
-   * it.
-   *
-   * @param what the wish, as the beginning of a sentence
-   * @param steps what begins it
-   */
-  public Verdict disrupt(Intent intent, String what, List<Step> steps) {
-    return switch (Approval.of(observed, ledger, intent, now, delays)) {
-      case Approval.Granted(Ledger written) ->
-          new Verdict.Act(
-              Stream.concat(steps.stream(), released(intent).stream()).toList(),
-              Optional.of(written),
-              Optional.of(written));
-      case Approval.Announced(Ledger written, Duration wait) ->
-          new Verdict.Hold(
-              new Awaited(
-                  "SecondLook",
-                  what + " is announced and waits for a second look",
-                  Optional.of(wait)),
-              Optional.of(written));
-      case Approval.Denied(List<Objection> objections) ->
-          new Verdict.Hold(
-              new Awaited(
-                  objections.getFirst().rule().reason(),
-                  what + " waits: " + told(objections),
-                  recheck(objections)));
-    };
-  }
-
-  /**
-   * The claims that go with pods that are restarted, told right after them: a pod that could not be
-   * taken must not run on a claim that goes with whoever ends it.
-   */
-  private List<Step> released(Intent intent) {
-    return switch (intent) {
-      case Intent.Restart(List<String> pods, var _) -> LocalClaims.release(observed, pods);
-      case Intent.Repair _, Intent.Remove _, Intent.Hibernate _ -> List.of();
-    };
-  }
-
-  /** The status of this very pass takes the first objection away, and may wake nobody. */
-  private static Optional<Duration> recheck(List<Objection> objections) {
-    return objections.getFirst().rule() == GateRule.GENERATION_OBSERVED
-        ? Optional.of(SOON)
-        : Optional.empty();
-  }
-
-  private static String told(List<Objection> objections) {
-    String text =
-        objections.stream().limit(TOLD).map(Objection::text).collect(Collectors.joining("; "));
-    int more = objections.size() - TOLD;
-    return more > 0 ? text + "; and " + more + " more" : text;
   }
 }

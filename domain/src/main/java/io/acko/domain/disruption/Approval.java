@@ -2,7 +2,7 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;
@@ -13,82 +13,61 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether a disruption may be begun now.
- *
- * <p>It is announced first, in the status, and begun when some seconds later the gate is open again
- * with the same cluster key. So what is about to be taken away is known to whoever comes after a
- * crash, and both readings outlive the operator.
+ * The result of the two-phase check of a disruption. {@code DisruptionPlanner} describes the
+ * protocol.
  */
 public sealed interface Approval {
-  /** Begin. The ledger is as it was written before. */
-  record Granted(Ledger ledger) implements Approval {}
+  /** Both phases have passed. The disruption is already recorded in the status. */
+  record Granted() implements Approval {}
 
-  /** Write this down and look again. */
-  record Announced(Ledger ledger, Duration pause) implements Approval {}
+  /** The first phase has passed. Store {@code ledger} and check again after {@code remaining}. */
+  record AwaitingConfirmation(Ledger ledger, Duration remaining) implements Approval {}
 
-  /** Wait until these are gone. */
+  /** At least one safety check has failed. */
   record Denied(List<Objection> objections) implements Approval {
     public Denied {
       objections = List.copyOf(objections);
     }
   }
 
+  /** Runs the safety checks and compares the result with the recorded disruption. */
   static Approval of(
-      ObservedCluster observed, Ledger ledger, Intent intent, Instant now, Delays delays) {
-    return switch (Gate.examine(observed, ledger, intent, now)) {
+      ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now, Delays delays) {
+    Scene scene = Scene.of(observed, ledger, request, now);
+    return switch (Gate.judge(scene, Occasion.of(request, scene))) {
       case GateState.Shut(List<Objection> objections) -> new Denied(objections);
-      case GateState.Open(String key) -> {
-        Scene scene = Scene.of(observed, ledger, intent, now);
-        yield secondLook(
-            ledger, announcement(scene, intent, key), patience(intent, scene, delays), scene);
-      }
+      case GateState.Open(String key) -> confirm(pending(scene, request, key), delay(request.type(), scene, delays), scene);
     };
   }
 
-  private static Approval secondLook(
-      Ledger ledger, Undertaking wanted, Duration patience, Scene scene) {
-    Optional<Undertaking> before =
+  private static Approval confirm(Undertaking requested, Duration delay, Scene scene) {
+    Ledger ledger = scene.ledger();
+    Optional<Undertaking> recorded =
         ledger
             .undertaking()
-            .filter(one -> one.isSameAs(wanted))
+            .filter(one -> one.isSameAs(requested))
             .filter(one -> !one.since().isAfter(scene.now()))
             .filter(one -> !Undertakings.isBegun(one, scene.observed()));
-    if (before.isEmpty()) {
-      return new Announced(ledger.undertaking(wanted), patience);
+    if (recorded.isEmpty()) {
+      return new AwaitingConfirmation(ledger.undertaking(requested), delay);
     }
-    Duration left = patience.minus(Duration.between(before.get().since(), scene.now()));
-    return left.isPositive() ? new Announced(ledger, left) : new Granted(ledger);
+    Duration remaining = delay.minus(Duration.between(recorded.get().since(), scene.now()));
+    return remaining.isPositive() ? new AwaitingConfirmation(ledger, remaining) : new Granted();
   }
 
-  private static Undertaking announcement(Scene scene, Intent intent, String key) {
+  private static Undertaking pending(Scene scene, DisruptionRequest request, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
-    intent.pods().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
-    return new Undertaking(
-        purpose(scene, intent),
-        pods,
-        !scene.apart(),
-        key,
-        scene.now().truncatedTo(ChronoUnit.MILLIS));
+    request.pods().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    DisruptionType type = request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
+        ? new DisruptionType.ScaleDown(set, replicas, NamespaceRules.records(scene)) : request.type();
+    return new Undertaking(type, pods, !scene.apart(), key, scene.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
-  private static Purpose purpose(Scene scene, Intent intent) {
-    return switch (intent) {
-      case Intent.Restart(var _, var reason) -> new Purpose.Restart(reason);
-      case Intent.Repair(var _, var reason) -> new Purpose.Repair(reason);
-      case Intent.Hibernate _ -> new Purpose.Hibernation();
-      case Intent.Remove(String set, var _) ->
-          new Purpose.Removal(
-              set,
-              scene.formation().named(set).map(one -> one.replicas()).orElse(0),
-              NamespaceRules.records(scene));
-    };
-  }
-
-  private static Duration patience(Intent intent, Scene scene, Delays delays) {
-    return switch (intent) {
-      case Intent.Restart _ -> Frozen.isWhole(scene) ? Frozen.FOR_GOOD : delays.stabilityWindow();
-      case Intent.Repair _, Intent.Hibernate _ -> delays.stabilityWindow();
-      case Intent.Remove _ -> delays.scaleDownDelay();
+  private static Duration delay(DisruptionType type, Scene scene, Delays delays) {
+    return switch (type) {
+      case DisruptionType.Restart _ -> Frozen.isWhole(scene) ? Frozen.FOR_GOOD : delays.stabilityWindow();
+      case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
+      case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();
     };
   }
 }

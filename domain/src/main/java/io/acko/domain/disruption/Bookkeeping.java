@@ -4,7 +4,7 @@ import io.acko.domain.cluster.Uid;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Departure;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;
@@ -59,7 +59,7 @@ public final class Bookkeeping {
   private static Ledger finished(Ledger ledger, ObservedCluster observed) {
     return ledger
             .undertaking()
-            .filter(one -> !(one.purpose() instanceof Purpose.Removal))
+            .filter(one -> !(one.type() instanceof DisruptionType.ScaleDown))
             .filter(one -> Undertakings.isBegun(one, observed))
             .isPresent()
         ? ledger.idle()
@@ -73,10 +73,10 @@ public final class Bookkeeping {
   private static Ledger departing(Ledger ledger, Scene scene) {
     Optional<Undertaking> begun =
         Stream.concat(ledger.undertaking().stream(), ledger.withdrawn().stream())
-            .filter(one -> one.purpose() instanceof Purpose.Removal)
+            .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
             .filter(one -> Undertakings.isBegun(one, scene.observed()))
             .findFirst();
-    if (begun.isPresent() && begun.get().purpose() instanceof Purpose.Removal removal) {
+    if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
       Undertaking told = begun.get();
       return ledger.departing(
           new Departure(removal, told.pods(), told.served(), told.clusterKey(), told.since()));

@@ -17,9 +17,9 @@ public final class Gate {
 
   /** Whether what somebody would like to do may be done. */
   public static GateState examine(
-      ObservedCluster observed, Ledger ledger, Intent intent, Instant now) {
-    Scene scene = Scene.of(observed, ledger, intent, now);
-    return judge(scene, Occasion.of(intent, scene));
+      ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now) {
+    Scene scene = Scene.of(observed, ledger, request, now);
+    return judge(scene, Occasion.of(request, scene));
   }
 
   /** Whether all servers are one cluster at rest, and every departure has been noticed. */

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.ledger.DisruptionType;
 /** On what occasion the rules are asked; not every rule has to do with each. */
 enum Occasion {
   /** Nothing is wanted: is this one cluster at rest? */
@@ -34,19 +35,20 @@ enum Occasion {
    */
   SURRENDER;
 
-  static Occasion of(Intent intent, Scene scene) {
-    return switch (intent) {
-      case Intent.Restart _ -> Frozen.isWhole(scene) ? THAW : RESTART;
-      case Intent.Repair(String pod, var _) ->
-          (scene.isNew() && (!scene.mayHoldRecords(pod) || scene.isConsentedWhole()))
+static Occasion of(DisruptionRequest request, Scene scene) {
+    return switch (request.type()) {
+      case DisruptionType.Restart _ -> Frozen.isWhole(scene) ? THAW : RESTART;
+      case DisruptionType.Repair _ -> isDead(request.pod(), scene) ? SALVAGE : REPAIR;
+      case DisruptionType.Hibernation _ -> scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;
+      case DisruptionType.ScaleDown _ -> scene.isStrange(request.pod()) ? DISCARD : REMOVAL;
+    };
+  }
+
+  private static boolean isDead(String pod, Scene scene) {
+    return (scene.isNew() && (!scene.mayHoldRecords(pod) || scene.isConsentedWhole()))
                   || ShutOut.isShutOut(scene.observed(), pod)
                   || (scene.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
                       && !scene.isStranded(pod)
-                      && PodRules.nothingDies(scene).isEmpty())
-              ? SALVAGE
-              : REPAIR;
-      case Intent.Hibernate _ -> scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;
-      case Intent.Remove(String _, String pod) -> scene.isStrange(pod) ? DISCARD : REMOVAL;
-    };
+                      && PodRules.nothingDies(scene).isEmpty());
   }
 }

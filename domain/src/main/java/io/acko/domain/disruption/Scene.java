@@ -5,7 +5,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedPod;
@@ -47,19 +47,20 @@ record Scene(
     return of(observed, ledger, List.of(), false, false, now);
   }
 
-  static Scene of(ObservedCluster observed, Ledger ledger, Intent intent, Instant now) {
+static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now) {
+    DisruptionType type = request.type();
     boolean apart =
-        switch (intent) {
-          case Intent.Restart _, Intent.Hibernate _ -> false;
-          case Intent.Repair(String pod, var _) ->
-              !isReady(observed, pod)
-                  || Strays.isStray(observed, pod)
-                  || ShutOut.isShutOut(observed, pod);
-          case Intent.Remove(String _, String pod) -> !isReady(observed, pod);
+        switch (type) {
+          case DisruptionType.Restart _, DisruptionType.Hibernation _ -> false;
+          case DisruptionType.Repair _ ->
+              !isReady(observed, request.pod())
+                  || Strays.isStray(observed, request.pod())
+                  || ShutOut.isShutOut(observed, request.pod());
+          case DisruptionType.ScaleDown _ -> !isReady(observed, request.pod());
         };
-    // Who falls asleep with all the others is one of those that have to be at rest.
-    List<String> subjects = intent instanceof Intent.Hibernate ? List.of() : intent.pods();
-    return of(observed, ledger, subjects, apart, intent instanceof Intent.Remove, now);
+    // Hibernation has no single target: every node must pass the checks.
+    List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
+    return of(observed, ledger, subjects, apart, type instanceof DisruptionType.ScaleDown, now);
   }
 
   private static boolean isReady(ObservedCluster observed, String name) {
@@ -117,7 +118,7 @@ record Scene(
     Set<String> own =
         ledger
             .undertaking()
-            .filter(undertaking -> undertaking.purpose() instanceof Purpose.Restart)
+            .filter(undertaking -> undertaking.type() instanceof DisruptionType.Restart)
             .map(undertaking -> undertaking.pods().keySet())
             .orElse(Set.of());
     Set<String> ignorable = new TreeSet<>();

@@ -4,7 +4,7 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.formation.Formation;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
@@ -15,11 +15,11 @@ public final class Undertakings {
 
   /** Whether somebody it takes away is gone or going, by whomever. */
   public static boolean isBegun(Undertaking undertaking, ObservedCluster observed) {
-    return switch (undertaking.purpose()) {
-      case Purpose.Removal(String set, int replicas, var _) ->
+    return switch (undertaking.type()) {
+      case DisruptionType.ScaleDown(String set, int replicas, var _) ->
           Formation.of(observed).named(set).filter(one -> one.held() >= replicas).isEmpty();
-      case Purpose.Hibernation _ -> false; // Once it is begun the ledger has a sleep instead.
-      case Purpose.Restart _, Purpose.Repair _ ->
+      case DisruptionType.Hibernation _ -> false; // Once it is begun the ledger has a sleep instead.
+      case DisruptionType.Restart _, DisruptionType.Repair _ ->
           !undertaking.pods().entrySet().stream()
               .allMatch(pod -> stays(observed, pod.getKey(), pod.getValue()));
     };
@@ -27,17 +27,17 @@ public final class Undertakings {
 
   /** The objects that its writes are made to, as far as those are still to come. */
   public static List<ObjectRef> untouched(Undertaking undertaking, ObservedCluster observed) {
-    return switch (undertaking.purpose()) {
-      case Purpose.Removal(String set, var _, var _) ->
+    return switch (undertaking.type()) {
+      case DisruptionType.ScaleDown(String set, var _, var _) ->
           isBegun(undertaking, observed)
               ? List.of()
               : List.of(new ObjectRef(ObjectKind.STATEFUL_SET, set));
-      case Purpose.Hibernation _ ->
+      case DisruptionType.Hibernation _ ->
           Formation.of(observed).sets().stream()
               .filter(set -> set.replicas() > 0)
               .map(set -> set.object().ref())
               .toList();
-      case Purpose.Restart _, Purpose.Repair _ ->
+      case DisruptionType.Restart _, DisruptionType.Repair _ ->
           undertaking.pods().entrySet().stream()
               .filter(pod -> stays(observed, pod.getKey(), pod.getValue()))
               .map(pod -> new ObjectRef(ObjectKind.POD, pod.getKey()))

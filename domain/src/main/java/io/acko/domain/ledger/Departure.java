@@ -15,7 +15,7 @@ import java.util.SortedMap;
  * @param since when the removal was announced
  */
 public record Departure(
-    Purpose.Removal removal,
+    DisruptionType.ScaleDown removal,
     SortedMap<String, Uid> pods,
     boolean served,
     String clusterKey,

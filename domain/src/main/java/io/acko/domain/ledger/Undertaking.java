@@ -11,14 +11,14 @@ import java.util.SortedMap;
  * <p>What is written down is at the same time the first of the two readings that a disruption
  * needs: it may only begin when some seconds later all servers still answer the same key.
  *
- * @param purpose what it is for
+ * @param type the kind of disruption
  * @param pods whom it takes away
  * @param served whether they served, so that the cluster key changes when they go
  * @param clusterKey what all servers answered at the first reading; empty if none had to be asked
  * @param since when that was
  */
 public record Undertaking(
-    Purpose purpose,
+    DisruptionType type,
     SortedMap<String, Uid> pods,
     boolean served,
     String clusterKey,
@@ -35,6 +35,6 @@ public record Undertaking(
 
   /** Whether both are begun by the same writes. */
   public boolean takesTheSameAs(Undertaking other) {
-    return purpose.isSameAs(other.purpose) && pods.equals(other.pods);
+    return type.isSameAs(other.type) && pods.equals(other.pods);
   }
 }

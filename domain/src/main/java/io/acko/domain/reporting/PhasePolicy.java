@@ -8,7 +8,7 @@ import io.acko.domain.decision.Course;
 import io.acko.domain.disruption.Strangers;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -119,11 +119,11 @@ record PhasePolicy(Phase phase, String reason) {
           ? Phase.SCALING_DOWN
           : Phase.SCALING_UP;
     }
-    Optional<Purpose> purpose = result.ledger().undertaking().map(Undertaking::purpose);
+    Optional<DisruptionType> purpose = result.ledger().undertaking().map(Undertaking::type);
     if (purpose.isPresent()) {
       return switch (purpose.get()) {
-        case Purpose.Removal _, Purpose.Hibernation _ -> Phase.SCALING_DOWN;
-        case Purpose.Restart _, Purpose.Repair _ -> Phase.ROLLING_RESTART;
+        case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Phase.SCALING_DOWN;
+        case DisruptionType.Restart _, DisruptionType.Repair _ -> Phase.ROLLING_RESTART;
       };
     }
     if (growing(result, health)) {

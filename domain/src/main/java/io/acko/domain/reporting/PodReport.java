@@ -82,7 +82,7 @@ final class PodReport {
         .filter(one -> isAnotherThan(pod, one))
         .flatMap(
             one ->
-                RestartHistory.reason(one.purpose()).map(why -> new LastRestart(why, one.since())))
+                RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.since())))
         .or(
             () ->
                 Optional.ofNullable(result.observed().resource().status().pods().get(pod.name()))

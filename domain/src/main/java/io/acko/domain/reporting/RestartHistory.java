@@ -7,7 +7,7 @@ import io.acko.domain.document.NullValue;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
@@ -90,7 +90,7 @@ final class RestartHistory {
         .ledger()
         .undertaking()
         .filter(one -> one.pods().containsKey(pod.name()))
-        .flatMap(one -> reason(one.purpose()).map(reason -> told(one.since(), pod, cause(reason))))
+        .flatMap(one -> reason(one.type()).map(reason -> told(one.since(), pod, cause(reason))))
         .orElseGet(() -> told(now, pod, "deleted or evicted by somebody else, or its node failed"));
   }
 
@@ -99,11 +99,11 @@ final class RestartHistory {
         at.truncatedTo(ChronoUnit.SECONDS), pod.name(), pod.uid(), Text.cut(cause, CAUSE_BYTES));
   }
 
-  static Optional<RestartReason> reason(Purpose purpose) {
+  static Optional<RestartReason> reason(DisruptionType purpose) {
     return switch (purpose) {
-      case Purpose.Restart(var reason) -> Optional.of(reason);
-      case Purpose.Repair(var reason) -> Optional.of(reason);
-      case Purpose.Removal _, Purpose.Hibernation _ -> Optional.empty();
+      case DisruptionType.Restart(var reason) -> Optional.of(reason);
+      case DisruptionType.Repair(var reason) -> Optional.of(reason);
+      case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Optional.empty();
     };
   }
 

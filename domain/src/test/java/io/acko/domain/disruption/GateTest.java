@@ -12,7 +12,7 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ServerContainer;
@@ -26,18 +26,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the rules of the gate say, one by one. */
 class GateTest {
-  private static final Intent LAST_RESTARTS = restart("demo-0-2");
+  private static final DisruptionRequest LAST_RESTARTS = restart("demo-0-2");
 
-  private static Intent restart(String... pods) {
-    return new Intent.Restart(List.of(pods), RestartReason.CONFIG_CHANGED);
+  private static DisruptionRequest restart(String... pods) {
+    return DisruptionRequest.restart(List.of(pods), RestartReason.CONFIG_CHANGED);
   }
 
-  private static Intent repair(String pod) {
-    return new Intent.Repair(pod, RestartReason.CONFIG_CHANGED);
+  private static DisruptionRequest repair(String pod) {
+    return DisruptionRequest.repair(pod, RestartReason.CONFIG_CHANGED);
   }
 
-  private static GateState examine(SmallWorld world, Intent intent) {
-    return Gate.examine(world.view(), world.ledger(), intent, world.now());
+  private static GateState examine(SmallWorld world, DisruptionRequest request) {
+    return Gate.examine(world.view(), world.ledger(), request, world.now());
   }
 
   /** Both would be orphans, and each alone looks like a cluster of another size. */
@@ -52,14 +52,14 @@ class GateTest {
             new Objection(GateRule.IDS_DIFFER, "demo-0-0 and demo-0-1 have one node-id, A1"));
   }
 
-  private static List<GateRule> against(SmallWorld world, Intent intent) {
-    return examine(world, intent) instanceof GateState.Shut(List<Objection> objections)
+  private static List<GateRule> against(SmallWorld world, DisruptionRequest request) {
+    return examine(world, request) instanceof GateState.Shut(List<Objection> objections)
         ? objections.stream().map(Objection::rule).distinct().toList()
         : List.of();
   }
 
-  private static String text(SmallWorld world, Intent intent) {
-    return examine(world, intent) instanceof GateState.Shut(List<Objection> objections)
+  private static String text(SmallWorld world, DisruptionRequest request) {
+    return examine(world, request) instanceof GateState.Shut(List<Objection> objections)
         ? objections.stream().map(Objection::text).toList().toString()
         : "";
   }
@@ -97,7 +97,7 @@ class GateTest {
     SmallWorld world = SmallWorld.calm(3);
     Undertaking repair =
         new Undertaking(
-            new Purpose.Repair(RestartReason.POD_SPEC_CHANGED),
+            new DisruptionType.Repair(RestartReason.POD_SPEC_CHANGED),
             new TreeMap<>(Map.of("demo-0-1", new Uid("one that is gone"))),
             false,
             SmallWorld.KEY,
@@ -174,7 +174,7 @@ class GateTest {
   @Test
   void twoAtOnceNeedThreeCopies() {
     SmallWorld world = SmallWorld.calm(SmallWorld.withCopies(Clusters.spec(4), 3));
-    Intent both = restart("demo-0-2", "demo-0-3");
+    DisruptionRequest both = restart("demo-0-2", "demo-0-3");
     assertThat(against(world, both)).contains(GateRule.COPIES_REMAIN);
     world
         .podNames()
@@ -388,7 +388,7 @@ class GateTest {
     MapValue wanted =
         Clusters.specDocument(3).with("aerospikeConfig", config.with("service", service));
     SmallWorld world = SmallWorld.calm(ClusterSpec.read(wanted));
-    assertThat(against(world, new Intent.Remove("demo-0", "demo-0-2")))
+    assertThat(against(world, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
         .containsExactly(GateRule.NODES_REMAIN);
   }
 
@@ -404,7 +404,7 @@ class GateTest {
                     .answers()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
-    assertThat(against(world, new Intent.Remove("demo-0", "demo-0-2")))
+    assertThat(against(world, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
         .containsExactly(GateRule.NODES_REMAIN);
   }
 

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.ledger.DisruptionType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -25,11 +26,11 @@ class GateWorldsTest {
   private static final String LAST = "demo-0-";
 
   /** A world in which the gate is open, what is wanted there, and everything that shuts it. */
-  private record Case(String name, SmallWorld world, Intent intent, List<Worsening> worsenings) {
+  private record Case(String name, SmallWorld world, DisruptionRequest request, List<Worsening> worsenings) {
     GateState examine(List<Worsening> changes) {
       SmallWorld made = world.copy();
       changes.forEach(change -> change.change().accept(made));
-      return Gate.examine(made.view(), made.ledger(), intent, made.now());
+      return Gate.examine(made.view(), made.ledger(), request, made.now());
     }
 
     @Override
@@ -56,7 +57,7 @@ class GateWorldsTest {
     return new Case(
         "hibernation of " + size,
         world,
-        new Intent.Hibernate(world.podNames()),
+        DisruptionRequest.hibernate(world.podNames()),
         Worsening.ofHibernation(world));
   }
 
@@ -68,7 +69,7 @@ class GateWorldsTest {
     return new Case(
         "restart of one of " + size,
         world,
-        new Intent.Restart(List.of(LAST + (size - 1)), RestartReason.CONFIG_CHANGED),
+        DisruptionRequest.restart(List.of(LAST + (size - 1)), RestartReason.CONFIG_CHANGED),
         Worsening.ofRestart(world));
   }
 
@@ -80,7 +81,7 @@ class GateWorldsTest {
     return new Case(
         "repair of one of " + size,
         world,
-        new Intent.Repair(subject, RestartReason.CONFIG_CHANGED),
+        DisruptionRequest.repair(subject, RestartReason.CONFIG_CHANGED),
         Worsening.ofRepair(world, subject));
   }
 
@@ -93,7 +94,7 @@ class GateWorldsTest {
     return new Case(
         "removal of one of " + size,
         world,
-        new Intent.Remove("demo-0", subject),
+        DisruptionRequest.scaleDown("demo-0", size, subject),
         Worsening.ofRemoval(world, subject));
   }
 
@@ -190,7 +191,7 @@ class GateWorldsTest {
     return one.worsenings().stream()
         .filter(
             change ->
-                !(one.intent() instanceof Intent.Repair)
+                !(one.request().type() instanceof DisruptionType.Repair)
                     || !change.name().startsWith("the cluster is paused"))
         .toList();
   }

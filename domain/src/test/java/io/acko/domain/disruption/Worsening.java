@@ -6,7 +6,7 @@ import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ServerContainer;
@@ -183,7 +183,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   private static void busy(SmallWorld world) {
     Undertaking other =
         new Undertaking(
-            new Purpose.Restart(RestartReason.MANUAL_RESTART),
+            new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
             new TreeMap<>(Map.of("demo-0-9", new Uid("gone"))),
             true,
             "0LD",

@@ -1,11 +1,12 @@
 package io.acko.domain.concern.blocklist;
 
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
-import io.acko.domain.disruption.Intent;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.RestartReason;
@@ -61,12 +62,12 @@ public final class BlockListPolicy implements Concern {
     boolean down = pod.server().isKnownToBeDown();
     String why =
         RestartReason.NODE_BLOCKED.text() + ": leaves node " + pod.nodeName().orElseThrow();
-    return situation.disrupt(
+    return DisruptionPlanner.plan(situation, 
         down
-            ? new Intent.Repair(pod.name(), RestartReason.NODE_BLOCKED)
-            : new Intent.Restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
+            ? DisruptionRequest.repair(pod.name(), RestartReason.NODE_BLOCKED)
+            : DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
         "the move of " + pod.name() + " off node " + pod.nodeName().orElseThrow(),
-        List.of(situation.take(pod, why)));
+        List.of(DisruptionPlanner.restartStep(situation, pod, why)));
   }
 
   private static Verdict stay(Situation situation, ObservedPod pod) {

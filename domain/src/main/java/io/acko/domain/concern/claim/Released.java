@@ -5,7 +5,7 @@ import io.acko.domain.cluster.Uid;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.decision.Step;
 import io.acko.domain.formation.Formation;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedPod;
 import java.util.Collections;
@@ -40,7 +40,7 @@ final class Released {
     return situation
         .ledger()
         .undertaking()
-        .filter(one -> one.purpose() instanceof Purpose.Restart)
+        .filter(one -> one.type() instanceof DisruptionType.Restart)
         .map(Undertaking::pods)
         .orElse(Collections.emptySortedMap());
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.concern.hibernation;
 
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
@@ -7,7 +8,7 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.disruption.Intent;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.Ledger;
@@ -60,8 +61,8 @@ public final class HibernationPolicy implements Concern {
     Sleep sleep = asItIs(situation);
     boolean written =
         situation.ledger().sleep().filter(one -> one.served().equals(sleep.served())).isPresent();
-    Intent intent = new Intent.Hibernate(Formation.of(situation.observed()).pods());
-    return switch (situation.disrupt(intent, "hibernation", together(situation))) {
+    DisruptionRequest request = DisruptionRequest.hibernate(Formation.of(situation.observed()).pods());
+    return switch (DisruptionPlanner.plan(situation, request, "hibernation", together(situation))) {
       case Verdict.Act act when written -> act;
       case Verdict.Act _ ->
           new Verdict.Hold(

@@ -1,5 +1,6 @@
 package io.acko.domain.concern.operation;
 
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
@@ -8,7 +9,7 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.disruption.Intent;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.ledger.RestartReason;
@@ -53,16 +54,16 @@ public final class OperationPolicy implements Concern {
   }
 
   private static Verdict restart(Situation situation, OperationRun run, ObservedPod pod) {
-    return situation.disrupt(
-        new Intent.Restart(List.of(pod.name()), RestartReason.of(run.kind())),
+    return DisruptionPlanner.plan(situation, 
+        DisruptionRequest.restart(List.of(pod.name()), RestartReason.of(run.kind())),
         "the restart of " + pod.name() + of(run),
-        List.of(situation.take(pod, RestartReason.of(run.kind()).text() + of(run))));
+        List.of(DisruptionPlanner.restartStep(situation, pod, RestartReason.of(run.kind()).text() + of(run))));
   }
 
   /** A budget guards what serves; where most is down it would keep it so. */
   private static Verdict repair(Situation situation, OperationRun run, ObservedPod pod) {
-    return situation.disrupt(
-        new Intent.Repair(pod.name(), RestartReason.of(run.kind())),
+    return DisruptionPlanner.plan(situation, 
+        DisruptionRequest.repair(pod.name(), RestartReason.of(run.kind())),
         "the repair of " + pod.name() + of(run),
         List.of(
             new Step.Remove(

@@ -1,5 +1,6 @@
 package io.acko.domain.concern.restart;
 
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.claim.StrandedClaims;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
@@ -8,7 +9,7 @@ import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.disruption.Intent;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ObservedPod;
 import java.util.List;
@@ -38,10 +39,10 @@ public final class RestartPolicy implements Concern {
   private static Verdict restart(Situation situation, Rollout rollout, List<ObservedPod> pods) {
     List<String> names = pods.stream().map(ObservedPod::name).toList();
     RestartReason reason = rollout.reason(pods.getFirst());
-    return situation.disrupt(
-        new Intent.Restart(names, reason),
+    return DisruptionPlanner.plan(situation, 
+        DisruptionRequest.restart(names, reason),
         "the restart of " + String.join(", ", names),
-        pods.stream().map(pod -> situation.take(pod, reason.text())).toList());
+        pods.stream().map(pod -> DisruptionPlanner.restartStep(situation, pod, reason.text())).toList());
   }
 
   private static Verdict repair(Situation situation, Rollout rollout, ObservedPod pod) {
@@ -52,12 +53,12 @@ public final class RestartPolicy implements Concern {
         !pod.server().isKnownToBeDown()
             && situation.hasEverComeTogether()
             && rollout.hasOthersThan(pod);
-    return situation.disrupt(
-        new Intent.Repair(pod.name(), reason),
+    return DisruptionPlanner.plan(situation, 
+        DisruptionRequest.repair(pod.name(), reason),
         "the repair of " + pod.name(),
         Stream.concat(
                 StrandedClaims.release(situation.observed(), pod).stream(),
-                Stream.of(guarded ? situation.take(pod, reason.text()) : remove(pod, reason)))
+                Stream.of(guarded ? DisruptionPlanner.restartStep(situation, pod, reason.text()) : remove(pod, reason)))
             .toList());
   }
 

@@ -11,7 +11,7 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.Undertakings;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class RevocationPolicy implements Concern {
         Claims.of(observed).all().stream()
             .filter(
                 claim ->
-                    given.purpose() instanceof Purpose.Repair
+                    given.type() instanceof DisruptionType.Repair
                         && given.pods().containsKey(claim.pod()))
             .map(claim -> claim.object().ref());
     return Stream.concat(claims, Undertakings.untouched(given, observed).stream());

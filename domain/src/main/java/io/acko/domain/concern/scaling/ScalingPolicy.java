@@ -1,12 +1,13 @@
 package io.acko.domain.concern.scaling;
 
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Concern;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.disruption.Intent;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
 import io.acko.domain.ledger.PutBack;
@@ -58,8 +59,8 @@ public final class ScalingPolicy implements Concern {
   }
 
   private static Verdict remove(Situation situation, RackSet set) {
-    return situation.disrupt(
-        new Intent.Remove(set.name(), set.lastPod()),
+    return DisruptionPlanner.plan(situation, 
+        DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod()),
         "the removal of " + set.lastPod(),
         List.of(rescale(set, set.replicas() - 1, set.lastPod() + " leaves")));
   }

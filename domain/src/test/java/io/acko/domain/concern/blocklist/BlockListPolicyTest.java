@@ -12,7 +12,7 @@ import io.acko.domain.decision.Decision;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainer;
@@ -92,8 +92,8 @@ class BlockListPolicyTest {
   void aMoveIsAnnouncedAndBegunOnlyAtASecondLook() {
     SmallWorld world = blocking("b");
     assertThat(taken(world.pass())).isEmpty();
-    assertThat(world.ledger().undertaking().orElseThrow().purpose())
-        .isEqualTo(new Purpose.Restart(RestartReason.NODE_BLOCKED));
+    assertThat(world.ledger().undertaking().orElseThrow().type())
+        .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
     world.later(SOON);
     assertThat(taken(world.pass())).as("others are kept off first").isEmpty();
     assertThat(takenSoon(world)).containsExactly("demo-0-1");

@@ -15,7 +15,7 @@ import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedObject;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Claims of local storage, which go with a pod that is restarted on purpose. */
 class ReleasedTest {
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
-  private static final Purpose RESTART = new Purpose.Restart(RestartReason.IMAGE_CHANGED);
+  private static final DisruptionType RESTART = new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
 
   @Test
   void theClaimsOfAPodGoRightAfterItWhenTheGateLetsItBeRestarted() {
@@ -89,7 +89,7 @@ class ReleasedTest {
     assertThat(steps(drained)).isEmpty();
 
     SmallWorld repaired =
-        restarting(new Purpose.Repair(RestartReason.IMAGE_CHANGED), "demo-0-2", "local");
+        restarting(new DisruptionType.Repair(RestartReason.IMAGE_CHANGED), "demo-0-2", "local");
     repaired.pod("demo-0-2").terminating();
     assertThat(steps(repaired)).isEmpty();
 
@@ -120,7 +120,7 @@ class ReleasedTest {
     assertThat(steps(world)).noneMatch(Step.Remove.class::isInstance);
   }
 
-  private static SmallWorld restarting(Purpose purpose, String pod, String storageClass) {
+  private static SmallWorld restarting(DisruptionType purpose, String pod, String storageClass) {
     Undertaking told =
         new Undertaking(
             purpose,

@@ -10,7 +10,7 @@ import io.acko.domain.concern.Shrinking;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.Reading;
@@ -42,8 +42,8 @@ class LostVolumeTest {
         .extracting(Step::target)
         .extracting(ObjectRef::name)
         .containsExactly(CLAIM.name(), POD);
-    assertThat(world.ledger().undertaking().orElseThrow().purpose())
-        .isEqualTo(new Purpose.Repair(RestartReason.NODE_GONE));
+    assertThat(world.ledger().undertaking().orElseThrow().type())
+        .isEqualTo(new DisruptionType.Repair(RestartReason.NODE_GONE));
   }
 
   @Test

@@ -15,7 +15,7 @@ import io.acko.domain.decision.Step;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.observation.ServerContainer;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Phase;
@@ -222,8 +222,8 @@ class ScalingPolicyTest {
   void aSizeThatIsPutBackStopsThePlan() {
     SmallWorld world = shrinking(5, 3);
     world.pass();
-    assertThat(world.ledger().undertaking().map(one -> one.purpose()))
-        .containsInstanceOf(Purpose.Removal.class);
+    assertThat(world.ledger().undertaking().map(one -> one.type()))
+        .containsInstanceOf(DisruptionType.ScaleDown.class);
     world.wanting(SmallWorld.spec(5));
     assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
     assertThat(world.ledger().undertaking()).isEmpty();

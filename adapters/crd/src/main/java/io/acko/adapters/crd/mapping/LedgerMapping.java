@@ -8,7 +8,7 @@ import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Departure;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.PutBack;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Sleep;
@@ -105,16 +105,16 @@ final class LedgerMapping {
                     since(map)));
   }
 
-  private static Optional<Purpose> purpose(MapValue map) {
+  private static Optional<DisruptionType> purpose(MapValue map) {
     Optional<RestartReason> reason = RestartReason.of(Fields.text(map, "reason"));
     return switch (Fields.text(map, "purpose")) {
-      case RESTART -> reason.map(Purpose.Restart::new);
-      case REPAIR -> reason.map(Purpose.Repair::new);
+      case RESTART -> reason.map(DisruptionType.Restart::new);
+      case REPAIR -> reason.map(DisruptionType.Repair::new);
       case REMOVAL ->
           Optional.of(
-              new Purpose.Removal(
+              new DisruptionType.ScaleDown(
                   Fields.text(map, "statefulSet"), Fields.count(map, "replicas"), records(map)));
-      case HIBERNATION -> Optional.of(new Purpose.Hibernation());
+      case HIBERNATION -> Optional.of(new DisruptionType.Hibernation());
       default -> Optional.empty();
     };
   }
@@ -130,12 +130,12 @@ final class LedgerMapping {
 
   private static MapValue written(Undertaking undertaking) {
     MapBuilder map = MapValue.build();
-    switch (undertaking.purpose()) {
-      case Purpose.Restart(RestartReason reason) ->
+    switch (undertaking.type()) {
+      case DisruptionType.Restart(RestartReason reason) ->
           map.put("purpose", RESTART).put("reason", reason.text());
-      case Purpose.Repair(RestartReason reason) ->
+      case DisruptionType.Repair(RestartReason reason) ->
           map.put("purpose", REPAIR).put("reason", reason.text());
-      case Purpose.Removal(String set, int replicas, SortedMap<String, Long> records) -> {
+      case DisruptionType.ScaleDown(String set, int replicas, SortedMap<String, Long> records) -> {
         MapBuilder counts = MapValue.build();
         records.forEach((name, count) -> counts.put(name, Value.of(count)));
         map.put("purpose", REMOVAL)
@@ -143,7 +143,7 @@ final class LedgerMapping {
             .put("replicas", replicas)
             .putUnlessEmpty("records", counts.build());
       }
-      case Purpose.Hibernation _ -> map.put("purpose", HIBERNATION);
+      case DisruptionType.Hibernation _ -> map.put("purpose", HIBERNATION);
     }
     return map.putUnlessEmpty("pods", written(undertaking.pods()))
         .put("served", undertaking.served())
@@ -159,7 +159,7 @@ final class LedgerMapping {
   }
 
   private static Optional<Departure> departure(Undertaking begun) {
-    return begun.purpose() instanceof Purpose.Removal removal
+    return begun.type() instanceof DisruptionType.ScaleDown removal
         ? Optional.of(
             new Departure(removal, begun.pods(), begun.served(), begun.clusterKey(), begun.since()))
         : Optional.empty();

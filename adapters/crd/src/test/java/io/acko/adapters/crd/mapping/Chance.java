@@ -21,7 +21,7 @@ import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.LiveTrial;
 import io.acko.domain.ledger.Loss;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.Purpose;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.PutBack;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Sleep;
@@ -136,18 +136,18 @@ final class Chance {
         text(), one(LiveTrial.Stage.values()), count(), uids(), texts(), before, texts(), time());
   }
 
-  private Purpose purpose() {
+  private DisruptionType purpose() {
     return one(
-        new Purpose.Restart(one(RestartReason.values())),
-        new Purpose.Repair(one(RestartReason.values())),
+        new DisruptionType.Restart(one(RestartReason.values())),
+        new DisruptionType.Repair(one(RestartReason.values())),
         removal(),
-        new Purpose.Hibernation());
+        new DisruptionType.Hibernation());
   }
 
-  private Purpose.Removal removal() {
+  private DisruptionType.ScaleDown removal() {
     TreeMap<String, Long> records = new TreeMap<>();
     some(this::text).forEach(name -> records.put(name, random.nextLong(1_000_000_000_000L)));
-    return new Purpose.Removal(text(), count(), records);
+    return new DisruptionType.ScaleDown(text(), count(), records);
   }
 
   private TreeMap<String, String> texts() {

@@ -146,7 +146,7 @@ final class Misdeeds {
 
   private static Undertaking older(Undertaking one) {
     return new Undertaking(
-        one.purpose(),
+        one.type(),
         one.pods(),
         one.served(),
         one.clusterKey(),
