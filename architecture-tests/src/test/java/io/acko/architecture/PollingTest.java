@@ -25,12 +25,7 @@ class PollingTest {
   private final Reconciliation reconciliation = new Reconciliation("1.0.0", BreakerPolicy.DEFAULT);
 
   private static ObservedCluster with(ObservedCluster view, ClusterStatus status) {
-    return new ObservedCluster(
-        Clusters.resource(view.resource().spec(), 1, status),
-        view.objects(),
-        view.pods(),
-        view.nodes(),
-        view.seenUpTo());
+    return ObservedCluster.of(Clusters.resource(view.resource().spec(), 1, status), view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
   }
 
   private Settlement pass(ObservedCluster view, Instant at) {

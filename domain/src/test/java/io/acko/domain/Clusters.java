@@ -117,7 +117,7 @@ public final class Clusters {
     for (ObjectKind kind : ObjectKind.followed()) {
       seen.put(kind, new ResourceVersion("100"));
     }
-    return new ObservedCluster(resource, new TreeMap<>(), List.of(), new TreeMap<>(), seen);
+    return ObservedCluster.of(resource, new TreeMap<>(), List.of(), seen);
   }
 
   /** The view after the API server took every apply of a plan. */
@@ -137,8 +137,7 @@ public final class Clusters {
                 stored(apply)));
       }
     }
-    return new ObservedCluster(
-        before.resource(), objects, before.pods(), before.nodes(), before.seenUpTo());
+    return ObservedCluster.of(before.resource(), objects, before.pods(), before.kubernetes().seenUpTo()).withNodes(before.nodes());
   }
 
   private static MapValue stored(Step.Apply apply) {
@@ -160,7 +159,7 @@ public final class Clusters {
         nodes.put(name, new Reading.Known<>(node("A" + i, ready, "5EED", 0)));
       }
     }
-    return new ObservedCluster(before.resource(), before.objects(), pods, nodes, before.seenUpTo());
+    return ObservedCluster.of(before.resource(), before.objects(), pods, before.kubernetes().seenUpTo()).withNodes(nodes);
   }
 
   /** A pod of the first rack, made as a spec wants it. */

@@ -422,8 +422,7 @@ public final class SmallWorld {
    */
   private void rebuild() {
     ObservedCluster bare =
-        new ObservedCluster(
-            resource(), new TreeMap<>(objects), List.of(), new TreeMap<>(), Map.of());
+        ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
     List<Step> steps =
         new Reconciliation("test", BreakerPolicy.DEFAULT)
             .decide(bare, Clusters.NOON).plan().steps().stream()
@@ -582,7 +581,7 @@ public final class SmallWorld {
     TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>();
     objects.forEach((ref, object) -> all.put(ref, adjusted(object)));
     ObservedCluster view =
-        new ObservedCluster(resource(), all, seen, nodes, Map.of())
+        ObservedCluster.of(resource(), all, seen, Map.of()).withNodes(nodes)
             .withUnserved(unserved)
             .withHosts(hosts)
             .withSurroundings(surroundings);

@@ -75,7 +75,7 @@ final class Assumption {
 
   private static ObservedCluster with(
       ObservedCluster view, TreeMap<ObjectRef, ObservedObject> objects) {
-    return new ObservedCluster(view.resource(), objects, view.pods(), view.nodes(), view.seenUpTo())
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes())
         .withUnserved(view.unserved());
   }
 

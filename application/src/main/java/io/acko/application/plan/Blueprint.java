@@ -106,7 +106,6 @@ public record Blueprint(
   }
 
   static ObservedCluster bare(ClusterResource resource) {
-    return new ObservedCluster(
-        resource, Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), Map.of());
+    return ObservedCluster.of(resource, Collections.emptySortedMap(), List.of(), Map.of());
   }
 }

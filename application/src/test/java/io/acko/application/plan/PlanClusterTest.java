@@ -292,12 +292,7 @@ class PlanClusterTest {
                 made.object(made.resource().names().statefulSet(0)).orElseThrow().body())
             .orElseThrow();
     ObservedCluster running = Clusters.withPods(made, size, ready);
-    return new ObservedCluster(
-        running.resource(),
-        running.objects(),
-        running.pods().stream().map(pod -> madeFrom(hash, pod)).toList(),
-        running.nodes(),
-        running.seenUpTo());
+    return ObservedCluster.of(running.resource(), running.objects(), running.pods().stream().map(pod -> madeFrom(hash, pod)).toList(), running.kubernetes().seenUpTo()).withNodes(running.nodes());
   }
 
   private static ObservedPod madeFrom(String hash, ObservedPod pod) {

@@ -265,8 +265,7 @@ class ReconcileRunTest {
   void publishesWithTheVersionThatItsOwnAmendmentLeft() {
     ObservedCluster fresh = fresh();
     ObservedCluster unmarked =
-        new ObservedCluster(
-            new io.acko.domain.observation.ClusterResource(
+        ObservedCluster.of(new io.acko.domain.observation.ClusterResource(
                 fresh.resource().key(),
                 fresh.resource().uid(),
                 fresh.resource().version(),
@@ -281,11 +280,7 @@ class ReconcileRunTest {
                         .document()
                         .with(
                             "lifecycle", MapValue.build().put("deletionProtection", true).build())),
-                ClusterStatus.NONE),
-            fresh.objects(),
-            fresh.pods(),
-            fresh.nodes(),
-            fresh.seenUpTo());
+                ClusterStatus.NONE), fresh.objects(), fresh.pods(), fresh.kubernetes().seenUpTo()).withNodes(fresh.nodes());
     run(
         unmarked,
         step ->

@@ -131,7 +131,7 @@ class StaleCacheGuardTest {
     TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.claimed().view().objects());
     claims.keySet().removeIf(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM);
     ObservedCluster stored =
-        new ObservedCluster(view.resource(), claims, view.pods(), view.nodes(), view.seenUpTo());
+        ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
     latest = _ -> new Stored(Versions.of(stored));
     pass(view);
 

@@ -51,7 +51,7 @@ public record Drift(String pod, LiveSetting setting, Optional<String> has) {
 
   private static Optional<Drift> of(
       ObservedCluster observed, String pod, Map.Entry<String, String> value) {
-    Reading<String> reading = observed.settings().of(pod, value.getKey());
+    Reading<String> reading = observed.aerospike().settings().of(pod, value.getKey());
     return reading.is(value.getValue())
         ? Optional.empty()
         : setting(value).map(setting -> new Drift(pod, setting, reading.known()));

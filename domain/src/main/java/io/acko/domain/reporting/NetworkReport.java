@@ -36,7 +36,7 @@ record NetworkReport(Truth truth, String reason, String message) {
 
   private static NetworkReport isolation(ObservedCluster observed, ObjectKind kind) {
     ObjectRef ref = observed.resource().names().networkPolicy(kind);
-    if (observed.unserved().contains(kind)) {
+    if (observed.kubernetes().unserved().contains(kind)) {
       return new NetworkReport(
           Truth.FALSE,
           "KindNotServed",

@@ -34,7 +34,7 @@ record Scraping(Truth truth, String reason, String text) {
   /** Whether anything is there that nobody asks for any more. */
   static boolean isLeaving(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
-    return observed.surroundings().objects().entrySet().stream()
+    return observed.kubernetes().surroundings().objects().entrySet().stream()
         .filter(entry -> !wanted(resource).contains(entry.getKey()))
         .anyMatch(
             entry ->
@@ -44,7 +44,7 @@ record Scraping(Truth truth, String reason, String text) {
 
   /** What stands against the first object that is not there; nothing to say if nobody looked. */
   static Optional<Scraping> of(ObservedCluster observed) {
-    Surroundings seen = observed.surroundings();
+    Surroundings seen = observed.kubernetes().surroundings();
     List<ObjectRef> wanted = wanted(observed.resource());
     if (isLeaving(observed)) {
       return Optional.of(
@@ -61,7 +61,7 @@ record Scraping(Truth truth, String reason, String text) {
   }
 
   private static Optional<Scraping> missing(ObservedCluster observed, ObjectRef ref) {
-    return switch (observed.surroundings().of(ref)) {
+    return switch (observed.kubernetes().surroundings().of(ref)) {
       case Lookup.Found(ObservedObject object) ->
           object.owner().equals(Optional.of(observed.resource().uid()))
               ? Optional.empty()

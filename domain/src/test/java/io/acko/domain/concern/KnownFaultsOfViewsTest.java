@@ -66,8 +66,7 @@ class KnownFaultsOfViewsTest {
                         Optional.of(new Uid("uid-before")),
                         object.terminating(),
                         object.body())));
-    return new ObservedCluster(
-        view.resource(), objects, view.pods(), view.nodes(), view.seenUpTo());
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
   }
 
   /** Deleted in an old view, and made anew under its name since. */

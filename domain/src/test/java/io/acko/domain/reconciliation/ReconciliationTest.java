@@ -111,8 +111,7 @@ class ReconciliationTest {
         set.ref(),
         new ObservedObject(
             set.ref(), set.uid(), set.version(), set.owner(), set.terminating(), body));
-    return new ObservedCluster(
-        view.resource(), objects, view.pods(), view.nodes(), view.seenUpTo());
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
   }
 
   @Test
@@ -385,7 +384,7 @@ class ReconciliationTest {
             Clusters.spec(3),
             ClusterStatus.NONE);
     ObservedCluster recreated =
-        new ObservedCluster(other, there.objects(), there.pods(), there.nodes(), there.seenUpTo());
+        ObservedCluster.of(other, there.objects(), there.pods(), there.kubernetes().seenUpTo()).withNodes(there.nodes());
     for (Step step : reconciliation.decide(recreated, NOON).plan().steps()) {
       assertThat(((Step.Apply) step).expected()).describedAs("pins no foreign object").isEmpty();
     }
@@ -427,7 +426,6 @@ class ReconciliationTest {
   }
 
   private static ObservedCluster replace(ObservedCluster view, ClusterResource resource) {
-    return new ObservedCluster(
-        resource, view.objects(), view.pods(), view.nodes(), view.seenUpTo());
+    return ObservedCluster.of(resource, view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
   }
 }

@@ -277,7 +277,7 @@ class EveryConditionTest {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
     objects.replaceAll((_, object) -> revised(object, revision));
     ObservedCluster revised =
-        new ObservedCluster(view.resource(), objects, view.pods(), view.nodes(), view.seenUpTo());
+        ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
     return condition(compose(revised, world), ConditionType.REVISION_PENDING);
   }
 

@@ -34,7 +34,7 @@ class SeedsTest {
                     + ingress
                     + "]}}}")));
     return Seeds.endpoint(
-        new ObservedCluster(seen.resource(), objects, seen.pods(), seen.nodes(), seen.seenUpTo()));
+        ObservedCluster.of(seen.resource(), objects, seen.pods(), seen.kubernetes().seenUpTo()).withNodes(seen.nodes()));
   }
 
   @Test

@@ -70,8 +70,7 @@ class StatusPolicyTest {
     pods.add(TestPod.from(last).terminating(true).build());
     ClusterStatus status =
         compose(
-            new ObservedCluster(
-                settled.resource(), settled.objects(), pods, settled.nodes(), settled.seenUpTo()));
+            ObservedCluster.of(settled.resource(), settled.objects(), pods, settled.kubernetes().seenUpTo()).withNodes(settled.nodes()));
     assertThat(status.size()).isEqualTo(2);
     assertThat(status.phase()).contains(Phase.IN_PROGRESS);
   }

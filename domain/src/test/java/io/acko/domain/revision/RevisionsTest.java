@@ -229,7 +229,7 @@ class RevisionsTest {
     for (int i = 0; i < 2; i++) {
       pods.add(peersPod("demo-0-" + i, spec, config));
     }
-    return new ObservedCluster(resource, objects, pods, new TreeMap<>(), Map.of());
+    return ObservedCluster.of(resource, objects, pods, Map.of());
   }
 
   private static ObservedPod peersPod(String name, ClusterSpec spec, String config) {

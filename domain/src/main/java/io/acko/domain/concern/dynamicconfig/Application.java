@@ -161,7 +161,7 @@ record Application(Situation situation, LivePlan plan) {
       SortedMap<String, String> values = new TreeMap<>();
       for (LiveSetting setting : target.getValue().settings()) {
         Reading<String> reading =
-            situation.observed().settings().of(target.getKey(), setting.beginning());
+            situation.observed().aerospike().settings().of(target.getKey(), setting.beginning());
         reading.known().ifPresent(value -> values.put(setting.beginning(), value));
       }
       all.put(target.getKey(), values);

@@ -31,7 +31,7 @@ final class Telling {
   private Telling() {}
 
   static boolean has(Situation situation, String pod, LiveSetting setting, String value) {
-    return situation.observed().settings().of(pod, setting.beginning()).is(value);
+    return situation.observed().aerospike().settings().of(pod, setting.beginning()).is(value);
   }
 
   /** Those that are known to have another value than they are to have. */

@@ -22,7 +22,7 @@ public final class IsolationPolicy implements Concern {
     if (wish.isEmpty()) {
       return Verdict.of(withdrawn(situation, KINDS, "spec.networkPolicyConfig is off"));
     }
-    if (situation.observed().unserved().contains(wish.get())) {
+    if (situation.observed().kubernetes().unserved().contains(wish.get())) {
       return new Verdict.Satisfied(); // One of the other kind is better than none.
     }
     List<Step> steps = situation.apply(NetworkPolicyManifest.of(situation.observed(), wish.get()));

@@ -49,7 +49,7 @@ public final class MonitoringPolicy implements Concern {
 
   /** Written only where it is clear what is there, and that it is the cluster's own. */
   private static List<Step> written(Situation situation, Manifest wanted) {
-    return switch (situation.observed().surroundings().of(wanted.ref())) {
+    return switch (situation.observed().kubernetes().surroundings().of(wanted.ref())) {
       case Lookup.Absent _ -> situation.apply(wanted);
       case Lookup.Found _ ->
           situation.owned(wanted.ref()).filter(one -> !one.terminating()).isPresent()

@@ -140,7 +140,7 @@ class IsolationPolicyTest {
                 false,
                 object.body()));
     ObservedCluster others =
-        new ObservedCluster(made.resource(), objects, made.pods(), made.nodes(), made.seenUpTo());
+        ObservedCluster.of(made.resource(), objects, made.pods(), made.kubernetes().seenUpTo()).withNodes(made.nodes());
 
     assertThat(steps(wanting(others, "{}"))).isEmpty();
   }

@@ -69,19 +69,13 @@ public final class InformerClusterObserver implements ClusterObserver {
   static ObservedCluster glance(
       GenericKubernetesResource cluster, Caches caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
-    return new ObservedCluster(
-        resource,
-        Collections.emptySortedMap(),
-        pods(resource.uid(), caches, conversions),
-        Collections.emptySortedMap(),
-        Map.of());
+    return ObservedCluster.of(resource, Collections.emptySortedMap(), pods(resource.uid(), caches, conversions), Map.of());
   }
 
   private ObservedCluster view(
       ClusterResource resource, Caches caches, Map<ObjectKind, ResourceVersion> seenUpTo) {
     List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
-    return new ObservedCluster(
-            resource, objects(resource, caches), pods, Collections.emptySortedMap(), seenUpTo)
+    return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
         .withUnserved(caches.unserved())
         .withHosts(waiting.hosts(pods));
   }

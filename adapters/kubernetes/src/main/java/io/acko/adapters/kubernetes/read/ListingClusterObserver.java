@@ -90,8 +90,7 @@ public final class ListingClusterObserver implements ClusterObserver {
         Arrays.stream(ObjectKind.values())
             .filter(kind -> !lists.containsKey(kind))
             .collect(Collectors.toSet());
-    return new ObservedCluster(
-            resource, objects, pods(objects, lists), Collections.emptySortedMap(), seenUpTo)
+    return ObservedCluster.of(resource, objects, pods(objects, lists), seenUpTo)
         .withUnserved(unserved);
   }
 

@@ -65,8 +65,7 @@ final class CachedClusterObserver implements ClusterObserver {
     pods.stream()
         .filter(ObservedPod::awaitsAddresses)
         .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
-    return new ObservedCluster(
-            stored.as(RESOURCE), objects, pods, new TreeMap<>(), caches.seenUpTo())
+    return ObservedCluster.of(stored.as(RESOURCE), objects, pods, caches.kubernetes().seenUpTo())
         .withHosts(hosts);
   }
 

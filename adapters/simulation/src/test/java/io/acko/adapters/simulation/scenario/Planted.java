@@ -115,8 +115,7 @@ final class Planted {
 
   private static ObservedCluster blinded(ObservedCluster view) {
     ClusterResource seen = view.resource();
-    return new ObservedCluster(
-        new ClusterResource(
+    return ObservedCluster.of(new ClusterResource(
             seen.key(),
             seen.uid(),
             seen.version(),
@@ -125,11 +124,7 @@ final class Planted {
             seen.finalizers(),
             new TreeMap<>(Map.of()),
             seen.spec(),
-            seen.status()),
-        view.objects(),
-        view.pods(),
-        view.nodes(),
-        view.seenUpTo());
+            seen.status()), view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
   }
 
   /** Everything is told as one more opening. */

@@ -1,0 +1,60 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.document.Table;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one reconcile has read from the Kubernetes API, apart from the AerospikeCluster itself.
+ *
+ * @param objects the cluster's objects other than pods
+ * @param pods sorted by name
+ * @param seenUpTo for each kind, the resource version that its cache has reached
+ * @param unserved the kinds that the API server does not serve
+ * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod name
+ * @param surroundings the resources that were read directly because they have no informer
+ */
+public record KubernetesState(
+    SortedMap<ObjectRef, ObservedObject> objects,
+    List<ObservedPod> pods,
+    Map<ObjectKind, ResourceVersion> seenUpTo,
+    Set<ObjectKind> unserved,
+    SortedMap<String, Reading<HostAddresses>> hosts,
+    Surroundings surroundings) {
+
+  public KubernetesState {
+    objects = Table.copyOf(objects);
+    pods = List.copyOf(pods);
+    seenUpTo = Map.copyOf(seenUpTo);
+    unserved = Set.copyOf(unserved);
+    hosts = Table.copyOf(hosts);
+  }
+
+  KubernetesState withUnserved(Set<ObjectKind> kinds) {
+    return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, surroundings);
+  }
+
+  KubernetesState withHosts(SortedMap<String, Reading<HostAddresses>> addresses) {
+    return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, surroundings);
+  }
+
+  KubernetesState withSurroundings(Surroundings read) {
+    TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>(objects);
+    read.objects()
+        .forEach(
+            (ref, lookup) -> {
+              if (lookup instanceof Lookup.Found(ObservedObject object)) {
+                all.put(ref, object);
+              }
+            });
+    return new KubernetesState(all, pods, seenUpTo, unserved, hosts, read);
+  }
+}
