@@ -25,7 +25,12 @@ class PollingTest {
   private final Reconciliation reconciliation = new Reconciliation("1.0.0", BreakerPolicy.DEFAULT);
 
   private static ObservedCluster with(ObservedCluster view, ClusterStatus status) {
-    return ObservedCluster.of(Clusters.resource(view.resource().spec(), 1, status), view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+    return ObservedCluster.of(
+            Clusters.resource(view.resource().spec(), 1, status),
+            view.objects(),
+            view.pods(),
+            view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
   }
 
   private Settlement pass(ObservedCluster view, Instant at) {

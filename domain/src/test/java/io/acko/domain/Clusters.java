@@ -137,7 +137,9 @@ public final class Clusters {
                 stored(apply)));
       }
     }
-    return ObservedCluster.of(before.resource(), objects, before.pods(), before.kubernetes().seenUpTo()).withNodes(before.nodes());
+    return ObservedCluster.of(
+            before.resource(), objects, before.pods(), before.kubernetes().seenUpTo())
+        .withNodes(before.aerospike().nodes());
   }
 
   private static MapValue stored(Step.Apply apply) {
@@ -159,7 +161,9 @@ public final class Clusters {
         nodes.put(name, new Reading.Known<>(node("A" + i, ready, "5EED", 0)));
       }
     }
-    return ObservedCluster.of(before.resource(), before.objects(), pods, before.kubernetes().seenUpTo()).withNodes(nodes);
+    return ObservedCluster.of(
+            before.resource(), before.objects(), pods, before.kubernetes().seenUpTo())
+        .withNodes(nodes);
   }
 
   /** A pod of the first rack, made as a spec wants it. */

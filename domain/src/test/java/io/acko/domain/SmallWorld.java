@@ -255,7 +255,7 @@ public final class SmallWorld {
     TreeMap<String, Uid> names = new TreeMap<>();
     world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
     Calm calm = new Calm(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
-    return world.ledger(Ledger.EMPTY.calmed(calm));
+    return world.ledger(Ledger.EMPTY.withDisruption(state -> state.withStable(calm)));
   }
 
   public static SmallWorld calm(int size) {
@@ -581,7 +581,8 @@ public final class SmallWorld {
     TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>();
     objects.forEach((ref, object) -> all.put(ref, adjusted(object)));
     ObservedCluster view =
-        ObservedCluster.of(resource(), all, seen, Map.of()).withNodes(nodes)
+        ObservedCluster.of(resource(), all, seen, Map.of())
+            .withNodes(nodes)
             .withUnserved(unserved)
             .withHosts(hosts)
             .withSurroundings(surroundings);

@@ -75,8 +75,9 @@ final class Assumption {
 
   private static ObservedCluster with(
       ObservedCluster view, TreeMap<ObjectRef, ObservedObject> objects) {
-    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes())
-        .withUnserved(view.unserved());
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes())
+        .withUnserved(view.kubernetes().unserved());
   }
 
   private static ClusterResource amended(ClusterResource resource, Amendment amendment) {

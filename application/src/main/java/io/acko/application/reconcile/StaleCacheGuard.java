@@ -123,6 +123,7 @@ record StaleCacheGuard(
             ? Optional.of(cluster.resource().version())
             : cluster.object(ref).map(ObservedObject::version);
     return cluster
+            .kubernetes()
             .seenUpTo()
             .getOrDefault(ref.kind(), ResourceVersion.ZERO)
             .isAtLeast(write.getValue())

@@ -292,7 +292,12 @@ class PlanClusterTest {
                 made.object(made.resource().names().statefulSet(0)).orElseThrow().body())
             .orElseThrow();
     ObservedCluster running = Clusters.withPods(made, size, ready);
-    return ObservedCluster.of(running.resource(), running.objects(), running.pods().stream().map(pod -> madeFrom(hash, pod)).toList(), running.kubernetes().seenUpTo()).withNodes(running.nodes());
+    return ObservedCluster.of(
+            running.resource(),
+            running.objects(),
+            running.pods().stream().map(pod -> madeFrom(hash, pod)).toList(),
+            running.kubernetes().seenUpTo())
+        .withNodes(running.aerospike().nodes());
   }
 
   private static ObservedPod madeFrom(String hash, ObservedPod pod) {

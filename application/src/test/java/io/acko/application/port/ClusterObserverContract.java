@@ -128,7 +128,8 @@ public abstract class ClusterObserverContract {
 
     ObservedCluster view = sees(cluster, seen -> seen.object(written.ref()).isPresent());
 
-    assertThat(view.kubernetes().seenUpTo().keySet()).containsExactlyInAnyOrderElementsOf(ObjectKind.followed());
+    assertThat(view.kubernetes().seenUpTo().keySet())
+        .containsExactlyInAnyOrderElementsOf(ObjectKind.followed());
     ResourceVersion upTo = view.kubernetes().seenUpTo().get(ObjectKind.CONFIG_MAP);
     assertThat(upTo.isAtLeast(written.version())).isTrue();
   }

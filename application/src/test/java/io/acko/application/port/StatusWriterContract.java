@@ -114,7 +114,18 @@ public abstract class StatusWriterContract {
     Condition ready =
         new Condition(
             ConditionType.READY, Condition.Truth.of(size > 0), "Tested", "as told", 1, since);
-    return ClusterStatus.builder().phase(Optional.of(phase)).phaseReason("tested").size(size).health("1/1").conditions(new TreeMap<>(Map.of(ConditionType.READY, ready))).observedGeneration(1).selector("app.kubernetes.io/name=aerospike-cluster").operatorVersion("0.1.0").lastReconcileTime(Optional.of(since)).aerospikeClusterSize(Optional.of(size)).build();
+    return ClusterStatus.builder()
+        .phase(Optional.of(phase))
+        .phaseReason("tested")
+        .size(size)
+        .health("1/1")
+        .conditions(new TreeMap<>(Map.of(ConditionType.READY, ready)))
+        .observedGeneration(1)
+        .selector("app.kubernetes.io/name=aerospike-cluster")
+        .operatorVersion("0.1.0")
+        .lastReconcileTime(Optional.of(since))
+        .aerospikeClusterSize(Optional.of(size))
+        .build();
   }
 
   private static ResourceVersion done(StepOutcome outcome) {

@@ -126,7 +126,7 @@ class ReconcileRunTest {
     world.later(Duration.ofSeconds(1)).pass(); // closes the budget
     at = world.later(Duration.ofSeconds(6)).now();
     ObservedCluster restarting = world.view();
-    nodes = restarting.nodes();
+    nodes = restarting.aerospike().nodes();
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
     run(restarting, _ -> new StepOutcome.Superseded("another version"));
     assertThat(names()).containsExactly("Observe", "Probe", "Recheck", "Publish", "Finish");
@@ -214,7 +214,7 @@ class ReconcileRunTest {
   @Test
   void aForceThatHadItsTrialIsLeftOutWhereServersAreAskedToo() {
     ObservedCluster forced = SmallWorld.calm(3).annotate(RetryToken.ANNOTATION, "true").view();
-    nodes = forced.nodes();
+    nodes = forced.aerospike().nodes();
     memory =
         new ReconcileMemory(
             memory.guard(),
@@ -265,22 +265,28 @@ class ReconcileRunTest {
   void publishesWithTheVersionThatItsOwnAmendmentLeft() {
     ObservedCluster fresh = fresh();
     ObservedCluster unmarked =
-        ObservedCluster.of(new io.acko.domain.observation.ClusterResource(
-                fresh.resource().key(),
-                fresh.resource().uid(),
-                fresh.resource().version(),
-                1,
-                false,
-                new java.util.TreeSet<>(),
-                new TreeMap<>(),
-                ClusterSpec.read(
-                    fresh
-                        .resource()
-                        .spec()
-                        .document()
-                        .with(
-                            "lifecycle", MapValue.build().put("deletionProtection", true).build())),
-                ClusterStatus.NONE), fresh.objects(), fresh.pods(), fresh.kubernetes().seenUpTo()).withNodes(fresh.nodes());
+        ObservedCluster.of(
+                new io.acko.domain.observation.ClusterResource(
+                    fresh.resource().key(),
+                    fresh.resource().uid(),
+                    fresh.resource().version(),
+                    1,
+                    false,
+                    new java.util.TreeSet<>(),
+                    new TreeMap<>(),
+                    ClusterSpec.read(
+                        fresh
+                            .resource()
+                            .spec()
+                            .document()
+                            .with(
+                                "lifecycle",
+                                MapValue.build().put("deletionProtection", true).build())),
+                    ClusterStatus.NONE),
+                fresh.objects(),
+                fresh.pods(),
+                fresh.kubernetes().seenUpTo())
+            .withNodes(fresh.aerospike().nodes());
     run(
         unmarked,
         step ->

@@ -131,7 +131,8 @@ class StaleCacheGuardTest {
     TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.claimed().view().objects());
     claims.keySet().removeIf(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM);
     ObservedCluster stored =
-        ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+        ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo())
+            .withNodes(view.aerospike().nodes());
     latest = _ -> new Stored(Versions.of(stored));
     pass(view);
 
@@ -164,7 +165,15 @@ class StaleCacheGuardTest {
 
     assertThat(asked)
         .filteredOn(Call.Publish.class::isInstance)
-        .map(call -> ((Call.Publish) call).status().ledger().undertaking().orElseThrow().since())
+        .map(
+            call ->
+                ((Call.Publish) call)
+                    .status()
+                    .ledger()
+                    .disruption()
+                    .current()
+                    .orElseThrow()
+                    .since())
         .containsExactly(answered);
   }
 
@@ -207,7 +216,7 @@ class StaleCacheGuardTest {
   private Answer answer(Call call, ObservedCluster view) {
     return switch (call) {
       case Call.Observe _ -> new Answer.Sighted(new ReadResult.Found<>(view));
-      case Call.Probe _ -> new Answer.Probed(view.nodes());
+      case Call.Probe _ -> new Answer.Probed(view.aerospike().nodes());
       case Call.Rehearse _ -> new Answer.Rehearsed(List.of());
       case Call.Recheck _ -> new Answer.Rechecked(latest.apply(view));
       case Call.Write _, Call.Instruct _, Call.Publish _ ->
@@ -246,7 +255,7 @@ class StaleCacheGuardTest {
     for (ObjectKind kind : ObjectKind.followed()) {
       seen.put(kind, new ResourceVersion(seenUpTo));
     }
-    return new ObservedCluster(
-        Clusters.resource(Clusters.spec(3)), new TreeMap<>(), List.of(), new TreeMap<>(), seen);
+    return ObservedCluster.of(
+        Clusters.resource(Clusters.spec(3)), new TreeMap<>(), List.of(), seen);
   }
 }

@@ -43,7 +43,8 @@ public final class StrandedClaims {
   private static boolean isOutOfReach(ObservedCluster observed, Claim claim) {
     return claim
         .volumeName()
-        .flatMap(volume -> Optional.ofNullable(observed.kubernetes().surroundings().reach().get(volume)))
+        .flatMap(
+            volume -> Optional.ofNullable(observed.kubernetes().surroundings().reach().get(volume)))
         .flatMap(Reading::known)
         .filter(Set::isEmpty)
         .isPresent();

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  *       the PDB blocks evictions.
  *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
  *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
- *       {@link io.acko.domain.disruption.Delays} has elapsed. If a recorded value differs, the first
- *       phase starts again.
+ *       {@link io.acko.domain.disruption.Delays} has elapsed. If a recorded value differs, the
+ *       first phase starts again.
  * </ol>
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
@@ -50,12 +50,17 @@ public final class DisruptionPlanner {
    * @param description the subject of status messages, such as "the restart of demo-0-1"
    * @param steps the writes that start the disruption
    */
-  public static Verdict plan(Situation context, DisruptionRequest request, String description, List<Step> steps) {
-    return switch (Approval.of(context.observed(), context.ledger(), request, context.now(), context.delays())) {
+  public static Verdict plan(
+      Situation context, DisruptionRequest request, String description, List<Step> steps) {
+    return switch (Approval.of(
+        context.observed(), context.ledger(), request, context.now(), context.delays())) {
       case Approval.Granted _ -> start(context, request, steps);
       case Approval.AwaitingConfirmation(Ledger recorded, Duration remaining) ->
           new Verdict.Hold(
-              new Awaited("SecondLook", description + " is announced and waits for a second look", Optional.of(remaining)),
+              new Awaited(
+                  "SecondLook",
+                  description + " is announced and waits for a second look",
+                  Optional.of(remaining)),
               Optional.of(recorded));
       case Approval.Denied(List<Objection> blockers) -> blocked(description, blockers);
     };
@@ -63,8 +68,8 @@ public final class DisruptionPlanner {
 
   /**
    * Returns the step that restarts a pod, with its observed UID and version as preconditions. The
-   * pod is deleted, because the operator's own PDB would block an eviction. With {@code
-   * disablePDB} it is evicted, so that a PDB of the user is respected.
+   * pod is deleted, because the operator's own PDB would block an eviction. With {@code disablePDB}
+   * it is evicted, so that a PDB of the user is respected.
    */
   public static Step restartStep(Situation context, ObservedPod pod, String reason) {
     return new Step.Disrupt(
@@ -80,15 +85,25 @@ public final class DisruptionPlanner {
       // After the pods: if a pod cannot be deleted, it must not keep running on a terminating PVC.
       all.addAll(LocalClaims.release(context.observed(), request.pods()));
     }
-    return new Verdict.Act(List.copyOf(all), Optional.of(context.ledger()), Optional.of(context.ledger()));
+    return new Verdict.Act(
+        List.copyOf(all), Optional.of(context.ledger()), Optional.of(context.ledger()));
   }
 
   private static Verdict blocked(String description, List<Objection> blockers) {
     GateRule first = blockers.getFirst().rule();
-    String text = blockers.stream().limit(MAX_REPORTED_BLOCKERS).map(Objection::text).collect(Collectors.joining("; "));
+    String text =
+        blockers.stream()
+            .limit(MAX_REPORTED_BLOCKERS)
+            .map(Objection::text)
+            .collect(Collectors.joining("; "));
     int more = blockers.size() - MAX_REPORTED_BLOCKERS;
     // This reconcile's status write satisfies the generation check but may not trigger a reconcile.
-    Optional<Duration> recheck = first == GateRule.GENERATION_OBSERVED ? Optional.of(GENERATION_RECHECK) : Optional.empty();
-    return new Verdict.Hold(new Awaited(first.reason(), description + " waits: " + text + (more > 0 ? "; and " + more + " more" : ""), recheck));
+    Optional<Duration> recheck =
+        first == GateRule.GENERATION_OBSERVED ? Optional.of(GENERATION_RECHECK) : Optional.empty();
+    return new Verdict.Hold(
+        new Awaited(
+            first.reason(),
+            description + " waits: " + text + (more > 0 ? "; and " + more + " more" : ""),
+            recheck));
   }
 }

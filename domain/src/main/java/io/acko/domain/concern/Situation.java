@@ -1,36 +1,25 @@
 package io.acko.domain.concern;
 
 import io.acko.domain.admission.JudgedSpec;
-import io.acko.domain.claim.LocalClaims;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectNames;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Manifest;
-import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
-import io.acko.domain.disruption.Approval;
 import io.acko.domain.disruption.Bookkeeping;
 import io.acko.domain.disruption.Delays;
-import io.acko.domain.disruption.GateRule;
-
-import io.acko.domain.disruption.Objection;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.live.LivePlan;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.operation.OperationProgress;
 import io.acko.domain.sleep.Slumber;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a concern examines: the view, what is remembered, and the moment.
@@ -40,7 +29,6 @@ import java.util.stream.Stream;
  */
 public record Situation(
     ObservedCluster observed, Ledger ledger, Instant now, Delays delays, JudgedSpec judged) {
-  
 
   /** A view with what follows from it. */
   public Situation(ObservedCluster observed, Instant now) {
@@ -106,6 +94,7 @@ public record Situation(
 
   /** Whether anybody ever saw the servers as one cluster at rest. */
   public boolean hasEverComeTogether() {
-    return ledger.calm().isPresent() || resource().status().appliedSpec().isPresent();
+    return ledger.disruption().lastStable().isPresent()
+        || resource().status().appliedSpec().isPresent();
   }
 }

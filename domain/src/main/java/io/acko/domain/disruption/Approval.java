@@ -1,8 +1,8 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.cluster.Uid;
-import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Duration;
@@ -32,11 +32,16 @@ public sealed interface Approval {
 
   /** Runs the safety checks and compares the result with the recorded disruption. */
   static Approval of(
-      ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now, Delays delays) {
+      ObservedCluster observed,
+      Ledger ledger,
+      DisruptionRequest request,
+      Instant now,
+      Delays delays) {
     Scene scene = Scene.of(observed, ledger, request, now);
     return switch (Gate.judge(scene, Occasion.of(request, scene))) {
       case GateState.Shut(List<Objection> objections) -> new Denied(objections);
-      case GateState.Open(String key) -> confirm(pending(scene, request, key), delay(request.type(), scene, delays), scene);
+      case GateState.Open(String key) ->
+          confirm(pending(scene, request, key), delay(request.type(), scene, delays), scene);
     };
   }
 
@@ -44,12 +49,14 @@ public sealed interface Approval {
     Ledger ledger = scene.ledger();
     Optional<Undertaking> recorded =
         ledger
-            .undertaking()
+            .disruption()
+            .current()
             .filter(one -> one.isSameAs(requested))
             .filter(one -> !one.since().isAfter(scene.now()))
             .filter(one -> !Undertakings.isBegun(one, scene.observed()));
     if (recorded.isEmpty()) {
-      return new AwaitingConfirmation(ledger.undertaking(requested), delay);
+      return new AwaitingConfirmation(
+          ledger.withDisruption(state -> state.withCurrent(requested)), delay);
     }
     Duration remaining = delay.minus(Duration.between(recorded.get().since(), scene.now()));
     return remaining.isPositive() ? new AwaitingConfirmation(ledger, remaining) : new Granted();
@@ -58,14 +65,18 @@ public sealed interface Approval {
   private static Undertaking pending(Scene scene, DisruptionRequest request, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
     request.pods().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
-    DisruptionType type = request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
-        ? new DisruptionType.ScaleDown(set, replicas, NamespaceRules.records(scene)) : request.type();
-    return new Undertaking(type, pods, !scene.apart(), key, scene.now().truncatedTo(ChronoUnit.MILLIS));
+    DisruptionType type =
+        request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
+            ? new DisruptionType.ScaleDown(set, replicas, NamespaceRules.records(scene))
+            : request.type();
+    return new Undertaking(
+        type, pods, !scene.apart(), key, scene.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
   private static Duration delay(DisruptionType type, Scene scene, Delays delays) {
     return switch (type) {
-      case DisruptionType.Restart _ -> Frozen.isWhole(scene) ? Frozen.FOR_GOOD : delays.stabilityWindow();
+      case DisruptionType.Restart _ ->
+          Frozen.isWhole(scene) ? Frozen.FOR_GOOD : delays.stabilityWindow();
       case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
       case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();
     };

@@ -3,8 +3,9 @@ package io.acko.domain.disruption;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Departure;
-import io.acko.domain.ledger.Ledger;
+import io.acko.domain.ledger.DisruptionState;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.time.Instant;
@@ -13,120 +14,127 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Carries the ledger on: what one more look at the cluster adds to what is remembered of it. */
+/** Updates the {@link DisruptionState} from each observation of the cluster. */
 public final class Bookkeeping {
   private Bookkeeping() {}
 
-  /** The ledger after a look; the same one if the look brings nothing new. */
+  /** Returns the stored state, updated with what this observation shows. */
   public static Ledger follow(ObservedCluster observed, Instant time) {
-    Instant now = time.truncatedTo(ChronoUnit.MILLIS);
-    Ledger before = observed.resource().status().ledger();
-    Scene scene = Scene.atRest(observed, before, now);
-    Ledger next =
-        Gate.calmKey(scene)
-            .map(key -> finished(calmed(scene, key), observed))
-            // Who sleeps has not left, and comes back with all it had.
-            .or(() -> before.sleep().map(_ -> before))
-            .orElseGet(() -> before.losing(PastRules.found(scene)));
-    return withoutWhatIsGone(putBack(departing(next, scene), scene), observed);
+    Ledger stored = observed.resource().status().ledger();
+    Scene scene = Scene.atRest(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
+    return stored
+        .withDisruption(state -> trackMembership(state, scene))
+        .withDisruption(state -> trackScaleDown(state, scene))
+        .withDisruption(state -> expireRollback(state, scene))
+        .withDisruption(
+            state ->
+                state.withCancelled(
+                    state.cancelled().stream()
+                        .filter(one -> mayYetHappen(one, observed))
+                        .toList()));
   }
 
-  /** No late write can take what is not there. */
-  private static Ledger withoutWhatIsGone(Ledger ledger, ObservedCluster observed) {
-    return ledger.withdrawn().isEmpty()
-        ? ledger
-        : ledger.withdrawing(
-            ledger.withdrawn().stream().filter(one -> mayYetHappen(one, observed)).toList());
+  private static DisruptionState trackMembership(DisruptionState state, Scene scene) {
+    Optional<String> stableKey = Gate.calmKey(scene);
+    if (stableKey.isPresent()) {
+      return completeRestart(
+          state.withStable(snapshot(state, scene, stableKey.get())), scene.observed());
+    }
+    // Hibernated nodes are not lost: they return with their data.
+    return scene.ledger().hibernation().isPresent()
+        ? state
+        : state.withLostNodes(PastRules.found(scene));
   }
 
-  private static Ledger calmed(Scene scene, String key) {
+  private static Calm snapshot(DisruptionState state, Scene scene, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
     scene.members().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     Calm seen = new Calm(key, pods, scene.now());
-    return scene
-        .ledger()
-        .calmed(
-            scene
-                .ledger()
-                .calm()
-                .filter(seen::isSameAs)
-                // Seen by a clock that was set back since: nobody would wait for that time to come.
-                .filter(calm -> !calm.since().isAfter(scene.now()))
-                .orElse(seen));
+    return state
+        .lastStable()
+        .filter(seen::isSameAs)
+        // A time in the future means that the clock was set back. Start again from now.
+        .filter(stable -> !stable.since().isAfter(scene.now()))
+        .orElse(seen);
   }
 
-  /** A restart is over when all is calm again. */
-  private static Ledger finished(Ledger ledger, ObservedCluster observed) {
-    return ledger
-            .undertaking()
+  /** A restart that has started is complete once the cluster is stable. */
+  private static DisruptionState completeRestart(DisruptionState state, ObservedCluster observed) {
+    return state
+            .current()
             .filter(one -> !(one.type() instanceof DisruptionType.ScaleDown))
             .filter(one -> Undertakings.isBegun(one, observed))
             .isPresent()
-        ? ledger.idle()
-        : ledger;
+        ? state.withoutCurrent()
+        : state;
   }
 
   /**
-   * A removal that has begun, if only by a late write, is followed by itself; one that was taken
-   * back is followed no more.
+   * Starts tracking a scale-down once its StatefulSet has shrunk, even if it was cancelled and a
+   * delayed write carried it out. Stops tracking it if the StatefulSet has grown back.
    */
-  private static Ledger departing(Ledger ledger, Scene scene) {
+  private static DisruptionState trackScaleDown(DisruptionState state, Scene scene) {
     Optional<Undertaking> begun =
-        Stream.concat(ledger.undertaking().stream(), ledger.withdrawn().stream())
+        Stream.concat(state.current().stream(), state.cancelled().stream())
             .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
             .filter(one -> Undertakings.isBegun(one, scene.observed()))
             .findFirst();
     if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
-      Undertaking told = begun.get();
-      return ledger.departing(
-          new Departure(removal, told.pods(), told.served(), told.clusterKey(), told.since()));
+      Undertaking started = begun.get();
+      return state.withScaleDown(
+          new Departure(
+              removal, started.pods(), started.served(), started.clusterKey(), started.since()));
     }
-    return ledger
-            .departure()
+    return state
+            .scaleDown()
             .filter(one -> !isSmaller(scene, one.removal().statefulSet(), one.removal().replicas()))
             .isPresent()
-        ? ledger.departed()
-        : ledger;
+        ? state.withoutScaleDown()
+        : state;
   }
 
-  /** What was undone is remembered until the wish changes and nothing is left to be put back. */
-  private static Ledger putBack(Ledger ledger, Scene scene) {
+  /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */
+  private static DisruptionState expireRollback(DisruptionState state, Scene scene) {
     long generation = scene.observed().resource().generation();
-    return ledger
-            .putBack()
-            .filter(undone -> undone.generation() != generation)
-            .filter(undone -> !isSmaller(scene, undone.statefulSet(), undone.replicas()))
-            .isPresent()
-        ? ledger.puttingBack(Optional.empty())
-        : ledger;
+    return state.withScaleDownRollback(
+        state
+            .scaleDownRollback()
+            .filter(
+                rollback ->
+                    rollback.generation() == generation
+                        || isSmaller(scene, rollback.statefulSet(), rollback.replicas())));
   }
 
-  /** A set that is gone has lost all its pods. */
+  /** A StatefulSet that no longer exists counts as smaller. */
   private static boolean isSmaller(Scene scene, String set, int replicas) {
     return scene.formation().named(set).filter(one -> one.held() >= replicas).isEmpty();
   }
 
-  /** The ledger without an announcement that nobody renews. */
+  /** Drops the current disruption unless it has started. */
   public static Ledger withoutIdleWord(Ledger ledger, ObservedCluster observed) {
-    return ledger.undertaking().filter(one -> Undertakings.isBegun(one, observed)).isPresent()
+    return ledger
+            .disruption()
+            .current()
+            .filter(one -> Undertakings.isBegun(one, observed))
+            .isPresent()
         ? ledger
-        : ledger.idle();
+        : ledger.withDisruption(DisruptionState::withoutCurrent);
   }
 
-  /** The ledger that is to be stored next, with what it gives up of the stored announcement. */
+  /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */
   public static Ledger withWhatIsGivenUp(Ledger next, ObservedCluster observed) {
+    DisruptionState state = next.disruption();
     return observed
         .resource()
         .status()
         .ledger()
-        .undertaking()
-        .filter(stored -> next.undertaking().filter(stored::takesTheSameAs).isEmpty())
+        .disruption()
+        .current()
+        .filter(stored -> state.current().filter(stored::takesTheSameAs).isEmpty())
         .filter(stored -> mayYetHappen(stored, observed))
-        .filter(stored -> next.withdrawn().stream().noneMatch(stored::takesTheSameAs))
-        .map(
-            stored ->
-                next.withdrawing(
-                    Stream.concat(next.withdrawn().stream(), Stream.of(stored)).toList()))
+        .filter(stored -> state.cancelled().stream().noneMatch(stored::takesTheSameAs))
+        .map(stored -> Stream.concat(state.cancelled().stream(), Stream.of(stored)).toList())
+        .map(cancelled -> next.withDisruption(_ -> state.withCancelled(cancelled)))
         .orElse(next);
   }
 

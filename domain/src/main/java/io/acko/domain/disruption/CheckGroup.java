@@ -16,13 +16,21 @@ import java.util.Set;
 enum CheckGroup {
   /** Preconditions of every disruption. */
   EVERY_DISRUPTION(RESTART, THAW, REPAIR, SALVAGE, REMOVAL, DISCARD, HALT, SURRENDER),
-  /** The other nodes form one healthy cluster. Not required where the disruption puts no data at risk. */
+  /**
+   * The other nodes form one healthy cluster. Not required where the disruption puts no data at
+   * risk.
+   */
   CLUSTER_HEALTH(CALM, RESTART, THAW, REPAIR, REMOVAL, DISCARD, HALT),
-  /** Like {@link #CLUSTER_HEALTH}, except for the restart that ends stalled migrations: a stalled cluster never reports that it is rebalanced or stable. */
+  /**
+   * Like {@link #CLUSTER_HEALTH}, except for the restart that ends stalled migrations: a stalled
+   * cluster never reports that it is rebalanced or stable.
+   */
   CLUSTER_SETTLED(CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
   /** Like {@link #CLUSTER_HEALTH}, except for removing a pod that never joined the cluster. */
   MEMBER_COUNT(CALM, RESTART, THAW, REPAIR, REMOVAL, HALT),
-  /** Disruptions that wait for the previous one. A repair does not, because that one may need it. */
+  /**
+   * Disruptions that wait for the previous one. A repair does not, because that one may need it.
+   */
   EXCLUSIVE(RESTART, THAW, REMOVAL, DISCARD, HALT),
   /** Planned changes that take a node out of a running cluster. */
   PLANNED(RESTART, THAW, REMOVAL),

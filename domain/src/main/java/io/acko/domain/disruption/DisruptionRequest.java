@@ -27,7 +27,9 @@ public record DisruptionRequest(DisruptionType type, List<String> pods) {
 
   /** Requests that {@code pod}, the last of a StatefulSet's {@code replicas} pods, is removed. */
   public static DisruptionRequest scaleDown(String statefulSet, int replicas, String pod) {
-    return new DisruptionRequest(new DisruptionType.ScaleDown(statefulSet, replicas, Collections.emptySortedMap()), List.of(pod));
+    return new DisruptionRequest(
+        new DisruptionType.ScaleDown(statefulSet, replicas, Collections.emptySortedMap()),
+        List.of(pod));
   }
 
   /** Requests that all pods are stopped together. */

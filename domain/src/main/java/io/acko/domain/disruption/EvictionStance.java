@@ -32,10 +32,10 @@ public enum EvictionStance {
     if (scene.isNew()) {
       return ALLOWED;
     }
-    if (ledger.undertaking().isPresent()
-        || !ledger.withdrawn().isEmpty()
-        || ledger.departure().isPresent()
-        || ledger.sleep().isPresent()
+    if (ledger.disruption().current().isPresent()
+        || !ledger.disruption().cancelled().isEmpty()
+        || ledger.disruption().scaleDown().isPresent()
+        || ledger.hibernation().isPresent()
         // One of them may be the only one that has a namespace.
         || Namespaces.differ(scene)) {
       return HELD;
@@ -49,7 +49,8 @@ public enum EvictionStance {
     Calm seen = new Calm(key, pods(scene), scene.now());
     return scene
         .ledger()
-        .calm()
+        .disruption()
+        .lastStable()
         .filter(seen::isSameAs)
         .filter(calm -> !confirmedAt(calm, delays).isAfter(scene.now()))
         .isPresent();
@@ -64,7 +65,8 @@ public enum EvictionStance {
   /** When rest is to be looked at a second time; absent once that time has come. */
   public static Optional<Duration> untilSecondLook(Ledger ledger, Instant now, Delays delays) {
     return ledger
-        .calm()
+        .disruption()
+        .lastStable()
         .map(calm -> Duration.between(now, confirmedAt(calm, delays)))
         .filter(Duration::isPositive);
   }

@@ -58,11 +58,12 @@ public final class Frozen {
         .members()
         .forEach(
             name -> scene.pod(name).map(ObservedPod::uid).ifPresent(uid -> pods.put(name, uid)));
-    return scene.ledger().lost().isEmpty()
+    return scene.ledger().disruption().lostNodes().isEmpty()
         && PastRules.found(scene).isEmpty()
         && scene
             .ledger()
-            .calm()
+            .disruption()
+            .lastStable()
             .filter(calm -> calm.pods().equals(pods))
             .filter(calm -> MemberRules.key(scene).equals(Optional.of(calm.clusterKey())))
             .isPresent();

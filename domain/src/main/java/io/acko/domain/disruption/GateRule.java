@@ -1,17 +1,6 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.Occasion.CALM;
-import static io.acko.domain.disruption.Occasion.DISCARD;
-import static io.acko.domain.disruption.Occasion.HALT;
-import static io.acko.domain.disruption.Occasion.REMOVAL;
-import static io.acko.domain.disruption.Occasion.REPAIR;
-import static io.acko.domain.disruption.Occasion.RESTART;
-import static io.acko.domain.disruption.Occasion.SALVAGE;
-import static io.acko.domain.disruption.Occasion.SURRENDER;
-
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,12 +10,9 @@ import java.util.function.Function;
  */
 public enum GateRule {
   /** What was decided on is what the user wants now, and the status says so. */
-  GENERATION_OBSERVED(
-      "GenerationNotObserved",
-      TimeRules::generation, CheckGroup.EVERY_DISRUPTION),
+  GENERATION_OBSERVED("GenerationNotObserved", TimeRules::generation, CheckGroup.EVERY_DISRUPTION),
   /** Nobody works on the cluster by hand. */
-  NOT_PAUSED(
-      "Paused", TimeRules::paused, CheckGroup.EVERY_DISRUPTION),
+  NOT_PAUSED("Paused", TimeRules::paused, CheckGroup.EVERY_DISRUPTION),
   /** The user lets serving pods be taken at this time; broken ones are no matter of time. */
   MAINTENANCE_TIME("OutsideMaintenanceWindow", TimeRules::maintenance, CheckGroup.PLANNED),
   /**
@@ -35,9 +21,7 @@ public enum GateRule {
    */
   ALONE("AnotherDisruption", TimeRules::alone, CheckGroup.EXCLUSIVE),
   /** It is known of what a pod would be made, and how many there are to be. */
-  SETS_SETTLED(
-      "StatefulSetNotSettled",
-      PodRules::sets, CheckGroup.EVERY_DISRUPTION),
+  SETS_SETTLED("StatefulSetNotSettled", PodRules::sets, CheckGroup.EVERY_DISRUPTION),
   /** Who is to be restarted is one of the cluster. */
   SUBJECT_SERVES("PodNotServing", PodRules::subjectServes, CheckGroup.ROLLING_RESTART),
   /**
@@ -50,9 +34,11 @@ public enum GateRule {
   /** A pod of which nobody can tell whether its server runs is left alone. */
   STATE_KNOWN("PodStateUnknown", PodRules::stateKnown, CheckGroup.TARGET_MAY_BE_UNREADY),
   /** No directory that dies with the pod holds records. */
-  NOTHING_DIES_WITH_THE_POD("RecordsInThePod", PodRules::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
+  NOTHING_DIES_WITH_THE_POD(
+      "RecordsInThePod", PodRules::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
   /** A broken pod may hold the last copy of a record, so the user has a say in its leaving. */
-  BROKEN_LEAVES_BY_CONSENT("BrokenPodMayHoldRecords", PodRules::brokenLeaves, CheckGroup.SCALE_DOWN),
+  BROKEN_LEAVES_BY_CONSENT(
+      "BrokenPodMayHoldRecords", PodRules::brokenLeaves, CheckGroup.SCALE_DOWN),
   /** Every other server is ready, and none is about to go. */
   OTHERS_SERVE("PodNotReady", PodRules::others, CheckGroup.CLUSTER_HEALTH),
   /** Who was told to go has gone. */
@@ -60,35 +46,27 @@ public enum GateRule {
   /** With pods left out of account, one server alone proves nothing. */
   TWO_REMAIN("TooFewServers", PodRules::twoRemain, CheckGroup.MEMBER_COUNT),
   /** Every server answers. */
-  SERVERS_ANSWER(
-      "ServerNotAnswering", MemberRules::answers, CheckGroup.CLUSTER_HEALTH),
+  SERVERS_ANSWER("ServerNotAnswering", MemberRules::answers, CheckGroup.CLUSTER_HEALTH),
   /** No two servers have one id: both would be left out of the cluster. */
   IDS_DIFFER("NodeIdsRepeat", MemberRules::ids, CheckGroup.CLUSTER_HEALTH),
   /** All see a cluster of the expected size. */
   SIZE("ClusterSize", MemberRules::size, CheckGroup.CLUSTER_HEALTH),
   /** No server knows of members that are gone. */
-  INTEGRITY(
-      "ClusterIntegrity", MemberRules::integrity, CheckGroup.CLUSTER_HEALTH),
+  INTEGRITY("ClusterIntegrity", MemberRules::integrity, CheckGroup.CLUSTER_HEALTH),
   /** Every server belongs to a cluster. */
-  MEMBERSHIP(
-      "ServerNotMember", MemberRules::membership, CheckGroup.CLUSTER_HEALTH),
+  MEMBERSHIP("ServerNotMember", MemberRules::membership, CheckGroup.CLUSTER_HEALTH),
   /** The rebalance after the last change is decided on: before it, counters read 0. */
-  REBALANCED(
-      "RebalancePending", MemberRules::rebalanced, CheckGroup.CLUSTER_SETTLED),
+  REBALANCED("RebalancePending", MemberRules::rebalanced, CheckGroup.CLUSTER_SETTLED),
   /** No partition waits for its records. */
-  NOTHING_MIGRATES(
-      "PartitionsMigrating",
-      MemberRules::migrations, CheckGroup.CLUSTER_HEALTH),
+  NOTHING_MIGRATES("PartitionsMigrating", MemberRules::migrations, CheckGroup.CLUSTER_HEALTH),
   /** All mean the same cluster. */
   ONE_KEY("ClusterKeysDiffer", MemberRules::oneKey, CheckGroup.CLUSTER_HEALTH),
   /** All call that cluster stable. */
   STABLE("ClusterUnstable", MemberRules::stable, CheckGroup.CLUSTER_SETTLED),
   /** Who left has been noticed: an answer from before proves nothing. */
-  KEY_CHANGED(
-      "DepartureNotNoticed", PastRules::keyChanged, CheckGroup.CLUSTER_HEALTH),
+  KEY_CHANGED("DepartureNotNoticed", PastRules::keyChanged, CheckGroup.CLUSTER_HEALTH),
   /** Every namespace is alike and whole, and on every server unless a roll adds or removes it. */
-  NAMESPACES_AGREE(
-      "NamespacesDiffer", NamespaceRules::agree, CheckGroup.CLUSTER_HEALTH),
+  NAMESPACES_AGREE("NamespacesDiffer", NamespaceRules::agree, CheckGroup.CLUSTER_HEALTH),
   /** No server comes back with another replication factor: unequal ones freeze a cluster. */
   FACTORS_KEPT("ReplicationFactorChanges", NamespaceRules::factorsKept, CheckGroup.POD_RECREATION),
   /** No server refuses writes. */

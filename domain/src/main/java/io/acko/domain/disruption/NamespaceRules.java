@@ -146,7 +146,7 @@ final class NamespaceRules {
   private static Optional<String> lastCopy(
       Scene scene, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
     Set<String> taken = new TreeSet<>(Namespaces.holders(scene, scene.subjects(), name));
-    taken.addAll(scene.ledger().lost().keySet());
+    taken.addAll(scene.ledger().disruption().lostNodes().keySet());
     Optional<Integer> copies = values(scene, name, factor).min(Integer::compare);
     return copies.filter(count -> taken.size() < count).isPresent()
         ? Optional.empty()

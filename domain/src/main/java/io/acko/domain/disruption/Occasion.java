@@ -1,6 +1,7 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.ledger.DisruptionType;
+
 /** On what occasion the rules are asked; not every rule has to do with each. */
 enum Occasion {
   /** Nothing is wanted: is this one cluster at rest? */
@@ -35,20 +36,21 @@ enum Occasion {
    */
   SURRENDER;
 
-static Occasion of(DisruptionRequest request, Scene scene) {
+  static Occasion of(DisruptionRequest request, Scene scene) {
     return switch (request.type()) {
       case DisruptionType.Restart _ -> Frozen.isWhole(scene) ? THAW : RESTART;
       case DisruptionType.Repair _ -> isDead(request.pod(), scene) ? SALVAGE : REPAIR;
-      case DisruptionType.Hibernation _ -> scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;
+      case DisruptionType.Hibernation _ ->
+          scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;
       case DisruptionType.ScaleDown _ -> scene.isStrange(request.pod()) ? DISCARD : REMOVAL;
     };
   }
 
   private static boolean isDead(String pod, Scene scene) {
     return (scene.isNew() && (!scene.mayHoldRecords(pod) || scene.isConsentedWhole()))
-                  || ShutOut.isShutOut(scene.observed(), pod)
-                  || (scene.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
-                      && !scene.isStranded(pod)
-                      && PodRules.nothingDies(scene).isEmpty());
+        || ShutOut.isShutOut(scene.observed(), pod)
+        || (scene.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
+            && !scene.isStranded(pod)
+            && PodRules.nothingDies(scene).isEmpty());
   }
 }

@@ -20,7 +20,7 @@ final class PastRules {
 
   static List<String> known(Scene scene) {
     boolean known =
-        scene.ledger().calm().isPresent()
+        scene.ledger().disruption().lastStable().isPresent()
             || (scene.members().isEmpty() && scene.isConsentedWhole());
     return known
         ? List.of()
@@ -52,13 +52,14 @@ final class PastRules {
   }
 
   private static boolean hasLeft(Scene scene, String name) {
-    return scene.ledger().lost().containsKey(name);
+    return scene.ledger().disruption().lostNodes().containsKey(name);
   }
 
   static List<String> keyChanged(Scene scene) {
     Optional<String> key = MemberRules.key(scene);
     List<String> against = new ArrayList<>();
-    for (Map.Entry<String, Loss> lost : scene.ledger().losing(replaced(scene)).lost().entrySet()) {
+    for (Map.Entry<String, Loss> lost :
+        scene.ledger().disruption().withLostNodes(replaced(scene)).lostNodes().entrySet()) {
       if (key.equals(Optional.of(lost.getValue().clusterKey()))
           && !hasStayed(scene, lost.getKey(), lost.getValue().pod())) {
         against.add(unnoticed(lost.getKey()));
@@ -66,12 +67,14 @@ final class PastRules {
     }
     scene
         .ledger()
-        .undertaking()
+        .disruption()
+        .current()
         .filter(one -> key.equals(Optional.of(one.clusterKey())))
         .ifPresent(one -> unnoticed(scene, one).forEach(against::add));
     scene
         .ledger()
-        .departure()
+        .disruption()
+        .scaleDown()
         .filter(one -> one.served() && key.equals(Optional.of(one.clusterKey())))
         .ifPresent(one -> one.pods().keySet().forEach(pod -> against.add(unnoticed(pod))));
     return against.stream().distinct().toList();
@@ -116,7 +119,8 @@ final class PastRules {
     Map<String, Loss> found = new TreeMap<>();
     scene
         .ledger()
-        .calm()
+        .disruption()
+        .lastStable()
         .ifPresent(
             calm ->
                 calm.pods()
@@ -142,7 +146,7 @@ final class PastRules {
 
   /** Whether any server tells of another cluster than that of the last calm. */
   private static boolean hasChanged(Scene scene) {
-    String before = scene.ledger().calm().map(Calm::clusterKey).orElse("");
+    String before = scene.ledger().disruption().lastStable().map(Calm::clusterKey).orElse("");
     return scene.nodes().stream()
         .flatMap(node -> node.membership().key().known().stream())
         .anyMatch(key -> !key.equals(before));
@@ -167,6 +171,6 @@ final class PastRules {
   }
 
   private static Instant calmSince(Scene scene) {
-    return scene.ledger().calm().map(Calm::since).orElse(Instant.MAX);
+    return scene.ledger().disruption().lastStable().map(Calm::since).orElse(Instant.MAX);
   }
 }

@@ -4,8 +4,8 @@ import io.acko.domain.claim.StrandedClaims;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.formation.Formation;
 import io.acko.domain.formation.RackSet;
-import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedPod;
@@ -47,7 +47,7 @@ record Scene(
     return of(observed, ledger, List.of(), false, false, now);
   }
 
-static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now) {
+  static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest request, Instant now) {
     DisruptionType type = request.type();
     boolean apart =
         switch (type) {
@@ -117,7 +117,8 @@ static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest reque
   private Set<String> ignorable(boolean leaving) {
     Set<String> own =
         ledger
-            .undertaking()
+            .disruption()
+            .current()
             .filter(undertaking -> undertaking.type() instanceof DisruptionType.Restart)
             .map(undertaking -> undertaking.pods().keySet())
             .orElse(Set.of());
@@ -146,7 +147,11 @@ static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest reque
   /** Whether a pod was never started, and none of its name was in the cluster at its last calm. */
   boolean isStrange(String name) {
     return server(pods, name) == ServerContainer.ABSENT
-        && ledger.calm().filter(calm -> !calm.pods().containsKey(name)).isPresent();
+        && ledger
+            .disruption()
+            .lastStable()
+            .filter(calm -> !calm.pods().containsKey(name))
+            .isPresent();
   }
 
   /** Whether a pod waits for a volume that went with its Kubernetes node. */
@@ -169,7 +174,7 @@ static Scene of(ObservedCluster observed, Ledger ledger, DisruptionRequest reque
    * are proof against it.
    */
   boolean isNew() {
-    return ledger.calm().isEmpty()
+    return ledger.disruption().lastStable().isEmpty()
         && observed.resource().status().appliedSpec().isEmpty()
         && NamespaceRules.records(this).values().stream().allMatch(count -> count == 0);
   }

@@ -44,9 +44,9 @@ public final class Strangers {
 
   private static boolean hasJustLeft(Ledger ledger, Instant now) {
     return Stream.of(
-            ledger.undertaking().map(Undertaking::since).stream(),
-            ledger.departure().map(Departure::since).stream(),
-            ledger.lost().values().stream().map(Loss::since))
+            ledger.disruption().current().map(Undertaking::since).stream(),
+            ledger.disruption().scaleDown().map(Departure::since).stream(),
+            ledger.disruption().lostNodes().values().stream().map(Loss::since))
         .flatMap(times -> times)
         .anyMatch(since -> now.isBefore(since.plus(LEAVING)));
   }

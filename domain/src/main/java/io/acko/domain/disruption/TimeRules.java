@@ -44,16 +44,19 @@ final class TimeRules {
     List<String> against = new ArrayList<>();
     scene
         .ledger()
-        .undertaking()
+        .disruption()
+        .current()
         .filter(other -> isUnderWay(other, scene))
         .ifPresent(other -> against.add(unfinished(other.pods().keySet())));
     scene
         .ledger()
-        .departure()
+        .disruption()
+        .scaleDown()
         .ifPresent(leaving -> against.add(unfinished(leaving.pods().keySet())));
     scene
         .ledger()
-        .putBack()
+        .disruption()
+        .scaleDownRollback()
         .filter(undone -> isMissing(undone, scene))
         .ifPresent(undone -> against.add(undone.statefulSet() + " is being put back"));
     return against;

@@ -18,7 +18,8 @@ public final class Undertakings {
     return switch (undertaking.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
           Formation.of(observed).named(set).filter(one -> one.held() >= replicas).isEmpty();
-      case DisruptionType.Hibernation _ -> false; // Once it is begun the ledger has a sleep instead.
+      case DisruptionType.Hibernation _ ->
+          false; // Once it is begun the ledger has a sleep instead.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
           !undertaking.pods().entrySet().stream()
               .allMatch(pod -> stays(observed, pod.getKey(), pod.getValue()));

@@ -26,7 +26,7 @@ public record Formation(List<RackSet> sets) {
   public static Formation of(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     ObjectNames names = observed.resource().names();
-    Optional<Sleep> sleep = observed.resource().status().ledger().sleep();
+    Optional<Sleep> sleep = observed.resource().status().ledger().hibernation();
     List<RackSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       boolean ours = object.owner().equals(Optional.of(observed.resource().uid()));

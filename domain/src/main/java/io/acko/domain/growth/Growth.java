@@ -63,7 +63,7 @@ public final class Growth {
   }
 
   private static int resting(ObservedCluster observed, int rack) {
-    boolean sleeps = observed.resource().status().ledger().sleep().isPresent();
+    boolean sleeps = observed.resource().status().ledger().hibernation().isPresent();
     return Formation.of(observed)
         .set(rack)
         .map(set -> replicas(observed, set))
@@ -82,7 +82,8 @@ public final class Growth {
             .resource()
             .status()
             .ledger()
-            .calm()
+            .disruption()
+            .lastStable()
             .map(calm -> calm.pods().keySet())
             .orElse(Collections.emptySortedSet());
     return IntStream.rangeClosed(1, MAX_NODES)

@@ -23,7 +23,7 @@ public record SettingsInquiry(List<NodeAddress> nodes, List<LiveSetting> setting
   /** Nothing, unless settings of running servers are to change or have been changed. */
   public static Optional<SettingsInquiry> of(ObservedCluster observed) {
     Optional<LivePlan> plan = LivePlan.of(observed);
-    Optional<LiveTrial> trial = observed.resource().status().ledger().live();
+    Optional<LiveTrial> trial = observed.resource().status().ledger().dynamicConfig();
     List<LiveSetting> settings = new ArrayList<>();
     plan.ifPresent(
         wanted -> wanted.targets().values().forEach(target -> settings.addAll(target.settings())));

@@ -1,16 +1,8 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.document.Table;
 import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What one reconcile has read from the Aerospike nodes.
@@ -18,8 +10,10 @@ import java.util.TreeMap;
  * @param nodes the info responses by pod name; a pod that was not queried has no entry
  * @param settings the runtime values of the parameters that are being changed dynamically
  */
-public record AerospikeState(SortedMap<String, Reading<ObservedNode>> nodes, ObservedSettings settings) {
-  static final AerospikeState NOT_QUERIED = new AerospikeState(Collections.emptySortedMap(), ObservedSettings.UNASKED);
+public record AerospikeState(
+    SortedMap<String, Reading<ObservedNode>> nodes, ObservedSettings settings) {
+  static final AerospikeState NOT_QUERIED =
+      new AerospikeState(Collections.emptySortedMap(), ObservedSettings.UNASKED);
 
   public AerospikeState {
     nodes = Table.copyOf(nodes);

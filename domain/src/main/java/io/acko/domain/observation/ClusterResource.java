@@ -91,7 +91,7 @@ public record ClusterResource(
    * for what may as well be when all are made anew.
    */
   public boolean rests() {
-    return lifecycle().isHibernated() || status.ledger().sleep().isPresent();
+    return lifecycle().isHibernated() || status.ledger().hibernation().isPresent();
   }
 
   /** The user's wish for a trial, if the resource carries one. */

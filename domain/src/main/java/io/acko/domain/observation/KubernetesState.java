@@ -4,10 +4,8 @@ import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
 import io.acko.domain.document.Table;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,7 +17,8 @@ import java.util.TreeMap;
  * @param pods sorted by name
  * @param seenUpTo for each kind, the resource version that its cache has reached
  * @param unserved the kinds that the API server does not serve
- * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod name
+ * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod
+ *     name
  * @param surroundings the resources that were read directly because they have no informer
  */
 public record KubernetesState(

@@ -3,17 +3,16 @@ package io.acko.domain.observation;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.document.Table;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Everything that one reconcile has observed of a cluster. */
-public record ObservedCluster(ClusterResource resource, KubernetesState kubernetes, AerospikeState aerospike) {
+public record ObservedCluster(
+    ClusterResource resource, KubernetesState kubernetes, AerospikeState aerospike) {
 
   /** Returns an observation of the watched objects, before any Aerospike node is queried. */
   public static ObservedCluster of(
@@ -21,8 +20,10 @@ public record ObservedCluster(ClusterResource resource, KubernetesState kubernet
       SortedMap<ObjectRef, ObservedObject> objects,
       List<ObservedPod> pods,
       Map<ObjectKind, ResourceVersion> seenUpTo) {
-    return new ObservedCluster(resource,
-        new KubernetesState(objects, pods, seenUpTo, Set.of(), Collections.emptySortedMap(), Surroundings.UNASKED),
+    return new ObservedCluster(
+        resource,
+        new KubernetesState(
+            objects, pods, seenUpTo, Set.of(), Collections.emptySortedMap(), Surroundings.UNASKED),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -82,10 +83,12 @@ public record ObservedCluster(ClusterResource resource, KubernetesState kubernet
   }
 
   public ObservedCluster withNodes(SortedMap<String, Reading<ObservedNode>> responses) {
-    return new ObservedCluster(resource, kubernetes, new AerospikeState(responses, aerospike.settings()));
+    return new ObservedCluster(
+        resource, kubernetes, new AerospikeState(responses, aerospike.settings()));
   }
 
   public ObservedCluster withSettings(ObservedSettings settings) {
-    return new ObservedCluster(resource, kubernetes, new AerospikeState(aerospike.nodes(), settings));
+    return new ObservedCluster(
+        resource, kubernetes, new AerospikeState(aerospike.nodes(), settings));
   }
 }

@@ -23,7 +23,7 @@ public final class Refuge {
    * Why a pod has nowhere to go; absent if there is somewhere, or the scheduler has to find out.
    */
   public static Optional<String> obstacle(ObservedCluster cluster, ObservedPod pod, Rack rack) {
-    Reading<SortedSet<String>> machines = cluster.surroundings().machines();
+    Reading<SortedSet<String>> machines = cluster.kubernetes().surroundings().machines();
     if (machines instanceof Reading.Unknown<SortedSet<String>>(String why)) {
       return Optional.of("nobody can tell what other nodes there are: " + why);
     }
@@ -35,7 +35,11 @@ public final class Refuge {
     }
     for (Map.Entry<String, String> volume : volumes(cluster, pod.name()).entrySet()) {
       Reading<SortedSet<String>> reach =
-          cluster.surroundings().reach().getOrDefault(volume.getValue(), new Reading.Known<>(open));
+          cluster
+              .kubernetes()
+              .surroundings()
+              .reach()
+              .getOrDefault(volume.getValue(), new Reading.Known<>(open));
       switch (reach) {
         case Reading.Unknown<SortedSet<String>>(String why) -> {
           return Optional.of(

@@ -60,7 +60,7 @@ public final class OperationProgress {
    * ended stays as it ended.
    */
   public static Ledger follow(Ledger ledger, ObservedCluster observed, Instant now) {
-    return ledger.operating(
+    return ledger.withOperation(
         observed
             .resource()
             .spec()
@@ -137,7 +137,8 @@ public final class OperationProgress {
 
   private Optional<Instant> madeAnew(ObservedPod pod) {
     return ledger
-        .undertaking()
+        .disruption()
+        .current()
         .filter(one -> one.pods().containsKey(pod.name()))
         .map(one -> one.since())
         .or(pod.readiness()::notReadySince);

@@ -92,7 +92,9 @@ final class Settling {
       return decision.accomplished();
     }
     return Outcomes.endedBeforeItsOrders(decision, outcomes)
-        ? decision.ledger().trying(decision.observed().resource().status().ledger().live())
+        ? decision
+            .ledger()
+            .withDynamicConfig(decision.observed().resource().status().ledger().dynamicConfig())
         : decision.ledger();
   }
 
@@ -113,7 +115,7 @@ final class Settling {
   private static boolean changes(Decision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().inRunOrder(outcomes);
     // Then a budget has its pass for itself, and other writes may be left for the next.
-    boolean announced = decision.ledger().undertaking().isPresent();
+    boolean announced = decision.ledger().disruption().current().isPresent();
     boolean lost = Outcomes.isSuperseded(outcomes);
     return IntStream.range(0, steps.size())
         .filter(i -> i >= outcomes.size() ? lost : isChange(outcomes.get(i)))

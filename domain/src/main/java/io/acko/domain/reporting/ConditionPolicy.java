@@ -129,7 +129,7 @@ final class ConditionPolicy {
 
   /** Whether running servers have what is recorded; exact for each server that does not. */
   private void settings() {
-    Optional<LiveTrial> trial = result.ledger().live();
+    Optional<LiveTrial> trial = result.ledger().dynamicConfig();
     boolean restoring =
         trial
             .filter(one -> one.stage() == LiveTrial.Stage.RESTORING && one.tries() > 1)
@@ -192,7 +192,7 @@ final class ConditionPolicy {
 
   /** What a deletion, which asks no budget and no operator, would cost now or has cost. */
   private void records() {
-    Set<String> lost = result.ledger().lost().keySet();
+    Set<String> lost = result.ledger().disruption().lostNodes().keySet();
     boolean tooMany =
         Copies.fewest(result.observed()).filter(copies -> copies <= lost.size()).isPresent();
     String who = "left since all were last seen at rest: " + String.join(", ", lost);

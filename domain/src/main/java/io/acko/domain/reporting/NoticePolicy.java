@@ -185,8 +185,16 @@ public final class NoticePolicy {
             condition -> notices.add(warning(condition.reason(), condition, resource.status())));
     after
         .ledger()
-        .putBack()
-        .filter(undone -> !resource.status().ledger().putBack().equals(Optional.of(undone)))
+        .disruption()
+        .scaleDownRollback()
+        .filter(
+            undone ->
+                !resource
+                    .status()
+                    .ledger()
+                    .disruption()
+                    .scaleDownRollback()
+                    .equals(Optional.of(undone)))
         .ifPresent(
             undone ->
                 notices.add(

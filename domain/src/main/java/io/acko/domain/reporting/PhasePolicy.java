@@ -6,9 +6,9 @@ import io.acko.domain.breaker.Open;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Course;
 import io.acko.domain.disruption.Strangers;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -104,14 +104,14 @@ record PhasePolicy(Phase phase, String reason) {
   }
 
   private static boolean isUnfinished(Ledger ledger) {
-    return !ledger.lost().isEmpty()
-        || ledger.departure().isPresent()
-        || !ledger.withdrawn().isEmpty();
+    return !ledger.disruption().lostNodes().isEmpty()
+        || ledger.disruption().scaleDown().isPresent()
+        || !ledger.disruption().cancelled().isEmpty();
   }
 
   /** What the operator is about, whether it gets on with it or not. */
   private static Phase activity(PassResult result, Health health) {
-    if (result.ledger().departure().isPresent()) {
+    if (result.ledger().disruption().scaleDown().isPresent()) {
       return Phase.SCALING_DOWN;
     }
     if (result.observed().resource().rests()) {
@@ -119,7 +119,8 @@ record PhasePolicy(Phase phase, String reason) {
           ? Phase.SCALING_DOWN
           : Phase.SCALING_UP;
     }
-    Optional<DisruptionType> purpose = result.ledger().undertaking().map(Undertaking::type);
+    Optional<DisruptionType> purpose =
+        result.ledger().disruption().current().map(Undertaking::type);
     if (purpose.isPresent()) {
       return switch (purpose.get()) {
         case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Phase.SCALING_DOWN;

@@ -53,7 +53,7 @@ final class PodReport {
   private static Optional<LiveChange> liveChange(PassResult result, ObservedPod pod) {
     return result
         .ledger()
-        .live()
+        .dynamicConfig()
         .filter(trial -> pod.uid().equals(trial.servers().get(pod.name())))
         .flatMap(trial -> standing(trial, pod))
         .or(() -> hasChanged(pod) ? Optional.of(LiveChange.APPLIED) : Optional.empty());
@@ -78,11 +78,11 @@ final class PodReport {
   private static Optional<LastRestart> lastRestart(PassResult result, ObservedPod pod) {
     Ledger known = result.observed().resource().status().ledger();
     return known
-        .undertaking()
+        .disruption()
+        .current()
         .filter(one -> isAnotherThan(pod, one))
         .flatMap(
-            one ->
-                RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.since())))
+            one -> RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.since())))
         .or(
             () ->
                 Optional.ofNullable(result.observed().resource().status().pods().get(pod.name()))

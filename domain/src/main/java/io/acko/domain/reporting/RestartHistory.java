@@ -5,9 +5,9 @@ import io.acko.domain.document.Differences;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.NullValue;
 import io.acko.domain.ledger.Calm;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
@@ -47,7 +47,7 @@ final class RestartHistory {
     RestartHistory history = new RestartHistory(result);
     List<PodRestart> all = new ArrayList<>();
     // Who sleeps and wakes is not restarted: a whole cluster would push out what is worth knowing.
-    if (history.before.ledger().sleep().isEmpty()) {
+    if (history.before.ledger().hibernation().isEmpty()) {
       for (ObservedPod pod : result.observed().pods()) {
         history.restart(pod).ifPresent(all::add);
       }
@@ -58,7 +58,7 @@ final class RestartHistory {
 
   private Optional<PodRestart> restart(ObservedPod pod) {
     Optional<Uid> earlier =
-        before.ledger().calm().map(Calm::pods).map(pods -> pods.get(pod.name()));
+        before.ledger().disruption().lastStable().map(Calm::pods).map(pods -> pods.get(pod.name()));
     if (earlier.isEmpty() || pod.terminating()) {
       return Optional.empty();
     }
@@ -88,7 +88,8 @@ final class RestartHistory {
   private PodRestart replaced(ObservedPod pod) {
     return before
         .ledger()
-        .undertaking()
+        .disruption()
+        .current()
         .filter(one -> one.pods().containsKey(pod.name()))
         .flatMap(one -> reason(one.type()).map(reason -> told(one.since(), pod, cause(reason))))
         .orElseGet(() -> told(now, pod, "deleted or evicted by somebody else, or its node failed"));

@@ -42,9 +42,34 @@ public final class StatusPolicy {
     boolean completed = phase.phase() == Phase.COMPLETED;
     Optional<MapValue> config = resource.spec().aerospikeConfig();
     ClusterStatus next =
-        ClusterStatus.builder().phase(Optional.of(phase.phase())).phaseReason(phase.reason()).size(health.ready()).health(health.ready() + "/" + health.wanted()).conditions(ConditionPolicy.of(result, health, phase)).pods(PodReport.of(result)).observedGeneration(resource.generation()).selector(resource.names().selectorText()).aerospikeConfig(completed ? config.filter(StatusPolicy::fits) : before.aerospikeConfig()).appliedSpec(completed
-                ? Optional.of(resource.spec().document()).filter(StatusPolicy::fits)
-                : before.appliedSpec()).operatorVersion(operatorVersion).lastReconcileTime(before.lastReconcileTime()).aerospikeClusterSize(health.size()).migration(migration(result, health, before)).failedReconcileCount(result.breaker().state().failures()).lastReconcileError(Text.cut(lastError(result), ERROR_BYTES)).breaker(result.breaker()).pendingRestartPods(health.outdated()).ledger(result.ledger()).templateSnapshot(resource.template().kept(before.templateSnapshot())).seedsEndpoint(Seeds.endpoint(result.observed())).restarts(RestartHistory.after(result)).build();
+        ClusterStatus.builder()
+            .phase(Optional.of(phase.phase()))
+            .phaseReason(phase.reason())
+            .size(health.ready())
+            .health(health.ready() + "/" + health.wanted())
+            .conditions(ConditionPolicy.of(result, health, phase))
+            .pods(PodReport.of(result))
+            .observedGeneration(resource.generation())
+            .selector(resource.names().selectorText())
+            .aerospikeConfig(
+                completed ? config.filter(StatusPolicy::fits) : before.aerospikeConfig())
+            .appliedSpec(
+                completed
+                    ? Optional.of(resource.spec().document()).filter(StatusPolicy::fits)
+                    : before.appliedSpec())
+            .operatorVersion(operatorVersion)
+            .lastReconcileTime(before.lastReconcileTime())
+            .aerospikeClusterSize(health.size())
+            .migration(migration(result, health, before))
+            .failedReconcileCount(result.breaker().state().failures())
+            .lastReconcileError(Text.cut(lastError(result), ERROR_BYTES))
+            .breaker(result.breaker())
+            .pendingRestartPods(health.outdated())
+            .ledger(result.ledger())
+            .templateSnapshot(resource.template().kept(before.templateSnapshot()))
+            .seedsEndpoint(Seeds.endpoint(result.observed()))
+            .restarts(RestartHistory.after(result))
+            .build();
     return next.equals(before)
         ? before
         : next.reconciledAt(Optional.of(result.now().truncatedTo(ChronoUnit.SECONDS)));
@@ -55,7 +80,12 @@ public final class StatusPolicy {
       ClusterStatus before, List<Awaited> awaited, Instant now) {
     return awaited.stream()
         .findFirst()
-        .map(first -> before.toBuilder().phase(Optional.of(Phase.DELETING)).phaseReason(first.message()).build())
+        .map(
+            first ->
+                before.toBuilder()
+                    .phase(Optional.of(Phase.DELETING))
+                    .phaseReason(first.message())
+                    .build())
         .filter(next -> !next.equals(before))
         .map(next -> next.reconciledAt(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
   }

@@ -35,7 +35,11 @@ record Waiting(String reason, String message) {
 
   static Optional<Waiting> of(PassResult result) {
     Optional<Undertaking> begun =
-        result.ledger().undertaking().filter(one -> Undertakings.isBegun(one, result.observed()));
+        result
+            .ledger()
+            .disruption()
+            .current()
+            .filter(one -> Undertakings.isBegun(one, result.observed()));
     return begun.isPresent()
         ? stopped(result, begun.get())
         : awaited(result)
@@ -102,7 +106,7 @@ record Waiting(String reason, String message) {
   /** Since when a disruption is announced or under way. */
   static Stream<Instant> since(Ledger ledger) {
     return Stream.concat(
-        ledger.undertaking().map(Undertaking::since).stream(),
-        ledger.departure().map(Departure::since).stream());
+        ledger.disruption().current().map(Undertaking::since).stream(),
+        ledger.disruption().scaleDown().map(Departure::since).stream());
   }
 }

@@ -24,7 +24,7 @@ public final class Quorum {
         .resource()
         .status()
         .ledger()
-        .sleep()
+        .hibernation()
         .filter(sleep -> !missing(observed, sleep).isEmpty())
         .map(sleep -> sleep.served().size())
         .orElse(0);

@@ -34,7 +34,7 @@ public final class Slumber {
             .resource()
             .status()
             .ledger()
-            .sleep()
+            .hibernation()
             .map(Sleep::served)
             .orElse(Collections.emptySortedMap());
     return Formation.of(observed).pods().stream()

@@ -51,8 +51,7 @@ public record ClusterStatus(
     List<PodRestart> restarts) {
 
   /** Nothing was written yet. */
-  public static final ClusterStatus NONE =
-      builder().build();
+  public static final ClusterStatus NONE = builder().build();
 
   public ClusterStatus {
     conditions = Table.copyOf(conditions);
@@ -85,83 +84,199 @@ public record ClusterStatus(
     return List.copyOf(conditions.values());
   }
 
-/** Returns a builder that starts with an empty status. */
-public static Builder builder() { return new Builder(); }
+  /** Returns a builder that starts with an empty status. */
+  public static Builder builder() {
+    return new Builder();
+  }
 
-/** Returns a builder that starts with this status. */
-public Builder toBuilder() { return builder().phase(phase).phaseReason(phaseReason).size(size).health(health).conditions(conditions).pods(pods).observedGeneration(observedGeneration).selector(selector).aerospikeConfig(aerospikeConfig).appliedSpec(appliedSpec).operatorVersion(operatorVersion).lastReconcileTime(lastReconcileTime).aerospikeClusterSize(aerospikeClusterSize).migration(migration).failedReconcileCount(failedReconcileCount).lastReconcileError(lastReconcileError).breaker(breaker).pendingRestartPods(pendingRestartPods).ledger(ledger).templateSnapshot(templateSnapshot).seedsEndpoint(seedsEndpoint).restarts(restarts); }
+  /** Returns a builder that starts with this status. */
+  public Builder toBuilder() {
+    return builder()
+        .phase(phase)
+        .phaseReason(phaseReason)
+        .size(size)
+        .health(health)
+        .conditions(conditions)
+        .pods(pods)
+        .observedGeneration(observedGeneration)
+        .selector(selector)
+        .aerospikeConfig(aerospikeConfig)
+        .appliedSpec(appliedSpec)
+        .operatorVersion(operatorVersion)
+        .lastReconcileTime(lastReconcileTime)
+        .aerospikeClusterSize(aerospikeClusterSize)
+        .migration(migration)
+        .failedReconcileCount(failedReconcileCount)
+        .lastReconcileError(lastReconcileError)
+        .breaker(breaker)
+        .pendingRestartPods(pendingRestartPods)
+        .ledger(ledger)
+        .templateSnapshot(templateSnapshot)
+        .seedsEndpoint(seedsEndpoint)
+        .restarts(restarts);
+  }
 
-/** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
-public static final class Builder {
-private Optional<Phase> phase = Optional.empty();
-private String phaseReason = "";
-private int size;
-private String health = "";
-private SortedMap<ConditionType, Condition> conditions = Collections.emptySortedMap();
-private SortedMap<String, PodStatus> pods = Collections.emptySortedMap();
-private long observedGeneration;
-private String selector = "";
-private Optional<MapValue> aerospikeConfig = Optional.empty();
-private Optional<MapValue> appliedSpec = Optional.empty();
-private String operatorVersion = "";
-private Optional<Instant> lastReconcileTime = Optional.empty();
-private Optional<Integer> aerospikeClusterSize = Optional.empty();
-private Optional<MigrationStatus> migration = Optional.empty();
-private int failedReconcileCount;
-private String lastReconcileError = "";
-private Breaker breaker = Breaker.NEW;
-private List<String> pendingRestartPods = List.of();
-private Ledger ledger = Ledger.EMPTY;
-private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
-private Optional<String> seedsEndpoint = Optional.empty();
-private List<PodRestart> restarts = List.of();
+  /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
+  public static final class Builder {
+    private Optional<Phase> phase = Optional.empty();
+    private String phaseReason = "";
+    private int size;
+    private String health = "";
+    private SortedMap<ConditionType, Condition> conditions = Collections.emptySortedMap();
+    private SortedMap<String, PodStatus> pods = Collections.emptySortedMap();
+    private long observedGeneration;
+    private String selector = "";
+    private Optional<MapValue> aerospikeConfig = Optional.empty();
+    private Optional<MapValue> appliedSpec = Optional.empty();
+    private String operatorVersion = "";
+    private Optional<Instant> lastReconcileTime = Optional.empty();
+    private Optional<Integer> aerospikeClusterSize = Optional.empty();
+    private Optional<MigrationStatus> migration = Optional.empty();
+    private int failedReconcileCount;
+    private String lastReconcileError = "";
+    private Breaker breaker = Breaker.NEW;
+    private List<String> pendingRestartPods = List.of();
+    private Ledger ledger = Ledger.EMPTY;
+    private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
+    private Optional<String> seedsEndpoint = Optional.empty();
+    private List<PodRestart> restarts = List.of();
 
-private Builder() {}
+    private Builder() {}
 
-public Builder phase(Optional<Phase> value) { phase = value; return this; }
+    public Builder phase(Optional<Phase> value) {
+      phase = value;
+      return this;
+    }
 
-public Builder phaseReason(String value) { phaseReason = value; return this; }
+    public Builder phaseReason(String value) {
+      phaseReason = value;
+      return this;
+    }
 
-public Builder size(int value) { size = value; return this; }
+    public Builder size(int value) {
+      size = value;
+      return this;
+    }
 
-public Builder health(String value) { health = value; return this; }
+    public Builder health(String value) {
+      health = value;
+      return this;
+    }
 
-public Builder conditions(SortedMap<ConditionType, Condition> value) { conditions = value; return this; }
+    public Builder conditions(SortedMap<ConditionType, Condition> value) {
+      conditions = value;
+      return this;
+    }
 
-public Builder pods(SortedMap<String, PodStatus> value) { pods = value; return this; }
+    public Builder pods(SortedMap<String, PodStatus> value) {
+      pods = value;
+      return this;
+    }
 
-public Builder observedGeneration(long value) { observedGeneration = value; return this; }
+    public Builder observedGeneration(long value) {
+      observedGeneration = value;
+      return this;
+    }
 
-public Builder selector(String value) { selector = value; return this; }
+    public Builder selector(String value) {
+      selector = value;
+      return this;
+    }
 
-public Builder aerospikeConfig(Optional<MapValue> value) { aerospikeConfig = value; return this; }
+    public Builder aerospikeConfig(Optional<MapValue> value) {
+      aerospikeConfig = value;
+      return this;
+    }
 
-public Builder appliedSpec(Optional<MapValue> value) { appliedSpec = value; return this; }
+    public Builder appliedSpec(Optional<MapValue> value) {
+      appliedSpec = value;
+      return this;
+    }
 
-public Builder operatorVersion(String value) { operatorVersion = value; return this; }
+    public Builder operatorVersion(String value) {
+      operatorVersion = value;
+      return this;
+    }
 
-public Builder lastReconcileTime(Optional<Instant> value) { lastReconcileTime = value; return this; }
+    public Builder lastReconcileTime(Optional<Instant> value) {
+      lastReconcileTime = value;
+      return this;
+    }
 
-public Builder aerospikeClusterSize(Optional<Integer> value) { aerospikeClusterSize = value; return this; }
+    public Builder aerospikeClusterSize(Optional<Integer> value) {
+      aerospikeClusterSize = value;
+      return this;
+    }
 
-public Builder migration(Optional<MigrationStatus> value) { migration = value; return this; }
+    public Builder migration(Optional<MigrationStatus> value) {
+      migration = value;
+      return this;
+    }
 
-public Builder failedReconcileCount(int value) { failedReconcileCount = value; return this; }
+    public Builder failedReconcileCount(int value) {
+      failedReconcileCount = value;
+      return this;
+    }
 
-public Builder lastReconcileError(String value) { lastReconcileError = value; return this; }
+    public Builder lastReconcileError(String value) {
+      lastReconcileError = value;
+      return this;
+    }
 
-public Builder breaker(Breaker value) { breaker = value; return this; }
+    public Builder breaker(Breaker value) {
+      breaker = value;
+      return this;
+    }
 
-public Builder pendingRestartPods(List<String> value) { pendingRestartPods = value; return this; }
+    public Builder pendingRestartPods(List<String> value) {
+      pendingRestartPods = value;
+      return this;
+    }
 
-public Builder ledger(Ledger value) { ledger = value; return this; }
+    public Builder ledger(Ledger value) {
+      ledger = value;
+      return this;
+    }
 
-public Builder templateSnapshot(Optional<TemplateSnapshot> value) { templateSnapshot = value; return this; }
+    public Builder templateSnapshot(Optional<TemplateSnapshot> value) {
+      templateSnapshot = value;
+      return this;
+    }
 
-public Builder seedsEndpoint(Optional<String> value) { seedsEndpoint = value; return this; }
+    public Builder seedsEndpoint(Optional<String> value) {
+      seedsEndpoint = value;
+      return this;
+    }
 
-public Builder restarts(List<PodRestart> value) { restarts = value; return this; }
+    public Builder restarts(List<PodRestart> value) {
+      restarts = value;
+      return this;
+    }
 
-public ClusterStatus build() { return new ClusterStatus(phase, phaseReason, size, health, conditions, pods, observedGeneration, selector, aerospikeConfig, appliedSpec, operatorVersion, lastReconcileTime, aerospikeClusterSize, migration, failedReconcileCount, lastReconcileError, breaker, pendingRestartPods, ledger, templateSnapshot, seedsEndpoint, restarts); }
-}
+    public ClusterStatus build() {
+      return new ClusterStatus(
+          phase,
+          phaseReason,
+          size,
+          health,
+          conditions,
+          pods,
+          observedGeneration,
+          selector,
+          aerospikeConfig,
+          appliedSpec,
+          operatorVersion,
+          lastReconcileTime,
+          aerospikeClusterSize,
+          migration,
+          failedReconcileCount,
+          lastReconcileError,
+          breaker,
+          pendingRestartPods,
+          ledger,
+          templateSnapshot,
+          seedsEndpoint,
+          restarts);
+    }
+  }
 }

@@ -66,7 +66,8 @@ class KnownFaultsOfViewsTest {
                         Optional.of(new Uid("uid-before")),
                         object.terminating(),
                         object.body())));
-    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
   }
 
   /** Deleted in an old view, and made anew under its name since. */

@@ -29,7 +29,8 @@ class BookkeepingTest {
 
   @Test
   void theFirstRestOfAClusterIsRememberedWithItsPods() {
-    Calm calm = follow(SmallWorld.fresh(SmallWorld.spec(3))).calm().orElseThrow();
+    Calm calm =
+        follow(SmallWorld.fresh(SmallWorld.spec(3))).disruption().lastStable().orElseThrow();
     assertThat(calm.clusterKey()).isEqualTo(SmallWorld.KEY);
     assertThat(calm.pods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
   }
@@ -49,16 +50,21 @@ class BookkeepingTest {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").server(state);
     world.ledger(follow(world));
-    assertThat(world.ledger().lost()).containsOnlyKeys("demo-0-1");
+    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
 
     world.born("demo-0-1", 0, SmallWorld.KEY);
-    assertThat(follow(world).lost()).as("an old answer").containsOnlyKeys("demo-0-1");
+    assertThat(follow(world).disruption().lostNodes())
+        .as("an old answer")
+        .containsOnlyKeys("demo-0-1");
     world.joined("5EEE");
     world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "7");
-    assertThat(follow(world).lost()).as("still migrating").containsOnlyKeys("demo-0-1");
+    assertThat(follow(world).disruption().lostNodes())
+        .as("still migrating")
+        .containsOnlyKeys("demo-0-1");
     world.joined("5EEE");
-    assertThat(follow(world).lost()).isEmpty();
-    assertThat(follow(world).calm().orElseThrow().clusterKey()).isEqualTo("5EEE");
+    assertThat(follow(world).disruption().lostNodes()).isEmpty();
+    assertThat(follow(world).disruption().lastStable().orElseThrow().clusterKey())
+        .isEqualTo("5EEE");
   }
 
   @Test
@@ -69,7 +75,7 @@ class BookkeepingTest {
     world.born("demo-0-1", 0, "A2");
     world.without("demo-0-2").joined("A2");
     world.ledger(follow(world));
-    assertThat(world.ledger().lost()).containsOnlyKeys("demo-0-1", "demo-0-2");
+    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
   }
 
   @Test
@@ -77,9 +83,11 @@ class BookkeepingTest {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").server(ServerContainer.RUNNING);
     world.ledger(follow(world));
-    assertThat(world.ledger().lost()).containsOnlyKeys("demo-0-1");
+    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
     world.pod("demo-0-1").server(ServerContainer.READY);
-    assertThat(follow(world).lost()).as("the same process, under the same key").isEmpty();
+    assertThat(follow(world).disruption().lostNodes())
+        .as("the same process, under the same key")
+        .isEmpty();
   }
 
   @Test
@@ -87,24 +95,24 @@ class BookkeepingTest {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").answers().set("statistics/uptime", "5");
     world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "9");
-    assertThat(follow(world).lost()).containsOnlyKeys("demo-0-1");
+    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void aPodThatWasMadeAnewWhileNobodyLookedIsLost() {
     SmallWorld world = SmallWorld.calm(3);
     world.born("demo-0-1", 0, SmallWorld.KEY);
-    assertThat(follow(world).lost()).containsOnlyKeys("demo-0-1");
+    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void aSilentNodeIsLostWhenTheOthersTellOfAnotherCluster() {
     SmallWorld world = SmallWorld.calm(3);
     world.pod("demo-0-1").silent();
-    assertThat(follow(world).lost()).as("only the line may be down").isEmpty();
+    assertThat(follow(world).disruption().lostNodes()).as("only the line may be down").isEmpty();
     world.joined("5EEE");
     world.pod("demo-0-1").silent();
-    assertThat(follow(world).lost()).containsOnlyKeys("demo-0-1");
+    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
@@ -121,17 +129,19 @@ class BookkeepingTest {
   @Test
   void restThatWasSeenByAClockThatIsSetBackSinceBeginsAnew() {
     SmallWorld world = SmallWorld.calm(3).later(Duration.ofDays(-1));
-    assertThat(follow(world).calm().orElseThrow().since()).isEqualTo(world.now());
+    assertThat(follow(world).disruption().lastStable().orElseThrow().since())
+        .isEqualTo(world.now());
   }
 
   @Test
   void anAnnouncementThatNobodyRenewsIsForgotten() {
     SmallWorld world = SmallWorld.calm(3);
     world.wanting(SmallWorld.changed(world.spec())).pass();
-    assertThat(world.ledger().undertaking()).isPresent();
-    assertThat(Bookkeeping.withoutIdleWord(world.ledger(), world.view()).undertaking())
+    assertThat(world.ledger().disruption().current()).isPresent();
+    assertThat(Bookkeeping.withoutIdleWord(world.ledger(), world.view()).disruption().current())
         .isEqualTo(Optional.empty());
     world.pod("demo-0-2").terminating();
-    assertThat(Bookkeeping.withoutIdleWord(world.ledger(), world.view()).undertaking()).isPresent();
+    assertThat(Bookkeeping.withoutIdleWord(world.ledger(), world.view()).disruption().current())
+        .isPresent();
   }
 }

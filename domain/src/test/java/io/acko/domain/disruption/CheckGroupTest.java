@@ -62,6 +62,8 @@ class CheckGroupTest {
               .collect(Collectors.joining(" ", check + " ", "")));
     }
 
-    assertThat(actual).containsExactlyElementsOf(MATRIX.lines().skip(1).map(row -> row.replaceAll(" +", " ")).toList());
+    assertThat(actual)
+        .containsExactlyElementsOf(
+            MATRIX.lines().skip(1).map(row -> row.replaceAll(" +", " ")).toList());
   }
 }

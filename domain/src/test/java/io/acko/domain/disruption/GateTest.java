@@ -10,9 +10,9 @@ import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ServerContainer;
@@ -82,7 +82,8 @@ class GateTest {
   void anOldAnswerAfterADepartureProvesNothing() {
     SmallWorld world = SmallWorld.calm(3);
     Loss left = new Loss(new Uid("uid-demo-0-1"), SmallWorld.KEY, Clusters.NOON);
-    world.ledger(world.ledger().losing(Map.of("demo-0-1", left)));
+    world.ledger(
+        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
     world.born("demo-0-1", 0, SmallWorld.KEY);
     assertThat(against(world, LAST_RESTARTS)).contains(GateRule.KEY_CHANGED);
     assertThat(text(world, LAST_RESTARTS)).contains("still answer as before demo-0-1 left");
@@ -102,7 +103,7 @@ class GateTest {
             false,
             SmallWorld.KEY,
             Clusters.NOON);
-    world.ledger(world.ledger().undertaking(repair));
+    world.ledger(world.ledger().withDisruption(state -> state.withCurrent(repair)));
     assertThat(against(world, LAST_RESTARTS)).doesNotContain(GateRule.KEY_CHANGED);
 
     world.pod("demo-0-1").down("starting");
@@ -236,9 +237,11 @@ class GateTest {
     world.pod("demo-0-2").server(ServerContainer.RUNNING);
     world.joined("5EEE").wanting(SmallWorld.changed(world.spec()));
     Loss left = new Loss(new Uid("old"), SmallWorld.KEY, Clusters.NOON);
-    world.ledger(world.ledger().losing(Map.of("demo-0-2", left)));
+    world.ledger(
+        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
     assertThat(examine(world, repair("demo-0-2"))).isInstanceOf(GateState.Open.class);
-    world.ledger(world.ledger().losing(Map.of("demo-0-1", left)));
+    world.ledger(
+        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
     assertThat(against(world, repair("demo-0-2"))).containsExactly(GateRule.LOSSES_BEARABLE);
   }
 

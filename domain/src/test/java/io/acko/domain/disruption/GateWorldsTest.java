@@ -1,10 +1,10 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.ledger.DisruptionType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.SmallWorld;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.observation.ServerContainer;
 import java.util.ArrayList;
@@ -26,7 +26,8 @@ class GateWorldsTest {
   private static final String LAST = "demo-0-";
 
   /** A world in which the gate is open, what is wanted there, and everything that shuts it. */
-  private record Case(String name, SmallWorld world, DisruptionRequest request, List<Worsening> worsenings) {
+  private record Case(
+      String name, SmallWorld world, DisruptionRequest request, List<Worsening> worsenings) {
     GateState examine(List<Worsening> changes) {
       SmallWorld made = world.copy();
       changes.forEach(change -> change.change().accept(made));

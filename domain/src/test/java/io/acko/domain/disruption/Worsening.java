@@ -5,8 +5,8 @@ import io.acko.domain.SmallWorld;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Loss;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Loss;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ServerContainer;
@@ -114,7 +114,12 @@ record Worsening(String name, Consumer<SmallWorld> change) {
                 at ->
                     at.ledger(
                         at.ledger()
-                            .losing(Map.of(pod, new Loss(new Uid("old"), "0LD", Clusters.NOON))))));
+                            .withDisruption(
+                                state ->
+                                    state.withLostNodes(
+                                        Map.of(
+                                            pod,
+                                            new Loss(new Uid("old"), "0LD", Clusters.NOON)))))));
       }
     }
     all.add(
@@ -188,7 +193,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
             true,
             "0LD",
             Clusters.NOON);
-    world.ledger(world.ledger().undertaking(other));
+    world.ledger(world.ledger().withDisruption(state -> state.withCurrent(other)));
   }
 
   static ClusterSpec with(ClusterSpec spec, String field, boolean value) {

@@ -80,7 +80,7 @@ class ReconciliationTest {
     assertThat(phase(Clusters.withPods(there, 3, 3))).isEqualTo(Phase.COMPLETED);
     ObservedCluster silent = Clusters.withPods(there, 3, 3).withNodes(new java.util.TreeMap<>());
     assertThat(phase(silent)).isEqualTo(Phase.IN_PROGRESS);
-    var split = new java.util.TreeMap<>(Clusters.withPods(there, 3, 3).nodes());
+    var split = new java.util.TreeMap<>(Clusters.withPods(there, 3, 3).aerospike().nodes());
     split.put(
         "demo-0-1",
         new io.acko.domain.observation.Reading.Known<>(Clusters.node("A1", 3, "5EEE", 0)));
@@ -111,7 +111,8 @@ class ReconciliationTest {
         set.ref(),
         new ObservedObject(
             set.ref(), set.uid(), set.version(), set.owner(), set.terminating(), body));
-    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
   }
 
   @Test
@@ -384,7 +385,8 @@ class ReconciliationTest {
             Clusters.spec(3),
             ClusterStatus.NONE);
     ObservedCluster recreated =
-        ObservedCluster.of(other, there.objects(), there.pods(), there.kubernetes().seenUpTo()).withNodes(there.nodes());
+        ObservedCluster.of(other, there.objects(), there.pods(), there.kubernetes().seenUpTo())
+            .withNodes(there.aerospike().nodes());
     for (Step step : reconciliation.decide(recreated, NOON).plan().steps()) {
       assertThat(((Step.Apply) step).expected()).describedAs("pins no foreign object").isEmpty();
     }
@@ -426,6 +428,7 @@ class ReconciliationTest {
   }
 
   private static ObservedCluster replace(ObservedCluster view, ClusterResource resource) {
-    return ObservedCluster.of(resource, view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+    return ObservedCluster.of(resource, view.objects(), view.pods(), view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
   }
 }

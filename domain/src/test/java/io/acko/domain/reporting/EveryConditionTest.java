@@ -277,7 +277,8 @@ class EveryConditionTest {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
     objects.replaceAll((_, object) -> revised(object, revision));
     ObservedCluster revised =
-        ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+        ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
+            .withNodes(view.aerospike().nodes());
     return condition(compose(revised, world), ConditionType.REVISION_PENDING);
   }
 
@@ -375,7 +376,8 @@ class EveryConditionTest {
   private static SmallWorld lost(SmallWorld world, String pod) {
     world.pod(pod).server(ServerContainer.RUNNING);
     Loss loss = new Loss(new Uid("uid-" + pod), SmallWorld.KEY, Clusters.NOON);
-    return world.ledger(world.ledger().losing(Map.of(pod, loss)));
+    return world.ledger(
+        world.ledger().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
   }
 
   private static SmallWorld warned(SmallWorld world) {
@@ -403,7 +405,7 @@ class EveryConditionTest {
             before,
             new TreeMap<>(),
             Clusters.NOON);
-    return world.ledger(world.ledger().trying(Optional.of(trial)));
+    return world.ledger(world.ledger().withDynamicConfig(Optional.of(trial)));
   }
 
   private static ClusterStatus compose(ObservedCluster view, SmallWorld world) {

@@ -47,6 +47,6 @@ class OperationNoticesTest {
             new TreeSet<>(),
             new TreeSet<>(),
             "");
-    return Statuses.remembering(ClusterStatus.NONE, Ledger.EMPTY.operating(Optional.of(run)));
+    return Statuses.remembering(ClusterStatus.NONE, Ledger.EMPTY.withOperation(Optional.of(run)));
   }
 }

@@ -34,7 +34,8 @@ class SeedsTest {
                     + ingress
                     + "]}}}")));
     return Seeds.endpoint(
-        ObservedCluster.of(seen.resource(), objects, seen.pods(), seen.kubernetes().seenUpTo()).withNodes(seen.nodes()));
+        ObservedCluster.of(seen.resource(), objects, seen.pods(), seen.kubernetes().seenUpTo())
+            .withNodes(seen.aerospike().nodes()));
   }
 
   @Test

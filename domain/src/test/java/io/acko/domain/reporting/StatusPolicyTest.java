@@ -70,7 +70,9 @@ class StatusPolicyTest {
     pods.add(TestPod.from(last).terminating(true).build());
     ClusterStatus status =
         compose(
-            ObservedCluster.of(settled.resource(), settled.objects(), pods, settled.kubernetes().seenUpTo()).withNodes(settled.nodes()));
+            ObservedCluster.of(
+                    settled.resource(), settled.objects(), pods, settled.kubernetes().seenUpTo())
+                .withNodes(settled.aerospike().nodes()));
     assertThat(status.size()).isEqualTo(2);
     assertThat(status.phase()).contains(Phase.IN_PROGRESS);
   }
@@ -129,7 +131,7 @@ class StatusPolicyTest {
     Map<String, String> answers = Nodes.answers("A1", 3, "5EED", 0);
     answers.computeIfPresent("statistics", (_, text) -> text.replace(told, instead));
     ObservedCluster settled = settled();
-    TreeMap<String, Reading<ObservedNode>> nodes = new TreeMap<>(settled.nodes());
+    TreeMap<String, Reading<ObservedNode>> nodes = new TreeMap<>(settled.aerospike().nodes());
     nodes.put("demo-0-1", new Reading.Known<>(new NodeInquiry(3).of(answers::get)));
     return settled.withNodes(nodes);
   }

@@ -1,8 +1,8 @@
 package io.acko.domain.concern.blocklist;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.Rack;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
@@ -62,7 +62,8 @@ public final class BlockListPolicy implements Concern {
     boolean down = pod.server().isKnownToBeDown();
     String why =
         RestartReason.NODE_BLOCKED.text() + ": leaves node " + pod.nodeName().orElseThrow();
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         down
             ? DisruptionRequest.repair(pod.name(), RestartReason.NODE_BLOCKED)
             : DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),

@@ -100,8 +100,8 @@ public final class ClaimPolicy implements Concern {
 
   /** Nobody may need it any more: nobody is on his way out or back, and all are at rest. */
   private static boolean isOver(Situation situation) {
-    return situation.ledger().departure().isEmpty()
-        && situation.ledger().putBack().isEmpty()
+    return situation.ledger().disruption().scaleDown().isEmpty()
+        && situation.ledger().disruption().scaleDownRollback().isEmpty()
         && Gate.rest(situation.observed(), situation.ledger(), situation.now())
             instanceof GateState.Open;
   }

@@ -39,7 +39,8 @@ final class Released {
   private static SortedMap<String, Uid> restarted(Situation situation) {
     return situation
         .ledger()
-        .undertaking()
+        .disruption()
+        .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)
         .map(Undertaking::pods)
         .orElse(Collections.emptySortedMap());

@@ -107,7 +107,7 @@ public final class CustodyPolicy implements Concern {
         Stream.of(before, situation.spec())
             .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack).hash()))
             .toList();
-    return situation.ledger().sleep().isEmpty()
+    return situation.ledger().hibernation().isEmpty()
         && situation.observed().pods().stream()
             .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
   }

@@ -27,7 +27,13 @@ public final class DeparturePolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
     return putBack(situation)
-        .or(() -> situation.ledger().departure().flatMap(left -> follow(situation, left)))
+        .or(
+            () ->
+                situation
+                    .ledger()
+                    .disruption()
+                    .scaleDown()
+                    .flatMap(left -> follow(situation, left)))
         .orElseGet(Verdict.Satisfied::new);
   }
 
@@ -36,7 +42,8 @@ public final class DeparturePolicy implements Concern {
     Formation formation = Formation.of(situation.observed());
     return situation
         .ledger()
-        .putBack()
+        .disruption()
+        .scaleDownRollback()
         .flatMap(
             undone ->
                 formation
@@ -86,7 +93,11 @@ public final class DeparturePolicy implements Concern {
             "RecordsMissing",
             String.join(", ", left.pods().keySet()) + " comes back: " + missing,
             Optional.empty()),
-        Optional.of(situation.ledger().departed().puttingBack(Optional.of(undone))));
+        Optional.of(
+            situation
+                .ledger()
+                .withDisruption(
+                    state -> state.withoutScaleDown().withScaleDownRollback(Optional.of(undone)))));
   }
 
   private static Verdict forget(Situation situation, Departure left) {
@@ -98,7 +109,9 @@ public final class DeparturePolicy implements Concern {
             situation.observed().servers(),
             List.of(new NodeOrder.ForgetSeeds(seeds), new NodeOrder.ForgetDeparted()));
     return new Verdict.Act(
-        List.of(forget), Optional.empty(), Optional.of(situation.ledger().departed()));
+        List.of(forget),
+        Optional.empty(),
+        Optional.of(situation.ledger().withDisruption(state -> state.withoutScaleDown())));
   }
 
   private static Stream<Endpoint> seeds(Situation situation, Departure left, String pod) {

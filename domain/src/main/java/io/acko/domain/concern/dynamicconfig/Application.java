@@ -104,7 +104,7 @@ record Application(Situation situation, LivePlan plan) {
             "settings of running servers are changed: "
                 + String.join(", ", plan.targets().keySet()),
             Optional.of(Telling.SOON)),
-        Optional.of(situation.ledger().trying(Optional.of(trial))));
+        Optional.of(situation.ledger().withDynamicConfig(Optional.of(trial))));
   }
 
   private Verdict tell(LiveTrial trial, SortedMap<String, Target> differing) {
@@ -133,7 +133,9 @@ record Application(Situation situation, LivePlan plan) {
     }
     steps.addAll(marks());
     return new Verdict.Act(
-        steps, Optional.empty(), Optional.of(situation.ledger().trying(Optional.empty())));
+        steps,
+        Optional.empty(),
+        Optional.of(situation.ledger().withDynamicConfig(Optional.empty())));
   }
 
   private List<Step> marks() {

@@ -13,7 +13,7 @@ public final class DynamicConfigPolicy implements Concern {
   @Override
   public Verdict examine(Situation situation) {
     Optional<LivePlan> plan = situation.live();
-    Optional<LiveTrial> trial = situation.ledger().live();
+    Optional<LiveTrial> trial = situation.ledger().dynamicConfig();
     if (trial.isPresent() && isAnother(plan, trial.get())) {
       return new Restoration(situation, trial.get()).thenForget();
     }

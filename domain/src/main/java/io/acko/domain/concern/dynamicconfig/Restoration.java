@@ -18,13 +18,14 @@ record Restoration(Situation situation, LiveTrial trial) {
   /** For a wish that has changed meanwhile: nothing is left of the trial then. */
   Verdict thenForget() {
     return trial.stage() == LiveTrial.Stage.RESTORED
-        ? remembering(situation.ledger().trying(Optional.empty()))
-        : towards(situation.ledger().trying(Optional.empty()));
+        ? remembering(situation.ledger().withDynamicConfig(Optional.empty()))
+        : towards(situation.ledger().withDynamicConfig(Optional.empty()));
   }
 
   /** For a wish that servers refuse: it is remembered as refused. */
   Verdict thenRest() {
-    return towards(situation.ledger().trying(Optional.of(trial.in(LiveTrial.Stage.RESTORED))));
+    return towards(
+        situation.ledger().withDynamicConfig(Optional.of(trial.in(LiveTrial.Stage.RESTORED))));
   }
 
   /**

@@ -50,6 +50,7 @@ final class Telling {
   private static boolean differs(Situation situation, String pod, LiveSetting setting) {
     return situation
         .observed()
+        .aerospike()
         .settings()
         .of(pod, setting.beginning())
         .known()
@@ -85,6 +86,7 @@ final class Telling {
             setting ->
                 situation
                     .observed()
+                    .aerospike()
                     .settings()
                     .of(target.getKey(), setting.beginning())
                     .unknown()
@@ -113,7 +115,7 @@ final class Telling {
 
   /** The steps, and the trial with them whatever comes of them: only reading back will tell. */
   static Verdict acting(Situation situation, List<Step> steps, LiveTrial trial) {
-    Optional<Ledger> tried = Optional.of(situation.ledger().trying(Optional.of(trial)));
+    Optional<Ledger> tried = Optional.of(situation.ledger().withDynamicConfig(Optional.of(trial)));
     return steps.isEmpty()
         ? new Verdict.Hold(new Awaited(REASON, "servers are not reached", Optional.of(LATER)))
         : new Verdict.Act(steps, tried, tried);

@@ -55,7 +55,7 @@ public final class EvictionPolicy implements Concern {
 
   /** An announcement that is waiting for its second look outlives this write. */
   private static Verdict kept(Situation situation, List<Step> steps) {
-    return steps.isEmpty() || situation.ledger().undertaking().isEmpty()
+    return steps.isEmpty() || situation.ledger().disruption().current().isEmpty()
         ? Verdict.of(steps)
         : new Verdict.Act(steps, Optional.of(situation.ledger()), Optional.empty());
   }

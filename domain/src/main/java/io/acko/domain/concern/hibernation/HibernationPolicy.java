@@ -1,8 +1,8 @@
 package io.acko.domain.concern.hibernation;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.Uid;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
@@ -35,7 +35,7 @@ public final class HibernationPolicy implements Concern {
     boolean wished = situation.resource().lifecycle().isHibernated();
     return situation
         .ledger()
-        .sleep()
+        .hibernation()
         .filter(sleep -> !wished || hasSlept(situation, sleep))
         .map(sleep -> new Waking(situation, sleep).examine())
         .orElseGet(() -> wished ? begin(situation) : new Verdict.Satisfied());
@@ -60,14 +60,19 @@ public final class HibernationPolicy implements Concern {
   private static Verdict begin(Situation situation) {
     Sleep sleep = asItIs(situation);
     boolean written =
-        situation.ledger().sleep().filter(one -> one.served().equals(sleep.served())).isPresent();
-    DisruptionRequest request = DisruptionRequest.hibernate(Formation.of(situation.observed()).pods());
+        situation
+            .ledger()
+            .hibernation()
+            .filter(one -> one.served().equals(sleep.served()))
+            .isPresent();
+    DisruptionRequest request =
+        DisruptionRequest.hibernate(Formation.of(situation.observed()).pods());
     return switch (DisruptionPlanner.plan(situation, request, "hibernation", together(situation))) {
       case Verdict.Act act when written -> act;
       case Verdict.Act _ ->
           new Verdict.Hold(
               falling("all pods are about to stop", Optional.of(SOON)),
-              Optional.of(situation.ledger().sleeping(Optional.of(sleep))));
+              Optional.of(situation.ledger().withHibernation(Optional.of(sleep))));
       case Verdict.Hold hold -> hold;
       case Verdict.Satisfied satisfied -> satisfied;
       case Verdict.Reject reject -> reject;

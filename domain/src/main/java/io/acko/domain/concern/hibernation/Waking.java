@@ -121,7 +121,7 @@ record Waking(Situation situation, Sleep sleep) {
           .map(Waking::mark)
           .forEach(steps::add);
     }
-    Ledger awake = situation.ledger().sleeping(Optional.empty());
+    Ledger awake = situation.ledger().withHibernation(Optional.empty());
     return new Verdict.Act(steps, Optional.of(situation.ledger()), Optional.of(awake));
   }
 

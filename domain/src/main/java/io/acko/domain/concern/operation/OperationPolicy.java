@@ -1,9 +1,9 @@
 package io.acko.domain.concern.operation;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
@@ -54,15 +54,19 @@ public final class OperationPolicy implements Concern {
   }
 
   private static Verdict restart(Situation situation, OperationRun run, ObservedPod pod) {
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.restart(List.of(pod.name()), RestartReason.of(run.kind())),
         "the restart of " + pod.name() + of(run),
-        List.of(DisruptionPlanner.restartStep(situation, pod, RestartReason.of(run.kind()).text() + of(run))));
+        List.of(
+            DisruptionPlanner.restartStep(
+                situation, pod, RestartReason.of(run.kind()).text() + of(run))));
   }
 
   /** A budget guards what serves; where most is down it would keep it so. */
   private static Verdict repair(Situation situation, OperationRun run, ObservedPod pod) {
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.repair(pod.name(), RestartReason.of(run.kind())),
         "the repair of " + pod.name() + of(run),
         List.of(

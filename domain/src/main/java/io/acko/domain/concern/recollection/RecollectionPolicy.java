@@ -30,11 +30,12 @@ public final class RecollectionPolicy implements Concern {
   public Verdict examine(Situation situation) {
     List<RackSet> asleep =
         Formation.of(situation.observed()).sets().stream().filter(set -> set.asleep() > 0).toList();
-    return asleep.isEmpty() || situation.ledger().sleep().isPresent()
+    return asleep.isEmpty() || situation.ledger().hibernation().isPresent()
         ? new Verdict.Satisfied()
         : new Verdict.Hold(
             new Awaited("Waking", "the status is to say again who sleeps", Optional.of(SOON)),
-            Optional.of(situation.ledger().sleeping(Optional.of(recalled(situation, asleep)))));
+            Optional.of(
+                situation.ledger().withHibernation(Optional.of(recalled(situation, asleep)))));
   }
 
   private static Sleep recalled(Situation situation, List<RackSet> asleep) {

@@ -1,19 +1,19 @@
 package io.acko.domain.concern.replication;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.Bookkeeping;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.Frozen;
 import io.acko.domain.disruption.Gate;
 import io.acko.domain.disruption.GateState;
-import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.ShutOut;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.RestartReason;
@@ -106,25 +106,30 @@ public final class ReplicationPolicy implements Concern {
       return Optional.empty();
     }
     ObservedPod first = situation.observed().pods().getFirst();
-    DisruptionRequest request = DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
+    DisruptionRequest request =
+        DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
     return switch (Gate.examine(
         situation.observed(), situation.ledger(), request, situation.now())) {
       // What it would take may come by itself, and others must not wait for it here.
       case GateState.Shut _ -> Optional.empty();
       case GateState.Open _ ->
           Optional.of(
-              DisruptionPlanner.plan(situation, 
+              DisruptionPlanner.plan(
+                  situation,
                   request,
                   "the restart of "
                       + first.name()
                       + ", without which nothing would migrate any more since replication factors"
                       + " were unequal,",
-                  List.of(DisruptionPlanner.restartStep(situation, first, "frees a cluster in which nothing migrates"))));
+                  List.of(
+                      DisruptionPlanner.restartStep(
+                          situation, first, "frees a cluster in which nothing migrates"))));
     };
   }
 
   private static Verdict makeAnew(Situation situation, ObservedPod pod) {
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.repair(pod.name(), RestartReason.CONFIG_CHANGED),
         "the repair of " + pod.name(),
         List.of(

@@ -1,10 +1,10 @@
 package io.acko.domain.concern.restart;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.claim.StrandedClaims;
 import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.cluster.ObjectRef;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Precondition;
@@ -33,16 +33,19 @@ public final class RestartPolicy implements Concern {
 
   /** While a cluster wakes only who is down is mended: the others wait for it. */
   private static boolean isToBeMended(Situation situation, ObservedPod pod) {
-    return situation.ledger().sleep().isEmpty() || pod.server().isKnownToBeDown();
+    return situation.ledger().hibernation().isEmpty() || pod.server().isKnownToBeDown();
   }
 
   private static Verdict restart(Situation situation, Rollout rollout, List<ObservedPod> pods) {
     List<String> names = pods.stream().map(ObservedPod::name).toList();
     RestartReason reason = rollout.reason(pods.getFirst());
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.restart(names, reason),
         "the restart of " + String.join(", ", names),
-        pods.stream().map(pod -> DisruptionPlanner.restartStep(situation, pod, reason.text())).toList());
+        pods.stream()
+            .map(pod -> DisruptionPlanner.restartStep(situation, pod, reason.text()))
+            .toList());
   }
 
   private static Verdict repair(Situation situation, Rollout rollout, ObservedPod pod) {
@@ -53,12 +56,16 @@ public final class RestartPolicy implements Concern {
         !pod.server().isKnownToBeDown()
             && situation.hasEverComeTogether()
             && rollout.hasOthersThan(pod);
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.repair(pod.name(), reason),
         "the repair of " + pod.name(),
         Stream.concat(
                 StrandedClaims.release(situation.observed(), pod).stream(),
-                Stream.of(guarded ? DisruptionPlanner.restartStep(situation, pod, reason.text()) : remove(pod, reason)))
+                Stream.of(
+                    guarded
+                        ? DisruptionPlanner.restartStep(situation, pod, reason.text())
+                        : remove(pod, reason)))
             .toList());
   }
 

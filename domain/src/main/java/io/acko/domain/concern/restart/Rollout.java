@@ -70,7 +70,8 @@ record Rollout(
 
   /** A pod is none for a rollout that has only led the others astray. */
   private boolean isStray(ObservedPod pod) {
-    return ledger.lost().containsKey(pod.name()) && Strays.isStray(observed, pod.name());
+    return ledger.disruption().lostNodes().containsKey(pod.name())
+        && Strays.isStray(observed, pod.name());
   }
 
   /**

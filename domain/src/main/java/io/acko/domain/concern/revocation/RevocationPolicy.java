@@ -10,8 +10,8 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.disruption.Undertakings;
-import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.List;
@@ -25,14 +25,17 @@ public final class RevocationPolicy implements Concern {
   public Verdict examine(Situation situation) {
     Ledger ledger = situation.ledger();
     List<Step> steps =
-        ledger.withdrawn().stream()
+        ledger.disruption().cancelled().stream()
             .flatMap(one -> named(one, situation.observed()))
             .distinct()
             .flatMap(ref -> seen(situation, ref).map(seen -> revoke(ref, seen)).stream())
             .toList();
     return steps.isEmpty()
         ? new Verdict.Satisfied()
-        : new Verdict.Act(steps, Optional.empty(), Optional.of(ledger.withdrawing(List.of())));
+        : new Verdict.Act(
+            steps,
+            Optional.empty(),
+            Optional.of(ledger.withDisruption(state -> state.withCancelled(List.of()))));
   }
 
   /** A repair may begin with the claims of its pod. */

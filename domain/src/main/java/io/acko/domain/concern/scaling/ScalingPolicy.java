@@ -1,7 +1,7 @@
 package io.acko.domain.concern.scaling;
 
-import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Concern;
+import io.acko.domain.concern.DisruptionPlanner;
 import io.acko.domain.concern.Situation;
 import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Awaited;
@@ -29,7 +29,9 @@ public final class ScalingPolicy implements Concern {
   /** An empty set stays as long as its last pod may have to come back. */
   private static Optional<Verdict> clearing(Situation situation, Formation formation) {
     List<Step> steps =
-        situation.ledger().departure().isPresent() ? List.of() : Remains.of(situation, formation);
+        situation.ledger().disruption().scaleDown().isPresent()
+            ? List.of()
+            : Remains.of(situation, formation);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new Verdict.Act(steps));
   }
 
@@ -41,7 +43,8 @@ public final class ScalingPolicy implements Concern {
             set ->
                 situation
                     .ledger()
-                    .putBack()
+                    .disruption()
+                    .scaleDownRollback()
                     .map(ScalingPolicy::refused)
                     .orElseGet(() -> remove(situation, set)));
   }
@@ -59,7 +62,8 @@ public final class ScalingPolicy implements Concern {
   }
 
   private static Verdict remove(Situation situation, RackSet set) {
-    return DisruptionPlanner.plan(situation, 
+    return DisruptionPlanner.plan(
+        situation,
         DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod()),
         "the removal of " + set.lastPod(),
         List.of(rescale(set, set.replicas() - 1, set.lastPod() + " leaves")));

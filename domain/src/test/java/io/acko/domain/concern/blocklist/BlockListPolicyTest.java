@@ -92,7 +92,7 @@ class BlockListPolicyTest {
   void aMoveIsAnnouncedAndBegunOnlyAtASecondLook() {
     SmallWorld world = blocking("b");
     assertThat(taken(world.pass())).isEmpty();
-    assertThat(world.ledger().undertaking().orElseThrow().type())
+    assertThat(world.ledger().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
     world.later(SOON);
     assertThat(taken(world.pass())).as("others are kept off first").isEmpty();

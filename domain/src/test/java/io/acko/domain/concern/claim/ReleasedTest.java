@@ -14,8 +14,8 @@ import io.acko.domain.concern.Verdict;
 import io.acko.domain.decision.Precondition;
 import io.acko.domain.decision.Step;
 import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Undertaking;
 import io.acko.domain.observation.ObservedObject;
@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 /** Claims of local storage, which go with a pod that is restarted on purpose. */
 class ReleasedTest {
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
-  private static final DisruptionType RESTART = new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
+  private static final DisruptionType RESTART =
+      new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
 
   @Test
   void theClaimsOfAPodGoRightAfterItWhenTheGateLetsItBeRestarted() {
@@ -130,7 +131,7 @@ class ReleasedTest {
             Clusters.NOON.minus(Duration.ofSeconds(20)));
     SmallWorld world = SmallWorld.calm(StoredClaims.local(3, storageClass, true)).claimed();
     Ledger calm = world.situation().ledger();
-    return world.ledger(calm.undertaking(told));
+    return world.ledger(calm.withDisruption(state -> state.withCurrent(told)));
   }
 
   private static List<Step> steps(SmallWorld world) {

@@ -69,7 +69,8 @@ class DeparturePolicyTest {
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
     assertThat(told).extracting(Notice::reason).contains("ScaleDownUndone");
-    assertThat(world.ledger().putBack().orElseThrow().missing()).contains("namespace test");
+    assertThat(world.ledger().disruption().scaleDownRollback().orElseThrow().missing())
+        .contains("namespace test");
 
     world.replicas("demo-0", 5);
     world.born("demo-0-4", 0, "0");
@@ -105,9 +106,9 @@ class DeparturePolicyTest {
     leaves(world, rescale(world), "A1");
     world.pod("demo-0-0").silent();
     world.pass();
-    assertThat(world.ledger().departure()).isPresent();
+    assertThat(world.ledger().disruption().scaleDown()).isPresent();
     world.wanting(SmallWorld.spec(4)).replicas("demo-0", 4).pass();
-    assertThat(world.ledger().departure()).isEmpty();
+    assertThat(world.ledger().disruption().scaleDown()).isEmpty();
   }
 
   /** The restart waits for the removal to be over, and not the removal for the restart. */

@@ -112,7 +112,7 @@ class DynamicConfigPolicyTest {
     assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
     assertThat(ofKind(Step.Mark.class)).hasSize(3);
     assertThat(ofKind(Step.Disrupt.class)).isEmpty();
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
     assertThat(degraded(world).truth()).isEqualTo(Truth.FALSE);
     assertThat(told(world)).containsOnly(Optional.of(LiveChange.APPLIED));
@@ -125,7 +125,7 @@ class DynamicConfigPolicyTest {
   void nothingIsToldBeforeWhatServersHadIsWrittenDown() {
     SmallWorld world = wanting(world(true));
     assertThat(world.pass().plan().steps()).isEmpty();
-    assertThat(world.ledger().live().orElseThrow().before().get("demo-0-1"))
+    assertThat(world.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
         .containsEntry(FILES, "15000");
     assertThat(told(world)).containsOnly(Optional.of(LiveChange.PENDING));
     assertThat(world.later(SOON).pass().plan().steps()).hasOnlyElementsOfType(Step.Instruct.class);
@@ -175,7 +175,7 @@ class DynamicConfigPolicyTest {
     refusing.add("demo-0-1");
     play(world, 14);
     assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
-    assertThat(world.ledger().live().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+    assertThat(world.ledger().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
     assertThat(degraded(world))
         .satisfies(
             condition -> {
@@ -222,7 +222,7 @@ class DynamicConfigPolicyTest {
     refusing.add("demo-0-1");
     play(wanting(world), 14);
     play(world.wanting(before), 4);
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
     assertThat(degraded(world).truth()).isEqualTo(Truth.FALSE);
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
   }
@@ -236,7 +236,7 @@ class DynamicConfigPolicyTest {
         ClusterSpec.read(
             world.spec().document().with("enableDynamicConfigUpdate", Value.of(false))));
     play(world, 6);
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
     assertThat(ofKind(Step.Disrupt.class)).isNotEmpty();
   }
 
@@ -249,7 +249,7 @@ class DynamicConfigPolicyTest {
     assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
     play(world.wanting(before), 4);
     assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
   }
 
   /** Promise 476: one concern told the wanted factor and this one the former, in turn, for good. */
@@ -268,7 +268,7 @@ class DynamicConfigPolicyTest {
     assertThat(world.podNames())
         .allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"))
         .allMatch(pod -> world.pod(pod).setting(COPIES).equals("2"));
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
   }
 
   private static void haveCopies(SmallWorld world, String copies) {
@@ -291,7 +291,7 @@ class DynamicConfigPolicyTest {
     assertThat(ofKind(Step.Mark.class)).hasSize(3);
     play(world.status(before), 3);
     assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
   }
 
   @Test
@@ -372,7 +372,7 @@ class DynamicConfigPolicyTest {
             step ->
                 assertThat(((Step.Instruct) step).orders())
                     .containsExactly(new NodeOrder.Recluster()));
-    assertThat(world.ledger().live()).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
   }
 
   @Test

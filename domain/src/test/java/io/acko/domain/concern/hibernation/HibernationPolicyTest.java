@@ -36,7 +36,7 @@ class HibernationPolicyTest {
     assertThat(orders(steps.getFirst())).containsExactly("min-cluster-size=3");
     assertThat(((Step.Instruct) steps.getFirst()).nodes()).hasSize(3);
     assertThat(((Step.Rescale) steps.getLast()).replicas()).isZero();
-    assertThat(world.ledger().sleep().orElseThrow().replicasOf("demo-0"))
+    assertThat(world.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
         .as("written down before a pod is taken")
         .isEqualTo(3);
   }
@@ -84,7 +84,7 @@ class HibernationPolicyTest {
       comesBack(world);
       Step.Instruct free = (Step.Instruct) Shrinking.next(world, WHILE).getFirst();
       assertThat(orders(free)).containsExactly("min-cluster-size=1");
-      assertThat(world.ledger().sleep()).isEmpty();
+      assertThat(world.ledger().hibernation()).isEmpty();
       world.pass();
       assertThat(file(world)).doesNotContain("min-cluster-size");
       if (size == 5) {
@@ -141,7 +141,7 @@ class HibernationPolicyTest {
     world.pass();
     world.pass();
 
-    assertThat(world.ledger().sleep()).isPresent();
+    assertThat(world.ledger().hibernation()).isPresent();
     assertThat(file(world)).contains("min-cluster-size 3");
   }
 
@@ -171,7 +171,7 @@ class HibernationPolicyTest {
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()
         .satisfies(notice -> assertThat(notice.message()).contains("does not serve"));
-    assertThat(world.ledger().sleep()).isEmpty();
+    assertThat(world.ledger().hibernation()).isEmpty();
   }
 
   @Test
@@ -195,7 +195,7 @@ class HibernationPolicyTest {
   @Test
   void whoeverIsGoneRightBeforeAllStopHoldsThemUp() {
     SmallWorld world = SmallWorld.calm(Clusters.kept(3)).wanting(asleep(3));
-    while (world.ledger().sleep().isEmpty()) {
+    while (world.ledger().hibernation().isEmpty()) {
       world.later(Duration.ofSeconds(5)).pass();
     }
     world.pod("demo-0-1").server(ServerContainer.RUNNING);

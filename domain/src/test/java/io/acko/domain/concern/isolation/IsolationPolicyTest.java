@@ -140,7 +140,8 @@ class IsolationPolicyTest {
                 false,
                 object.body()));
     ObservedCluster others =
-        ObservedCluster.of(made.resource(), objects, made.pods(), made.kubernetes().seenUpTo()).withNodes(made.nodes());
+        ObservedCluster.of(made.resource(), objects, made.pods(), made.kubernetes().seenUpTo())
+            .withNodes(made.aerospike().nodes());
 
     assertThat(steps(wanting(others, "{}"))).isEmpty();
   }

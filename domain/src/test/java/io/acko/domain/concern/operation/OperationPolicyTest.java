@@ -103,7 +103,8 @@ class OperationPolicyTest {
     SmallWorld world = asked(3);
     assertThat(taken(world.pass())).isEmpty();
     assertThat(run(world).due()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(world.ledger().undertaking().orElseThrow().pods()).containsOnlyKeys("demo-0-2");
+    assertThat(world.ledger().disruption().current().orElseThrow().pods())
+        .containsOnlyKeys("demo-0-2");
   }
 
   /** What restarts wait for, these wait for: the gate is the same. */
@@ -192,7 +193,8 @@ class OperationPolicyTest {
 
   /** The broken pod is removed rather than evicted, which is no disruption. */
   private static List<String> removedFirst(SmallWorld world) {
-    assertThat(world.ledger().undertaking().orElseThrow().pods()).containsOnlyKeys("demo-0-2");
+    assertThat(world.ledger().disruption().current().orElseThrow().pods())
+        .containsOnlyKeys("demo-0-2");
     return List.of();
   }
 
@@ -239,7 +241,7 @@ class OperationPolicyTest {
     world.wanting(withoutOperation(world.spec()));
     assertThat(takenWithin(world, LONG)).isEmpty();
     assertThat(world.ledger().operation()).isEmpty();
-    assertThat(world.ledger().undertaking()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
   }
 
@@ -273,7 +275,7 @@ class OperationPolicyTest {
       names = {"COMPLETED", "ERROR"})
   void whatThePeerHasEndedIsNotDoneAgain(Stage ended) {
     SmallWorld world = SmallWorld.calm(3);
-    world.ledger(world.ledger().operating(Optional.of(peers(ended, "demo-0-2"))));
+    world.ledger(world.ledger().withOperation(Optional.of(peers(ended, "demo-0-2"))));
     world.wanting(restart(world.spec(), "one"));
     assertThat(takenWithin(world, LONG)).isEmpty();
     assertThat(run(world)).isEqualTo(peers(ended, "demo-0-2"));
@@ -282,7 +284,7 @@ class OperationPolicyTest {
   @Test
   void whatThePeerHasLeftHalfDoneGoesOnWithTheOtherPods() {
     SmallWorld world = SmallWorld.calm(3);
-    world.ledger(world.ledger().operating(Optional.of(peers(Stage.IN_PROGRESS, "demo-0-2"))));
+    world.ledger(world.ledger().withOperation(Optional.of(peers(Stage.IN_PROGRESS, "demo-0-2"))));
     world.wanting(restart(world.spec(), "one"));
     assertThat(takenWithin(world, LONG)).containsExactly("demo-0-1");
     assertThat(run(world).due()).containsOnlyKeys("demo-0-0", "demo-0-1");

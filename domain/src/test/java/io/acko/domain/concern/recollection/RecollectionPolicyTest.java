@@ -27,7 +27,7 @@ class RecollectionPolicyTest {
 
     world.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
     assertThat(world.replicasOf("demo-0")).as("first it is written down again").isZero();
-    assertThat(world.ledger().sleep().orElseThrow().served()).hasSize(3);
+    assertThat(world.ledger().hibernation().orElseThrow().served()).hasSize(3);
     world.pass();
 
     assertThat(world.replicasOf("demo-0")).isEqualTo(3);

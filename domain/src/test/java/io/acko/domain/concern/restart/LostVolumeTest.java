@@ -42,7 +42,7 @@ class LostVolumeTest {
         .extracting(Step::target)
         .extracting(ObjectRef::name)
         .containsExactly(CLAIM.name(), POD);
-    assertThat(world.ledger().undertaking().orElseThrow().type())
+    assertThat(world.ledger().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Repair(RestartReason.NODE_GONE));
   }
 

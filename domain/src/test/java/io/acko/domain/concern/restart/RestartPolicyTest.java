@@ -79,17 +79,17 @@ class RestartPolicyTest {
     SmallWorld world = changed(3);
     Decision first = world.pass();
     assertThat(first.plan().steps()).isEmpty();
-    Undertaking announced = world.ledger().undertaking().orElseThrow();
+    Undertaking announced = world.ledger().disruption().current().orElseThrow();
     assertThat(announced.pods()).containsOnlyKeys("demo-0-2");
     assertThat(announced.clusterKey()).isEqualTo(SmallWorld.KEY);
 
     world.later(Duration.ofSeconds(4));
     assertThat(taken(world.pass().plan())).as("too soon").isEmpty();
-    assertThat(world.ledger().undertaking()).contains(announced);
+    assertThat(world.ledger().disruption().current()).contains(announced);
 
     world.later(Duration.ofSeconds(2));
     assertThat(taken(world.pass().plan())).containsExactly("demo-0-2");
-    assertThat(world.ledger().undertaking()).contains(announced);
+    assertThat(world.ledger().disruption().current()).contains(announced);
   }
 
   @Test
@@ -99,7 +99,7 @@ class RestartPolicyTest {
     world.later(Duration.ofSeconds(1)).pass();
     world.joined("5EEE").later(SOON);
     assertThat(taken(world.pass().plan())).isEmpty();
-    assertThat(world.ledger().undertaking().orElseThrow().clusterKey()).isEqualTo("5EEE");
+    assertThat(world.ledger().disruption().current().orElseThrow().clusterKey()).isEqualTo("5EEE");
     world.later(SOON);
     assertThat(taken(world.pass().plan())).containsExactly("demo-0-2");
   }
@@ -109,10 +109,10 @@ class RestartPolicyTest {
     SmallWorld world = changed(3);
     ClusterSpec before = Clusters.spec(3);
     world.pass();
-    assertThat(world.ledger().undertaking()).isPresent();
+    assertThat(world.ledger().disruption().current()).isPresent();
     world.wanting(before);
     assertThat(takenWithin(world, Duration.ofSeconds(2))).isEmpty();
-    assertThat(world.ledger().undertaking()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
     assertThat(takenWithin(world, Duration.ofMinutes(1))).isEmpty();
   }
 
@@ -128,8 +128,8 @@ class RestartPolicyTest {
     }
     assertThat(order).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
     world.later(SOON).pass();
-    assertThat(world.ledger().undertaking()).isEmpty();
-    assertThat(world.ledger().lost()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
+    assertThat(world.ledger().disruption().lostNodes()).isEmpty();
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
     assertThat(world.status().pods().get("demo-0-0").lastRestart()).isPresent();
   }
@@ -437,7 +437,7 @@ class RestartPolicyTest {
     world.joined("A1").wanting(SmallWorld.changed(world.spec()));
     world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
     takenWithin(world, Duration.ofMinutes(1));
-    assertThat(world.ledger().undertaking()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
 
     assertThat(firstStep(world.joined("A1")).target().name()).isEqualTo("demo-0-1");
   }
@@ -508,7 +508,7 @@ class RestartPolicyTest {
         .hasValueSatisfying(at -> assertThat(at).isBeforeOrEqualTo(world.now().plus(pause)));
     assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
         .contains("demo-pdb");
-    assertThat(world.ledger().undertaking()).as("still announced").isPresent();
+    assertThat(world.ledger().disruption().current()).as("still announced").isPresent();
   }
 
   @Test
@@ -661,9 +661,10 @@ class RestartPolicyTest {
     SmallWorld world = changed(3);
     world.born("demo-0-0", 0, "0").server(ServerContainer.RUNNING);
     assertThat(takenWithin(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.ledger().lost()).containsOnlyKeys("demo-0-0");
+    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-0");
     assertThat(truth(world, ConditionType.DATA_AT_RISK)).isEqualTo(Truth.TRUE);
-    assertThat(world.ledger().lost().get("demo-0-0").pod()).isEqualTo(new Uid("uid-demo-0-0"));
+    assertThat(world.ledger().disruption().lostNodes().get("demo-0-0").pod())
+        .isEqualTo(new Uid("uid-demo-0-0"));
   }
 
   /** A fault of one pod never leads to another's restart. */

@@ -28,7 +28,7 @@ class RevocationPolicyTest {
     SmallWorld world = SmallWorld.calm(3).wanting(wish);
     world.pass();
     world.pass();
-    assertThat(world.ledger().undertaking()).isPresent();
+    assertThat(world.ledger().disruption().current()).isPresent();
     return world;
   }
 
@@ -52,7 +52,7 @@ class RevocationPolicyTest {
     SmallWorld world = announcing(CHANGED).wanting(SmallWorld.spec(2));
 
     assertThat(deeds(world)).containsExactly("revoke " + POD, "take " + SET);
-    assertThat(world.ledger().withdrawn()).isEmpty();
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
   }
 
   @Test
@@ -77,7 +77,7 @@ class RevocationPolicyTest {
       assertThat(world.later(LONG).pass(new StepOutcome.Superseded("changed")).plan().steps())
           .noneMatch(Step::disrupts);
     }
-    assertThat(world.ledger().withdrawn()).isNotEmpty();
+    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
   }
 
   @Test
@@ -89,10 +89,10 @@ class RevocationPolicyTest {
   void whatHasGoneByItselfIsForgotten() {
     SmallWorld world = announcing(CHANGED).wanting(SmallWorld.spec(3));
     world.pass();
-    assertThat(world.ledger().withdrawn()).isNotEmpty();
+    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
 
     assertThat(deeds(world.without(POD.name()))).isEmpty();
-    assertThat(world.ledger().withdrawn()).isEmpty();
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
   }
 
   @Test
@@ -112,7 +112,7 @@ class RevocationPolicyTest {
 
     world.replicas(SET.name(), 2).pass();
 
-    assertThat(world.ledger().departure()).isPresent();
-    assertThat(world.ledger().withdrawn()).isEmpty();
+    assertThat(world.ledger().disruption().scaleDown()).isPresent();
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
   }
 }

@@ -60,7 +60,7 @@ class ScalingPolicyTest {
     }
     assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
     assertThat(world.status().phase()).contains(Phase.COMPLETED);
-    assertThat(world.ledger().undertaking()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
   }
 
   @Test
@@ -222,11 +222,11 @@ class ScalingPolicyTest {
   void aSizeThatIsPutBackStopsThePlan() {
     SmallWorld world = shrinking(5, 3);
     world.pass();
-    assertThat(world.ledger().undertaking().map(one -> one.type()))
+    assertThat(world.ledger().disruption().current().map(one -> one.type()))
         .containsInstanceOf(DisruptionType.ScaleDown.class);
     world.wanting(SmallWorld.spec(5));
     assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.ledger().undertaking()).isEmpty();
+    assertThat(world.ledger().disruption().current()).isEmpty();
   }
 
   /** A pod that broke may hold the last copy, so its leaving needs the user's word. */

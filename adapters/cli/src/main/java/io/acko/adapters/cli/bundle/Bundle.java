@@ -80,7 +80,9 @@ public record Bundle(
     files.put("plan.txt", page(paper -> new PlanPage(preview, "as it is now").print(paper)));
     Optional<ObservedCluster> seen = preview.seen();
     files.put("pods.json", json(document(seen.map(view -> Records.document(view.pods())))));
-    files.put("servers.json", json(document(seen.map(view -> Records.document(view.nodes())))));
+    files.put(
+        "servers.json",
+        json(document(seen.map(view -> Records.document(view.aerospike().nodes())))));
     files.put(
         "objects.json",
         json(

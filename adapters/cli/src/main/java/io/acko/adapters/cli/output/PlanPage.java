@@ -69,13 +69,16 @@ public final class PlanPage {
   private static String seen(ObservedCluster cluster) {
     long ready = cluster.pods().stream().filter(ObservedPod::ready).count();
     long answered =
-        cluster.nodes().values().stream().filter(Reading.Known.class::isInstance).count();
+        cluster.aerospike().nodes().values().stream()
+            .filter(Reading.Known.class::isInstance)
+            .count();
     String servers =
-        cluster.nodes().isEmpty()
+        cluster.aerospike().nodes().isEmpty()
             ? "no server was asked"
-            : answered + " of " + cluster.nodes().size() + " servers answered";
+            : answered + " of " + cluster.aerospike().nodes().size() + " servers answered";
     List<String> silent = new ArrayList<>();
     cluster
+        .aerospike()
         .nodes()
         .forEach(
             (pod, reading) -> {

@@ -6,9 +6,10 @@ import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Departure;
+import io.acko.domain.ledger.DisruptionState;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.PutBack;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Sleep;
@@ -37,34 +38,38 @@ final class LedgerMapping {
     TreeMap<String, Loss> lost = new TreeMap<>();
     ledger.map("lost").entries().forEach((name, loss) -> lost.put(name, loss(loss.asMap())));
     return new Ledger(
-        Fields.map(ledger, "calm").map(LedgerMapping::calm),
-        lost,
-        Fields.map(ledger, "undertaking").flatMap(LedgerMapping::undertaking),
-        Fields.map(ledger, "departure")
-            .flatMap(LedgerMapping::undertaking)
-            .flatMap(LedgerMapping::departure),
-        Fields.map(ledger, "putBack").map(LedgerMapping::putBack),
+        new DisruptionState(
+            Fields.map(ledger, "calm").map(LedgerMapping::calm),
+            lost,
+            Fields.map(ledger, "undertaking").flatMap(LedgerMapping::undertaking),
+            Fields.map(ledger, "departure")
+                .flatMap(LedgerMapping::undertaking)
+                .flatMap(LedgerMapping::departure),
+            Fields.map(ledger, "putBack").map(LedgerMapping::putBack),
+            ledger.list("withdrawn").maps().stream()
+                .flatMap(one -> undertaking(one).stream())
+                .toList()),
         Fields.map(ledger, "liveConfig").flatMap(LiveTrialMapping::read),
         Optional.empty(),
-        Fields.map(ledger, "sleep").map(LedgerMapping::sleep),
-        ledger.list("withdrawn").maps().stream()
-            .flatMap(one -> undertaking(one).stream())
-            .toList());
+        Fields.map(ledger, "sleep").map(LedgerMapping::sleep));
   }
 
   static MapValue write(Ledger ledger) {
     TreeMap<String, Value> lost = new TreeMap<>();
-    ledger.lost().forEach((name, loss) -> lost.put(name, written(loss)));
+    ledger.disruption().lostNodes().forEach((name, loss) -> lost.put(name, written(loss)));
     return MapValue.build()
-        .put("calm", ledger.calm().map(LedgerMapping::written))
+        .put("calm", ledger.disruption().lastStable().map(LedgerMapping::written))
         .putUnlessEmpty("lost", MapValue.of(lost))
-        .put("undertaking", ledger.undertaking().map(LedgerMapping::written))
-        .put("departure", ledger.departure().map(LedgerMapping::begun).map(LedgerMapping::written))
-        .put("putBack", ledger.putBack().map(LedgerMapping::written))
-        .put("liveConfig", ledger.live().map(LiveTrialMapping::write))
-        .put("sleep", ledger.sleep().map(LedgerMapping::written))
+        .put("undertaking", ledger.disruption().current().map(LedgerMapping::written))
+        .put(
+            "departure",
+            ledger.disruption().scaleDown().map(LedgerMapping::begun).map(LedgerMapping::written))
+        .put("putBack", ledger.disruption().scaleDownRollback().map(LedgerMapping::written))
+        .put("liveConfig", ledger.dynamicConfig().map(LiveTrialMapping::write))
+        .put("sleep", ledger.hibernation().map(LedgerMapping::written))
         .putUnlessEmpty(
-            "withdrawn", ledger.withdrawn().stream().map(LedgerMapping::written).toList())
+            "withdrawn",
+            ledger.disruption().cancelled().stream().map(LedgerMapping::written).toList())
         .build();
   }
 

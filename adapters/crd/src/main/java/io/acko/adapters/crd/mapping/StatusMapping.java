@@ -58,8 +58,32 @@ public final class StatusMapping {
 
   /** What a stored status tells. */
   public static ClusterStatus read(MapValue status) {
-    return ClusterStatus.builder().phase(Phase.of(Fields.text(status, "phase"))).phaseReason(Fields.text(status, "phaseReason")).size(Fields.count(status, "size")).health(Fields.text(status, "health")).conditions(conditions(status.list("conditions"))).pods(pods(status.map("pods"))).observedGeneration(Fields.whole(status, "observedGeneration").orElse(0L)).selector(Fields.text(status, "selector")).aerospikeConfig(Fields.map(status, "aerospikeConfig")).appliedSpec(Fields.map(status, "appliedSpec")).operatorVersion(Fields.text(status, "operatorVersion")).lastReconcileTime(Fields.time(status, "lastReconcileTime")).aerospikeClusterSize(status.get("aerospikeClusterSize").flatMap(Value::asInteger)).migration(Fields.map(status, "migrationStatus").flatMap(StatusMapping::migration)).failedReconcileCount(Fields.count(status, "failedReconcileCount")).lastReconcileError(Fields.text(status, "lastReconcileError")).breaker(BreakerMapping.read(status.map("circuitBreaker"))).pendingRestartPods(status.list("pendingRestartPods").texts()).ledger(LedgerMapping.read(status.map("disruption"))
-            .operating(OperationMapping.read(status.map("operationStatus")))).templateSnapshot(TemplateSnapshotMapping.read(status.map("templateSnapshot"))).seedsEndpoint(status.text("seedsEndpoint")).restarts(status.list("restarts").maps().stream().map(StatusMapping::restart).toList()).build();
+    return ClusterStatus.builder()
+        .phase(Phase.of(Fields.text(status, "phase")))
+        .phaseReason(Fields.text(status, "phaseReason"))
+        .size(Fields.count(status, "size"))
+        .health(Fields.text(status, "health"))
+        .conditions(conditions(status.list("conditions")))
+        .pods(pods(status.map("pods")))
+        .observedGeneration(Fields.whole(status, "observedGeneration").orElse(0L))
+        .selector(Fields.text(status, "selector"))
+        .aerospikeConfig(Fields.map(status, "aerospikeConfig"))
+        .appliedSpec(Fields.map(status, "appliedSpec"))
+        .operatorVersion(Fields.text(status, "operatorVersion"))
+        .lastReconcileTime(Fields.time(status, "lastReconcileTime"))
+        .aerospikeClusterSize(status.get("aerospikeClusterSize").flatMap(Value::asInteger))
+        .migration(Fields.map(status, "migrationStatus").flatMap(StatusMapping::migration))
+        .failedReconcileCount(Fields.count(status, "failedReconcileCount"))
+        .lastReconcileError(Fields.text(status, "lastReconcileError"))
+        .breaker(BreakerMapping.read(status.map("circuitBreaker")))
+        .pendingRestartPods(status.list("pendingRestartPods").texts())
+        .ledger(
+            LedgerMapping.read(status.map("disruption"))
+                .withOperation(OperationMapping.read(status.map("operationStatus"))))
+        .templateSnapshot(TemplateSnapshotMapping.read(status.map("templateSnapshot")))
+        .seedsEndpoint(status.text("seedsEndpoint"))
+        .restarts(status.list("restarts").maps().stream().map(StatusMapping::restart).toList())
+        .build();
   }
 
   /** What a stored status tells. */

@@ -17,11 +17,12 @@ import io.acko.domain.document.Value;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.ledger.Calm;
 import io.acko.domain.ledger.Departure;
+import io.acko.domain.ledger.DisruptionState;
+import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.Ledger;
 import io.acko.domain.ledger.LiveTrial;
 import io.acko.domain.ledger.Loss;
 import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.DisruptionType;
 import io.acko.domain.ledger.PutBack;
 import io.acko.domain.ledger.RestartReason;
 import io.acko.domain.ledger.Sleep;
@@ -98,15 +99,16 @@ final class Chance {
     TreeMap<String, Loss> lost = new TreeMap<>();
     some(this::text).forEach(name -> lost.put(name, new Loss(new Uid(text()), text(), time())));
     return new Ledger(
-        maybe(() -> new Calm(text(), uids(), time())),
-        lost,
-        maybe(this::undertaking),
-        maybe(() -> new Departure(removal(), uids(), random.nextBoolean(), text(), time())),
-        maybe(() -> new PutBack(text(), count(), text(), random.nextLong(1_000_000_000_000L))),
+        new DisruptionState(
+            maybe(() -> new Calm(text(), uids(), time())),
+            lost,
+            maybe(this::undertaking),
+            maybe(() -> new Departure(removal(), uids(), random.nextBoolean(), text(), time())),
+            maybe(() -> new PutBack(text(), count(), text(), random.nextLong(1_000_000_000_000L))),
+            some(this::undertaking).toList()),
         maybe(this::trial),
         maybe(this::operation),
-        maybe(() -> new Sleep(new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())),
-        some(this::undertaking).toList());
+        maybe(() -> new Sleep(new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
   }
 
   private Undertaking undertaking() {

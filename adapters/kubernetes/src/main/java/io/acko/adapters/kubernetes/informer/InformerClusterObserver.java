@@ -69,7 +69,11 @@ public final class InformerClusterObserver implements ClusterObserver {
   static ObservedCluster glance(
       GenericKubernetesResource cluster, Caches caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
-    return ObservedCluster.of(resource, Collections.emptySortedMap(), pods(resource.uid(), caches, conversions), Map.of());
+    return ObservedCluster.of(
+        resource,
+        Collections.emptySortedMap(),
+        pods(resource.uid(), caches, conversions),
+        Map.of());
   }
 
   private ObservedCluster view(

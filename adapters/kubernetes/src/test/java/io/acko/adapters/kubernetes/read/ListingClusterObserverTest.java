@@ -116,8 +116,8 @@ class ListingClusterObserverTest extends ClusterObserverContract {
 
   private static ObservedCluster withoutVersions(ReadResult<ObservedCluster> sighting) {
     ObservedCluster view = sighting.found().orElseThrow();
-    return new ObservedCluster(
-        view.resource(), view.objects(), view.pods(), view.nodes(), java.util.Map.of());
+    return ObservedCluster.of(view.resource(), view.objects(), view.pods(), java.util.Map.of())
+        .withNodes(view.aerospike().nodes());
   }
 
   private static ClusterObserver observer(KubernetesClient client) {

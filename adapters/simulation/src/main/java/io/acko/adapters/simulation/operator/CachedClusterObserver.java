@@ -65,7 +65,7 @@ final class CachedClusterObserver implements ClusterObserver {
     pods.stream()
         .filter(ObservedPod::awaitsAddresses)
         .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
-    return ObservedCluster.of(stored.as(RESOURCE), objects, pods, caches.kubernetes().seenUpTo())
+    return ObservedCluster.of(stored.as(RESOURCE), objects, pods, caches.seenUpTo())
         .withHosts(hosts);
   }
 

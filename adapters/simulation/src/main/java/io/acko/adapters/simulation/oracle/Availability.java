@@ -77,7 +77,7 @@ public final class Availability implements Oracle {
    */
   private boolean isOfABatch(StoredObject pod) {
     return store.list(Kinds.CLUSTER).stream()
-        .flatMap(cluster -> cluster.clusterStatus().ledger().undertaking().stream())
+        .flatMap(cluster -> cluster.clusterStatus().ledger().disruption().current().stream())
         .anyMatch(one -> one.pods().size() > 1 && one.pods().containsValue(pod.uid()));
   }
 

@@ -22,7 +22,8 @@ final class Bedtime {
   void changed(Change change) {
     if (change.isOf(Kinds.CLUSTER)) {
       wished = Lifecycle.in(change.after().spec()).isHibernated();
-      holds = (holds || wished) && change.after().clusterStatus().ledger().sleep().isPresent();
+      holds =
+          (holds || wished) && change.after().clusterStatus().ledger().hibernation().isPresent();
     } else if (holds
         && !wished
         && change.isOf(Kinds.STATEFUL_SET)

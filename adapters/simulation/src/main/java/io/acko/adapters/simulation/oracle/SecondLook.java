@@ -91,8 +91,8 @@ public final class SecondLook implements Oracle {
     // Who is to sleep with all others is named first in an announcement and then as a sleeper.
     List<String> now =
         Stream.concat(
-                ledger.undertaking().map(Undertaking::pods).stream(),
-                ledger.sleep().map(Sleep::served).stream())
+                ledger.disruption().current().map(Undertaking::pods).stream(),
+                ledger.hibernation().map(Sleep::served).stream())
             .map(Map::values)
             .flatMap(Collection::stream)
             .map(Uid::text)

@@ -105,7 +105,7 @@ class OwnAdapterTest {
                 new PreviewModule())
             .getInstance(PlanCluster.class);
     return plan.plan(Stage.CLUSTER, ANOTHER_IMAGE) instanceof Outlook.Foreseen(Preview preview)
-        ? preview.seen().orElseThrow().nodes()
+        ? preview.seen().orElseThrow().aerospike().nodes()
         : new TreeMap<>();
   }
 }

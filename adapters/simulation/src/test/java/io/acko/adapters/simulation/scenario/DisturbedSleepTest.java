@@ -50,7 +50,7 @@ class DisturbedSleepTest {
                 .stage
                 .user()
                 .cluster()
-                .filter(one -> one.clusterStatus().ledger().sleep().isPresent())
+                .filter(one -> one.clusterStatus().ledger().hibernation().isPresent())
                 .isPresent());
     ObjectKey last = cluster.stage.user().pods().stream().map(StoredObject::key).toList().getLast();
     cluster.stage.kubernetes().crash(last);

@@ -90,7 +90,7 @@ final class Meddler {
     return stage
         .user()
         .cluster()
-        .filter(one -> one.clusterStatus().ledger().undertaking().isPresent())
+        .filter(one -> one.clusterStatus().ledger().disruption().current().isPresent())
         .isPresent();
   }
 

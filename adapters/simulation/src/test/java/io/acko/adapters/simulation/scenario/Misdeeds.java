@@ -141,7 +141,12 @@ final class Misdeeds {
 
   static Sabotage atOnce() {
     return remembering(
-        ledger -> ledger.undertaking().map(one -> ledger.undertaking(older(one))).orElse(ledger));
+        ledger ->
+            ledger
+                .disruption()
+                .current()
+                .map(one -> ledger.withDisruption(state -> state.withCurrent(older(one))))
+                .orElse(ledger));
   }
 
   private static Undertaking older(Undertaking one) {

@@ -115,16 +115,21 @@ final class Planted {
 
   private static ObservedCluster blinded(ObservedCluster view) {
     ClusterResource seen = view.resource();
-    return ObservedCluster.of(new ClusterResource(
-            seen.key(),
-            seen.uid(),
-            seen.version(),
-            1,
-            seen.deleting(),
-            seen.finalizers(),
-            new TreeMap<>(Map.of()),
-            seen.spec(),
-            seen.status()), view.objects(), view.pods(), view.kubernetes().seenUpTo()).withNodes(view.nodes());
+    return ObservedCluster.of(
+            new ClusterResource(
+                seen.key(),
+                seen.uid(),
+                seen.version(),
+                1,
+                seen.deleting(),
+                seen.finalizers(),
+                new TreeMap<>(Map.of()),
+                seen.spec(),
+                seen.status()),
+            view.objects(),
+            view.pods(),
+            view.kubernetes().seenUpTo())
+        .withNodes(view.aerospike().nodes());
   }
 
   /** Everything is told as one more opening. */

@@ -34,7 +34,8 @@ class SleepIsNoExcuseTest {
                 stored.key(),
                 Expectation.ANY,
                 new ObjectStatus.OfCluster(
-                    Statuses.remembering(status, status.ledger().sleeping(Optional.of(sleep)))));
+                    Statuses.remembering(
+                        status, status.ledger().withHibernation(Optional.of(sleep)))));
 
     takingAllIsFound();
   }
@@ -51,7 +52,8 @@ class SleepIsNoExcuseTest {
   }
 
   private void takingAllIsFound() {
-    assertThat(stage.user().cluster().orElseThrow().clusterStatus().ledger().sleep()).isPresent();
+    assertThat(stage.user().cluster().orElseThrow().clusterStatus().ledger().hibernation())
+        .isPresent();
     var store = stage.kubernetes().store();
     stage.user().pods().reversed().stream().skip(1).forEach(pod -> stage.fabric().kill(pod.key()));
     var _ =

@@ -95,8 +95,8 @@ class StandstillTest {
   private static List<?> word(Stage stage) {
     Optional<Ledger> ledger = stage.user().cluster().map(one -> one.clusterStatus().ledger());
     return List.of(
-        ledger.flatMap(Ledger::undertaking),
-        ledger.flatMap(Ledger::live),
+        ledger.flatMap(state -> state.disruption().current()),
+        ledger.flatMap(Ledger::dynamicConfig),
         stage.user().pods().stream().map(pod -> pod.terminating()).toList(),
         stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(set -> set.spec().get("replicas"))
