@@ -1,6 +1,5 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.adapters.crd.model.AerospikeCluster;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.cluster.ResourceVersion;
@@ -23,23 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterMapping {
   private ClusterMapping() {}
 
-  /** What the resource tells, from its wire type. */
-  public static ClusterResource read(AerospikeCluster cluster) {
-    return read(
-        cluster.getMetadata(),
-        JsonConverter.fromModel(cluster.getSpec()),
-        JsonConverter.fromModel(cluster.getStatus()));
-  }
-
-  /** What the resource tells, from its generic form. */
+  /** Returns the metadata, spec and status of an AerospikeCluster. */
   public static ClusterResource read(GenericKubernetesResource cluster) {
-    return read(
-        cluster.getMetadata(),
-        JsonConverter.read(cluster.getAdditionalProperties().get("spec")).asMap(),
-        JsonConverter.read(cluster.getAdditionalProperties().get("status")).asMap());
-  }
-
-  private static ClusterResource read(@Nullable ObjectMeta stored, MapValue spec, MapValue status) {
+    MapValue spec = JsonConverter.read(cluster.getAdditionalProperties().get("spec")).asMap();
+    MapValue status = JsonConverter.read(cluster.getAdditionalProperties().get("status")).asMap();
+    ObjectMeta stored = cluster.getMetadata();
     ObjectMeta meta = stored == null ? new ObjectMeta() : stored;
     TreeMap<String, String> annotations = new TreeMap<>();
     if (meta.getAnnotations() != null) {

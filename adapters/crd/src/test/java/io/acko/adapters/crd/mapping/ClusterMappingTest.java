@@ -3,14 +3,12 @@ package io.acko.adapters.crd.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.SchemaFields;
-import io.acko.adapters.crd.model.AerospikeCluster;
 import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.ClusterStatus;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -66,24 +64,23 @@ class ClusterMappingTest {
       """;
 
   @Test
-  void readsTheSameFromTheWireTypeAndFromTheGenericForm() {
-    ClusterResource typed = ClusterMapping.read(YAML.unmarshal(FULL, AerospikeCluster.class));
-    ClusterResource generic =
+  void readsTheMetadata() {
+    ClusterResource read =
         ClusterMapping.read(YAML.unmarshal(FULL, GenericKubernetesResource.class));
-    // A null inside free-form configuration and everything else survives both ways.
-    assertThat(typed).isEqualTo(generic);
-    assertThat(typed.key()).isEqualTo(new ClusterKey("fruit", "red"));
-    assertThat(typed.generation()).isEqualTo(7);
-    assertThat(typed.deleting()).isTrue();
-    assertThat(typed.finalizers()).containsExactly("acko.io/storage-finalizer");
-    assertThat(typed.retryToken()).isPresent();
-    assertThat(typed.version().text()).isEqualTo("42");
+    assertThat(read.key()).isEqualTo(new ClusterKey("fruit", "red"));
+    assertThat(read.generation()).isEqualTo(7);
+    assertThat(read.deleting()).isTrue();
+    assertThat(read.finalizers()).containsExactly("acko.io/storage-finalizer");
+    assertThat(read.retryToken()).isPresent();
+    assertThat(read.version().text()).isEqualTo("42");
   }
 
   @Test
   void keepsWhatItCannotJudge() {
     MapValue spec =
-        ClusterMapping.read(YAML.unmarshal(FULL, AerospikeCluster.class)).spec().document();
+        ClusterMapping.read(YAML.unmarshal(FULL, GenericKubernetesResource.class))
+            .spec()
+            .document();
     MapValue sidecar = spec.map("podSpec").list("sidecars").maps().getFirst();
     assertThat(sidecar.at("fieldOfTheFuture", "deep")).isPresent();
     assertThat(sidecar.text("resources", "limits", "cpu")).contains("notaquantity");
@@ -98,11 +95,11 @@ class ClusterMappingTest {
   @Test
   @Tag("B078")
   void anEmptyResourceIsNoReasonToFail() {
-    ClusterResource typed = ClusterMapping.read(new AerospikeCluster());
-    ClusterResource generic = ClusterMapping.read(new GenericKubernetesResource());
-    assertThat(typed.status()).isEqualTo(ClusterStatus.NONE);
-    assertThat(generic.spec()).isEqualTo(typed.spec());
-    assertThat(typed.spec().size()).isZero();
+
+    ClusterResource read = ClusterMapping.read(new GenericKubernetesResource());
+    assertThat(read.status()).isEqualTo(ClusterStatus.NONE);
+
+    assertThat(read.spec().size()).isZero();
   }
 
   @Test
@@ -123,13 +120,5 @@ class ClusterMappingTest {
           .as("seed %d", seed)
           .isEqualTo(spec);
     }
-  }
-
-  @Test
-  void theWireTypeIsWrittenAsItWasRead() {
-    HasMetadata once = YAML.unmarshal(FULL, AerospikeCluster.class);
-    String written = YAML.asJson(once);
-    assertThat(YAML.asJson(YAML.unmarshal(written, AerospikeCluster.class))).isEqualTo(written);
-    assertThat(written).doesNotContain(":null,\"size\"").contains("\"paused\":true");
   }
 }

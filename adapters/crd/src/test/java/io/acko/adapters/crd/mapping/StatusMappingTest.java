@@ -9,6 +9,7 @@ import io.acko.domain.cluster.OperationKind;
 import io.acko.domain.document.ListValue;
 import io.acko.domain.document.MapValue;
 import io.acko.domain.document.Value;
+import io.acko.domain.ledger.DisruptionState;
 import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -29,9 +30,6 @@ class StatusMappingTest {
     for (int seed = 0; seed < 2000; seed++) {
       ClusterStatus status = new Chance(seed).status();
       assertThat(StatusMapping.read(StatusMapping.write(status)))
-          .as("seed %d", seed)
-          .isEqualTo(status);
-      assertThat(StatusMapping.read(StatusMapping.toWire(status)))
           .as("seed %d", seed)
           .isEqualTo(status);
     }
@@ -114,7 +112,11 @@ class StatusMappingTest {
             "x".repeat(40_000),
             1,
             Instant.EPOCH);
-    MapValue written = ConditionMapping.write(condition).asMap();
+    ClusterStatus status =
+        ClusterStatus.builder()
+            .conditions(new TreeMap<>(Map.of(condition.type(), condition)))
+            .build();
+    MapValue written = StatusMapping.write(status).list("conditions").maps().getFirst();
     assertThat(written.text("reason")).contains("Unspecified");
     assertThat(written.text("message").orElseThrow()).hasSizeLessThanOrEqualTo(32768);
   }
@@ -124,6 +126,34 @@ class StatusMappingTest {
     MapValue stored = MapValue.ofTexts(Map.of("lastReconcileTime", "2026-01-02T03:04:05+09:00"));
     assertThat(StatusMapping.read(stored).lastReconcileTime())
         .contains(Instant.parse("2026-01-01T18:04:05Z"));
+  }
+
+  @Test
+  void malformedDisruptionIsDroppedButMalformedLostNodeIsKept() {
+    MapValue stored =
+        JsonConverter.parseObject(
+            """
+        {"disruption": {"calm": 7, "lost": {"demo-0-1": "?"}, "withdrawn": [1],
+          "undertaking": {"purpose": "Restart", "reason": "Unknown"}}}
+        """);
+
+    DisruptionState state = StatusMapping.read(stored).ledger().disruption();
+
+    assertThat(state.lastStable()).isEmpty();
+    assertThat(state.current()).isEmpty();
+    assertThat(state.cancelled()).isEmpty();
+    assertThat(state.lostNodes()).containsOnlyKeys("demo-0-1");
+  }
+
+  @Test
+  void emptyFieldsAreLeftOutButCountsAreWritten() {
+    assertThat(StatusMapping.write(ClusterStatus.NONE))
+        .isEqualTo(
+            JsonConverter.parseObject(
+                """
+        {"size": 0, "observedGeneration": 0, "failedReconcileCount": 0,
+          "circuitBreaker": {"state": "Closed", "failures": 0, "openings": 0}}
+        """));
   }
 
   private static void assertFits(String path, Value value) {

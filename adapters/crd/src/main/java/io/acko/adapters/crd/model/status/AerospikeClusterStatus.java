@@ -1,68 +1,136 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.Choices;
 import io.acko.adapters.crd.model.spec.FreeForm;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.ledger.Ledger;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Phase;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** What was last observed of one cluster: the wire form of {@code status}. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/**
+ * The JSON form of {@code status}. This record and those it contains are the only place that names
+ * the status fields: the CRD schema, writing and reading all derive from their components.
+ */
 public record AerospikeClusterStatus(
     @JsonPropertyDescription("What the operator is doing.")
         @SchemaFrom(type = Choices.ClusterPhase.class)
-        @Nullable String phase,
-    @JsonPropertyDescription("Why it is doing it, in a few words.") @Nullable String phaseReason,
-    @JsonPropertyDescription("Number of ready pods.")
-        @SchemaFrom(type = Integer.class)
-        @StatusReplicas
-        @Nullable Long size,
-    @JsonPropertyDescription("Ready and wanted pods, for example 3/3.") @Nullable String health,
-    @JsonPropertyDescription("Conditions, one for each type.")
-        @Nullable List<ConditionStatus> conditions,
+        String phase,
+    @JsonPropertyDescription("Why it is doing it, in a few words.") String phaseReason,
+    @JsonPropertyDescription("Number of ready pods.") @StatusReplicas int size,
+    @JsonPropertyDescription("Ready and wanted pods, for example 3/3.") String health,
+    @JsonPropertyDescription("Conditions, one for each type.") List<ConditionStatus> conditions,
     @JsonPropertyDescription("What is known of each pod, by its name.")
-        @Nullable Map<String, PodStatusEntry> pods,
+        Map<String, PodStatusEntry> pods,
     @JsonPropertyDescription("Generation of the spec this status is about.")
-        @Nullable Long observedGeneration,
+        long observedGeneration,
     @JsonPropertyDescription("Label selector of the pods, for autoscalers.") @LabelSelector
-        @Nullable String selector,
+        String selector,
     @JsonPropertyDescription("Server configuration that was last applied.")
         @SchemaFrom(type = FreeForm.class)
-        @Nullable JsonNode aerospikeConfig,
+        Optional<MapValue> aerospikeConfig,
     @JsonPropertyDescription("The spec that was last brought about completely.")
         @SchemaFrom(type = FreeForm.class)
-        @Nullable JsonNode appliedSpec,
-    @JsonPropertyDescription("Version of the operator that wrote this.")
-        @Nullable String operatorVersion,
+        Optional<MapValue> appliedSpec,
+    @JsonPropertyDescription("Version of the operator that wrote this.") String operatorVersion,
     @JsonPropertyDescription("When the cluster was last brought about completely.")
-        @Nullable String lastReconcileTime,
+        Optional<Instant> lastReconcileTime,
     @JsonPropertyDescription("Number of nodes the servers agree on.")
         @SchemaFrom(type = Integer.class)
-        @Nullable Long aerospikeClusterSize,
+        Optional<Integer> aerospikeClusterSize,
     @JsonPropertyDescription("Data on its way between the nodes.")
-        @Nullable MigrationStatusEntry migrationStatus,
+        Optional<MigrationStatusEntry> migrationStatus,
     @JsonPropertyDescription("Pods that are still to be restarted.")
-        @Nullable List<String> pendingRestartPods,
+        List<String> pendingRestartPods,
     @JsonPropertyDescription("Progress of the operation asked for.")
-        @Nullable OperationStatusEntry operationStatus,
+        Optional<OperationStatusEntry> operationStatus,
     @JsonPropertyDescription("Copy of the template this cluster is built on.")
-        @Nullable TemplateSnapshotStatus templateSnapshot,
-    @JsonPropertyDescription("Consecutive failed passes.") @SchemaFrom(type = Integer.class)
-        @Nullable Long failedReconcileCount,
-    @JsonPropertyDescription("Last failure, shortened.") @Nullable String lastReconcileError,
+        Optional<TemplateSnapshotStatus> templateSnapshot,
+    @JsonPropertyDescription("Consecutive failed passes.") int failedReconcileCount,
+    @JsonPropertyDescription("Last failure, shortened.") String lastReconcileError,
     @JsonPropertyDescription("Address outside clients may start from.")
-        @Nullable String seedsEndpoint,
-    @JsonPropertyDescription("Addresses of the nodes for outside clients.")
-        @Nullable List<String> endpoints,
+        Optional<String> seedsEndpoint,
+    @JsonPropertyDescription("Addresses of the nodes for outside clients.") List<String> endpoints,
     @JsonPropertyDescription("Whether automatic retries go on, and if not, why and until when.")
-        @Nullable CircuitBreakerStatus circuitBreaker,
+        CircuitBreakerStatus circuitBreaker,
     @JsonPropertyDescription("What is remembered of the nodes before one is taken away.")
-        @Nullable DisruptionStatus disruption,
+        Optional<DisruptionStatus> disruption,
     @JsonPropertyDescription("The latest ten restarts, whoever caused them, the newest first.")
-        @Nullable List<RestartEntry> restarts) {}
+        List<RestartEntry> restarts) {
+
+  /** Converts a domain status. */
+  public static AerospikeClusterStatus of(ClusterStatus status) {
+    return new AerospikeClusterStatus(
+        status.phase().map(Phase::text).orElse(""),
+        status.phaseReason(),
+        status.size(),
+        status.health(),
+        status.conditionList().stream().map(ConditionStatus::of).toList(),
+        StatusMaps.mapValues(status.pods(), PodStatusEntry::of),
+        status.observedGeneration(),
+        status.selector(),
+        status.aerospikeConfig(),
+        status.appliedSpec(),
+        status.operatorVersion(),
+        status.lastReconcileTime(),
+        status.aerospikeClusterSize(),
+        status.migration().map(MigrationStatusEntry::of),
+        status.pendingRestartPods(),
+        status.ledger().operation().map(OperationStatusEntry::of),
+        status.templateSnapshot().map(TemplateSnapshotStatus::of),
+        status.failedReconcileCount(),
+        status.lastReconcileError(),
+        status.seedsEndpoint(),
+        /* endpoints= */ List.of(),
+        CircuitBreakerStatus.of(status.breaker()),
+        DisruptionStatus.of(status.ledger()),
+        status.restarts().stream().map(RestartEntry::of).toList());
+  }
+
+  /** Converts to a domain status. Never fails. */
+  public ClusterStatus toDomain() {
+    SortedMap<ConditionType, Condition> byType = new TreeMap<>();
+    conditions.stream()
+        .flatMap(condition -> condition.toDomain().stream())
+        .forEach(condition -> byType.put(condition.type(), condition));
+    return ClusterStatus.builder()
+        .phase(Phase.of(phase))
+        .phaseReason(phaseReason)
+        .size(size)
+        .health(health)
+        .conditions(byType)
+        .pods(StatusMaps.mapValues(pods, PodStatusEntry::toDomain))
+        .observedGeneration(observedGeneration)
+        .selector(selector)
+        .aerospikeConfig(aerospikeConfig)
+        .appliedSpec(appliedSpec)
+        .operatorVersion(operatorVersion)
+        .lastReconcileTime(lastReconcileTime)
+        .aerospikeClusterSize(aerospikeClusterSize)
+        .migration(migrationStatus.flatMap(MigrationStatusEntry::toDomain))
+        .failedReconcileCount(failedReconcileCount)
+        .lastReconcileError(lastReconcileError)
+        .breaker(circuitBreaker.toDomain())
+        .pendingRestartPods(pendingRestartPods)
+        .ledger(
+            disruption
+                .map(DisruptionStatus::toDomain)
+                .orElse(Ledger.EMPTY)
+                .withOperation(operationStatus.flatMap(OperationStatusEntry::toDomain)))
+        .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
+        .seedsEndpoint(seedsEndpoint)
+        .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
+        .build();
+  }
+}

@@ -1,42 +1,120 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.Choices;
+import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.BreakerState;
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.HalfOpen;
+import io.acko.domain.breaker.InputFingerprint;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenCause;
+import io.acko.domain.failure.FailureReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
+import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Whether automatic retries go on, and if not, why and until when. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The state of the circuit breaker, stored so that it survives an operator restart. */
 record CircuitBreakerStatus(
     @JsonPropertyDescription(
             "Closed: retries go on. Open: they have stopped. HalfOpen: one trial is being "
                 + "made.")
         @SchemaFrom(type = Choices.BreakerState.class)
-        @Nullable String state,
+        String state,
     @JsonPropertyDescription("What opened it.") @SchemaFrom(type = Choices.BreakerCause.class)
-        @Nullable String cause,
-    @JsonPropertyDescription("The failure, as one word for programs.") @Nullable String reason,
-    @JsonPropertyDescription("The failure, as a sentence for people, with advice.")
-        @Nullable String message,
-    @JsonPropertyDescription("Since when it is in this state.") @Nullable String since,
-    @JsonPropertyDescription("When the next trial is made.") @Nullable String nextTrial,
+        String cause,
+    @JsonPropertyDescription("The failure, as one word for programs.") String reason,
+    @JsonPropertyDescription("The failure, as a sentence for people, with advice.") String message,
+    @JsonPropertyDescription("Since when it is in this state.") Optional<Instant> since,
+    @JsonPropertyDescription("When the next trial is made.") Optional<Instant> nextTrial,
     @JsonPropertyDescription("When the next retry is made while it is closed.")
-        @Nullable String nextAttempt,
-    @JsonPropertyDescription("Consecutive failures.") @SchemaFrom(type = Integer.class) @Min(0)
-        @Nullable Long failures,
+        Optional<Instant> nextAttempt,
+    @JsonPropertyDescription("Consecutive failures.") @Min(0) int failures,
     @JsonPropertyDescription("Trials that failed since it opened; each lengthens the wait.")
         @SchemaFrom(type = Integer.class)
         @Min(0)
-        @Nullable Long failedTrials,
-    @JsonPropertyDescription("How often it opened in its life.")
-        @SchemaFrom(type = Integer.class)
-        @Min(0)
-        @Nullable Long openings,
+        Optional<Integer> failedTrials,
+    @JsonPropertyDescription("How often it opened in its life.") @Min(0) int openings,
     @JsonPropertyDescription(
             "Reasons already told since the last success, so that none is told twice.")
-        @Nullable List<String> told,
+        List<String> told,
     @JsonPropertyDescription("Fingerprint of the input that failed; another input closes it.")
-        @Nullable String observedInput) {}
+        String observedInput) {
+
+  private static final String OPEN = "Open";
+  private static final String HALF_OPEN = "HalfOpen";
+
+  static CircuitBreakerStatus of(Breaker breaker) {
+    return switch (breaker.state()) {
+      case Closed closed -> closed(closed, breaker);
+      case Open open -> opened(OPEN, open, breaker);
+      case HalfOpen(Open open) -> opened(HALF_OPEN, open, breaker);
+    };
+  }
+
+  private static CircuitBreakerStatus closed(Closed closed, Breaker breaker) {
+    return new CircuitBreakerStatus(
+        "Closed",
+        /* cause= */ "",
+        /* reason= */ "",
+        closed.message(),
+        /* since= */ Optional.empty(),
+        /* nextTrial= */ Optional.empty(),
+        closed.nextAttempt(),
+        closed.failures(),
+        /* failedTrials= */ Optional.empty(),
+        breaker.openings(),
+        closed.told().stream().map(FailureReason::text).toList(),
+        breaker.input().text());
+  }
+
+  private static CircuitBreakerStatus opened(String state, Open open, Breaker breaker) {
+    return new CircuitBreakerStatus(
+        state,
+        open.cause().text(),
+        open.reason().text(),
+        open.message(),
+        Optional.of(open.since()),
+        Optional.of(open.nextTrial()),
+        /* nextAttempt= */ Optional.empty(),
+        open.failures(),
+        Optional.of(open.failedTrials()),
+        breaker.openings(),
+        /* told= */ List.of(),
+        breaker.input().text());
+  }
+
+  Breaker toDomain() {
+    BreakerState current =
+        switch (state) {
+          case OPEN -> toOpen();
+          case HALF_OPEN -> new HalfOpen(toOpen());
+          default ->
+              Closed.after(
+                  failures,
+                  nextAttempt,
+                  told.stream().map(FailureReason::of).collect(Collectors.toSet()),
+                  message);
+        };
+    return new Breaker(current, new InputFingerprint(observedInput), openings);
+  }
+
+  /**
+   * Without a readable time the trial is due at once, so that the breaker cannot stay open forever.
+   */
+  private Open toOpen() {
+    return new Open(
+        cause.equals(OpenCause.PERMANENT_ERROR.text())
+            ? OpenCause.PERMANENT_ERROR
+            : OpenCause.CONSECUTIVE_FAILURES,
+        FailureReason.of(reason),
+        message,
+        since.orElse(Instant.EPOCH),
+        nextTrial.orElse(Instant.EPOCH),
+        failures,
+        failedTrials.orElse(0));
+  }
+}

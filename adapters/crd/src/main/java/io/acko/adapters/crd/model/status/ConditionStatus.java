@@ -3,33 +3,70 @@ package io.acko.adapters.crd.model.status;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.Choices;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
-import org.jspecify.annotations.Nullable;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
 
-/** One condition in the form Kubernetes tools expect. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** One condition, in the format of the Kubernetes API conventions. */
 record ConditionStatus(
     @JsonPropertyDescription("Name of the condition.")
         @Required
         @Size(max = 316)
         @Pattern(
             "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$")
-        @Nullable String type,
+        String type,
     @JsonPropertyDescription("Whether it holds.")
         @Required
         @SchemaFrom(type = Choices.ConditionState.class)
-        @Nullable String status,
-    @JsonPropertyDescription("Generation of the spec it is about.") @Min(0)
-        @Nullable Long observedGeneration,
-    @JsonPropertyDescription("When it last changed.") @Required @Nullable String lastTransitionTime,
+        String status,
+    @JsonPropertyDescription("Generation of the spec it is about.") @Min(0) long observedGeneration,
+    @JsonPropertyDescription("When it last changed.") @Required Instant lastTransitionTime,
     @JsonPropertyDescription("Why, as one word for programs.")
         @Required
         @Size(min = 1, max = 1024)
         @Pattern("^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
-        @Nullable String reason,
-    @JsonPropertyDescription("Why, as a sentence for people.") @Required @Size(max = 32768)
-        @Nullable String message) {}
+        String reason,
+    @JsonPropertyDescription("Why, as a sentence for people.")
+        @Required
+        @Size(max = 32768)
+        @JsonInclude(JsonInclude.Include.ALWAYS)
+        String message) {
+
+  private static final String VALID_REASON = "[A-Za-z]([A-Za-z0-9_,:]{0,1022}[A-Za-z0-9_])?";
+  private static final int MAX_MESSAGE_LENGTH = 32_000;
+
+  /**
+   * Fits the reason and the message to the schema, which would otherwise reject the whole status.
+   */
+  static ConditionStatus of(Condition condition) {
+    String message = condition.message();
+    return new ConditionStatus(
+        condition.type().text(),
+        condition.truth().text(),
+        condition.observedGeneration(),
+        condition.since(),
+        condition.reason().matches(VALID_REASON) ? condition.reason() : "Unspecified",
+        message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
+  }
+
+  /** Returns nothing for a condition type that this operator does not know. */
+  Optional<Condition> toDomain() {
+    Condition.Truth truth =
+        Arrays.stream(Condition.Truth.values())
+            .filter(value -> value.text().equals(status))
+            .findFirst()
+            .orElse(Condition.Truth.UNKNOWN);
+    return ConditionType.of(type)
+        .map(
+            known ->
+                new Condition(
+                    known, truth, reason, message, observedGeneration, lastTransitionTime));
+  }
+}

@@ -1,27 +1,61 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.ledger.DisruptionState;
+import io.acko.domain.ledger.Ledger;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** What the operator must remember of the nodes before it takes one away. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The stored {@link Ledger}, except for the on-demand operation, which has its own field. */
 record DisruptionStatus(
     @JsonPropertyDescription("The last time all servers were seen as one cluster at rest.")
-        @Nullable CalmStatus calm,
+        Optional<StableSnapshotStatus> calm,
     @JsonPropertyDescription("Nodes that have left since then, by the name of their pod.")
-        @Nullable Map<String, LossStatus> lost,
+        Map<String, LostNodeStatus> lost,
     @JsonPropertyDescription("The disruption that is announced or under way.")
-        @Nullable UndertakingStatus undertaking,
+        Optional<PendingDisruptionStatus> undertaking,
     @JsonPropertyDescription("The removal that has begun and is not over.")
-        @Nullable UndertakingStatus departure,
+        Optional<PendingDisruptionStatus> departure,
     @JsonPropertyDescription("A removal after which records were missing and that is undone.")
-        @Nullable PutBackStatus putBack,
+        Optional<ScaleDownRollbackStatus> putBack,
     @JsonPropertyDescription("A change of running servers' settings that is not over.")
-        @Nullable LiveConfigStatus liveConfig,
+        Optional<DynamicConfigRolloutStatus> liveConfig,
     @JsonPropertyDescription("What the cluster was before it fell asleep, until it is awake again.")
-        @Nullable SleepStatus sleep,
+        Optional<HibernationStatus> sleep,
     @JsonPropertyDescription("Disruptions that were announced and given up, until revoked.")
-        @Nullable List<UndertakingStatus> withdrawn) {}
+        List<PendingDisruptionStatus> withdrawn) {
+
+  /** Returns nothing if there is nothing to store. */
+  static Optional<DisruptionStatus> of(Ledger ledger) {
+    if (ledger.withOperation(Optional.empty()).equals(Ledger.EMPTY)) {
+      return Optional.empty();
+    }
+    DisruptionState state = ledger.disruption();
+    return Optional.of(
+        new DisruptionStatus(
+            state.lastStable().map(StableSnapshotStatus::of),
+            StatusMaps.mapValues(state.lostNodes(), LostNodeStatus::of),
+            state.current().map(PendingDisruptionStatus::of),
+            state.scaleDown().map(PendingDisruptionStatus::ofScaleDown),
+            state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
+            ledger.dynamicConfig().map(DynamicConfigRolloutStatus::of),
+            ledger.hibernation().map(HibernationStatus::of),
+            state.cancelled().stream().map(PendingDisruptionStatus::of).toList()));
+  }
+
+  Ledger toDomain() {
+    DisruptionState state =
+        new DisruptionState(
+            calm.map(StableSnapshotStatus::toDomain),
+            StatusMaps.mapValues(lost, LostNodeStatus::toDomain),
+            undertaking.flatMap(PendingDisruptionStatus::toDomain),
+            departure.flatMap(PendingDisruptionStatus::toScaleDown),
+            putBack.map(ScaleDownRollbackStatus::toDomain),
+            withdrawn.stream().flatMap(cancelled -> cancelled.toDomain().stream()).toList());
+    return Ledger.EMPTY
+        .withDisruption(_ -> state)
+        .withDynamicConfig(liveConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
+        .withHibernation(sleep.map(HibernationStatus::toDomain));
+  }
+}

@@ -1,16 +1,25 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.status.MigrationStatus;
 import io.fabric8.generator.annotation.Required;
-import org.jspecify.annotations.Nullable;
+import java.time.Instant;
+import java.util.Optional;
 
-/** Data on its way between the nodes. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The progress of partition migrations. */
 record MigrationStatusEntry(
-    @JsonPropertyDescription("Whether any node still moves data.") @Required
-        @Nullable Boolean inProgress,
+    @JsonPropertyDescription("Whether any node still moves data.") @Required boolean inProgress,
     @JsonPropertyDescription("Partitions still to move, over all nodes.") @Required
-        @Nullable Long remainingPartitions,
-    @JsonPropertyDescription("When the nodes were last asked.") @Required
-        @Nullable String lastChecked) {}
+        Optional<Long> remainingPartitions,
+    @JsonPropertyDescription("When the nodes were last asked.") @Required Instant lastChecked) {
+
+  static MigrationStatusEntry of(MigrationStatus status) {
+    return new MigrationStatusEntry(
+        status.inProgress(), Optional.of(status.remainingPartitions()), status.lastChecked());
+  }
+
+  /** A missing count means unknown, not zero. */
+  Optional<MigrationStatus> toDomain() {
+    return remainingPartitions.map(count -> new MigrationStatus(inProgress, count, lastChecked));
+  }
+}

@@ -1,21 +1,51 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.cluster.OperationKind;
+import io.acko.domain.ledger.OperationRun;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.TreeSet;
 
-/** Progress of the operation asked for. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/**
+ * The progress of an on-demand operation. The Go operator does not write {@code pods}; an operation
+ * that it left unfinished continues with the pods that exist.
+ */
 record OperationStatusEntry(
-    @JsonPropertyDescription("Id of the run.") @Nullable String id,
-    @JsonPropertyDescription("What is done.") @Nullable String kind,
-    @JsonPropertyDescription("How far it is.") @Nullable String phase,
-    @JsonPropertyDescription("Pods that are done.") @Nullable List<String> completedPods,
-    @JsonPropertyDescription("Pods where it failed.") @Nullable List<String> failedPods,
+    @JsonPropertyDescription("Id of the run.") String id,
+    @JsonPropertyDescription("What is done.") String kind,
+    @JsonPropertyDescription("How far it is.") String phase,
+    @JsonPropertyDescription("Pods that are done.") List<String> completedPods,
+    @JsonPropertyDescription("Pods where it failed.") List<String> failedPods,
     @JsonPropertyDescription(
             "Pods that are still to be made again, with the UID that each had at the first look.")
-        @Nullable Map<String, String> pods,
-    @JsonPropertyDescription("What went wrong, or is otherwise than asked for.")
-        @Nullable String message) {}
+        Map<String, String> pods,
+    @JsonPropertyDescription("What went wrong, or is otherwise than asked for.") String message) {
+
+  static OperationStatusEntry of(OperationRun run) {
+    return new OperationStatusEntry(
+        run.id(),
+        run.kind().text(),
+        run.stage().text(),
+        List.copyOf(run.completed()),
+        List.copyOf(run.failed()),
+        StatusMaps.fromUids(run.due()),
+        run.message());
+  }
+
+  /** An unknown kind or phase keeps the entry, so that completed pods are not restarted again. */
+  Optional<OperationRun> toDomain() {
+    return id.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new OperationRun(
+                id,
+                OperationKind.of(kind).orElse(OperationKind.POD_RESTART),
+                OperationRun.Stage.of(phase).orElse(OperationRun.Stage.IN_PROGRESS),
+                StatusMaps.toUids(pods),
+                new TreeSet<>(completedPods),
+                new TreeSet<>(failedPods),
+                message));
+  }
+}

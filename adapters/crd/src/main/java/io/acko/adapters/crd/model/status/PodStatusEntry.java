@@ -1,47 +1,90 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.Choices;
+import io.acko.domain.ledger.RestartReason;
+import io.acko.domain.status.LastRestart;
+import io.acko.domain.status.LiveChange;
+import io.acko.domain.status.PodStatus;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
+import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** What is known of one pod. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The status of one pod. */
 record PodStatusEntry(
-    @JsonPropertyDescription("Address of the pod.") @Nullable String podIP,
-    @JsonPropertyDescription("Address of its node.") @Nullable String hostIP,
-    @JsonPropertyDescription("Image of its server.") @Nullable String image,
-    @JsonPropertyDescription("Port of its server.") @SchemaFrom(type = Integer.class)
-        @Nullable Long podPort,
-    @JsonPropertyDescription("Port clients use.") @SchemaFrom(type = Integer.class)
-        @Nullable Long servicePort,
-    @JsonPropertyDescription("Rack it belongs to.") @SchemaFrom(type = Integer.class)
-        @Nullable Long rack,
-    @JsonPropertyDescription("Volumes that were prepared.")
-        @Nullable List<String> initializedVolumes,
+    @JsonPropertyDescription("Address of the pod.") String podIP,
+    @JsonPropertyDescription("Address of its node.") String hostIP,
+    @JsonPropertyDescription("Image of its server.") String image,
+    @JsonPropertyDescription("Port of its server.") int podPort,
+    @JsonPropertyDescription("Port clients use.") int servicePort,
+    @JsonPropertyDescription("Rack it belongs to.") int rack,
+    @JsonPropertyDescription("Volumes that were prepared.") List<String> initializedVolumes,
     @JsonPropertyDescription("Whether it runs and is ready.") @JsonProperty("isRunningAndReady")
-        @Nullable Boolean isRunningAndReady,
-    @JsonPropertyDescription("Hash of the configuration it runs with.") @Nullable String configHash,
-    @JsonPropertyDescription("Hash of the pod template it was made from.")
-        @Nullable String podSpecHash,
+        boolean isRunningAndReady,
+    @JsonPropertyDescription("Hash of the configuration it runs with.") String configHash,
+    @JsonPropertyDescription("Hash of the pod template it was made from.") String podSpecHash,
     @JsonPropertyDescription("Outcome of the last change of settings on the running server.")
-        @Nullable String dynamicConfigStatus,
+        String dynamicConfigStatus,
     @JsonPropertyDescription("Volumes to clear before they are used again.")
-        @Nullable List<String> dirtyVolumes,
-    @JsonPropertyDescription("Id of its server in the Aerospike cluster.") @Nullable String nodeID,
+        List<String> dirtyVolumes,
+    @JsonPropertyDescription("Id of its server in the Aerospike cluster.") Optional<String> nodeID,
     @JsonPropertyDescription("Name of the Aerospike cluster its server is in.")
-        @Nullable String clusterName,
-    @JsonPropertyDescription("Addresses its server advertises.")
-        @Nullable List<String> accessEndpoints,
-    @JsonPropertyDescription("Whether the readiness gate holds.")
-        @Nullable Boolean readinessGateSatisfied,
+        Optional<String> clusterName,
+    @JsonPropertyDescription("Addresses its server advertises.") List<String> accessEndpoints,
+    @JsonPropertyDescription("Whether the readiness gate holds.") boolean readinessGateSatisfied,
     @JsonPropertyDescription("Why it was last restarted.")
         @SchemaFrom(type = Choices.RestartReason.class)
-        @Nullable String lastRestartReason,
-    @JsonPropertyDescription("When it was last restarted.") @Nullable String lastRestartTime,
-    @JsonPropertyDescription("Since when it is not ready.") @Nullable String unstableSince,
+        String lastRestartReason,
+    @JsonPropertyDescription("When it was last restarted.") Optional<Instant> lastRestartTime,
+    @JsonPropertyDescription("Since when it is not ready.") Optional<Instant> unstableSince,
     @JsonPropertyDescription("Partitions its server still has to move.")
-        @Nullable Long migratingPartitions) {}
+        Optional<Long> migratingPartitions) {
+
+  static PodStatusEntry of(PodStatus pod) {
+    return new PodStatusEntry(
+        pod.podIp(),
+        pod.hostIp(),
+        pod.image(),
+        pod.podPort(),
+        pod.servicePort(),
+        pod.rack(),
+        /* initializedVolumes= */ List.of(),
+        pod.runningAndReady(),
+        pod.configHash(),
+        pod.podSpecHash(),
+        pod.liveChange().map(LiveChange::text).orElse(""),
+        /* dirtyVolumes= */ List.of(),
+        pod.nodeId(),
+        pod.clusterName(),
+        pod.accessEndpoints(),
+        pod.readinessGateSatisfied(),
+        pod.lastRestart().map(last -> last.reason().text()).orElse(""),
+        pod.lastRestart().map(LastRestart::at),
+        pod.unstableSince(),
+        pod.migratingPartitions());
+  }
+
+  PodStatus toDomain() {
+    return new PodStatus(
+        podIP,
+        hostIP,
+        image,
+        podPort,
+        servicePort,
+        rack,
+        isRunningAndReady,
+        configHash,
+        podSpecHash,
+        LiveChange.of(dynamicConfigStatus),
+        readinessGateSatisfied,
+        unstableSince,
+        RestartReason.of(lastRestartReason)
+            .flatMap(reason -> lastRestartTime.map(time -> new LastRestart(reason, time))),
+        nodeID,
+        clusterName,
+        accessEndpoints,
+        migratingPartitions);
+  }
+}

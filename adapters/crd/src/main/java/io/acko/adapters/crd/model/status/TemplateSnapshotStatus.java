@@ -1,18 +1,38 @@
 package io.acko.adapters.crd.model.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.AerospikeClusterTemplateSpec;
+import io.acko.domain.document.MapValue;
+import io.acko.domain.template.TemplateSnapshot;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Required;
-import org.jspecify.annotations.Nullable;
+import java.time.Instant;
+import java.util.Optional;
 
-/** Copy of the template a cluster is built on. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The snapshot of the template that a cluster uses. */
 record TemplateSnapshotStatus(
-    @JsonPropertyDescription("Name of the template.") @Required @Nullable String name,
-    @JsonPropertyDescription("Version of the template that was copied.")
-        @Nullable String resourceVersion,
-    @JsonPropertyDescription("When it was copied.") @Nullable String snapshotTimestamp,
-    @JsonPropertyDescription("false once the template has changed since.") @Required
-        @Nullable Boolean synced,
-    @JsonPropertyDescription("The copied values.") @Nullable AerospikeClusterTemplateSpec spec) {}
+    @JsonPropertyDescription("Name of the template.") @Required String name,
+    @JsonPropertyDescription("Version of the template that was copied.") String resourceVersion,
+    @JsonPropertyDescription("When it was copied.") Instant snapshotTimestamp,
+    @JsonPropertyDescription("false once the template has changed since.") @Required boolean synced,
+    @JsonPropertyDescription("The copied values.")
+        @SchemaFrom(type = AerospikeClusterTemplateSpec.class)
+        Optional<MapValue> spec) {
+
+  static TemplateSnapshotStatus of(TemplateSnapshot snapshot) {
+    return new TemplateSnapshotStatus(
+        snapshot.name(),
+        snapshot.resourceVersion(),
+        snapshot.taken(),
+        snapshot.synced(),
+        Optional.of(snapshot.spec()));
+  }
+
+  /** A snapshot without a name or a spec is dropped, so that a new one is taken. */
+  Optional<TemplateSnapshot> toDomain() {
+    return spec.filter(_ -> !name.isEmpty())
+        .map(
+            values ->
+                new TemplateSnapshot(name, resourceVersion, snapshotTimestamp, synced, values));
+  }
+}

@@ -1,0 +1,128 @@
+package io.acko.adapters.crd.mapping;
+
+import io.acko.domain.document.MapValue;
+import io.acko.domain.document.NullValue;
+import io.acko.domain.document.Value;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Reads JSON into a status record and never fails on its content, because an unreadable status must
+ * not keep the operator from writing a new one.
+ *
+ * <p>A missing or malformed field becomes the empty value of its type: an empty Optional, string or
+ * collection, zero, false or the epoch. A malformed element of a collection is dropped, except in a
+ * map of records, where the key alone matters (for example, that a node was lost). Integers are
+ * counts and are clamped to the non-negative range. Unknown fields are ignored.
+ */
+final class LenientReader {
+  private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");
+  private static final Map<Type, Object> DEFAULTS =
+      Map.of(
+          String.class,
+          "",
+          int.class,
+          0,
+          long.class,
+          0L,
+          boolean.class,
+          false,
+          Instant.class,
+          Instant.EPOCH);
+
+  private LenientReader() {}
+
+  static <T> T read(Class<T> record, MapValue json) {
+    RecordComponent[] components = record.getRecordComponents();
+    Class<?>[] types =
+        Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+    Object[] values =
+        Arrays.stream(components)
+            .map(
+                field ->
+                    field(field.getGenericType(), json.get(field.getName()).orElse(NullValue.NULL)))
+            .toArray();
+    try {
+      Constructor<T> constructor = record.getDeclaredConstructor(types);
+      constructor.setAccessible(true); // Most status records are package-private.
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot construct " + record.getName(), e);
+    }
+  }
+
+  private static Object field(Type type, Value json) {
+    if (type instanceof ParameterizedType generic) {
+      return container(generic, json);
+    }
+    return type instanceof Class<?> record && record.isRecord()
+        ? read(record, json.asMap())
+        : parse(type, json)
+            .orElseGet(() -> Objects.requireNonNull(DEFAULTS.get(type), type::getTypeName));
+  }
+
+  private static Object container(ParameterizedType type, Value json) {
+    Type element = List.of(type.getActualTypeArguments()).getLast();
+    if (type.getRawType().equals(Optional.class)) {
+      return parse(element, json);
+    }
+    if (type.getRawType().equals(List.class)) {
+      return json.asList().items().stream().flatMap(item -> parse(element, item).stream()).toList();
+    }
+    boolean ofRecords = element instanceof Class<?> record && record.isRecord();
+    Map<String, Object> entries = new TreeMap<>();
+    json.asMap()
+        .entries()
+        .forEach(
+            (key, value) ->
+                parse(element, ofRecords ? value.asMap() : value)
+                    .ifPresent(parsed -> entries.put(key, parsed)));
+    return entries;
+  }
+
+  private static Optional<Object> parse(Type type, Value json) {
+    if (type.equals(MapValue.class)) {
+      return json instanceof MapValue ? Optional.of(json) : Optional.empty();
+    }
+    if (type instanceof Class<?> record && record.isRecord()) {
+      return json instanceof MapValue object ? Optional.of(read(record, object)) : Optional.empty();
+    }
+    return json.asText().flatMap(text -> scalar(type, text));
+  }
+
+  private static Optional<?> scalar(Type type, String text) {
+    return switch (type.getTypeName()) {
+      case "java.lang.String" -> Optional.of(text);
+      case "boolean" -> Optional.of(text.equals("true"));
+      case "long", "java.lang.Long" -> integer(text);
+      case "int", "java.lang.Integer" ->
+          integer(text).map(count -> Math.clamp(count, 0, Integer.MAX_VALUE));
+      case "java.time.Instant" -> time(text);
+      default -> throw new IllegalArgumentException("unsupported status field type: " + type);
+    };
+  }
+
+  private static Optional<Long> integer(String text) {
+    return INTEGER.matcher(text).matches() ? Optional.of(Long.valueOf(text)) : Optional.empty();
+  }
+
+  private static Optional<Instant> time(String text) {
+    try {
+      return Optional.of(OffsetDateTime.parse(text).toInstant());
+    } catch (DateTimeException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.ledger.LiveTrial;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A dynamic configuration change, until every node has applied it or rolled it back. */
+record DynamicConfigRolloutStatus(
+    @JsonPropertyDescription("Names the wanted settings.") String wish,
+    @JsonPropertyDescription("How far it has come: Applying, Restoring or Restored.") String stage,
+    @JsonPropertyDescription("How often servers were told in this stage.") int tries,
+    @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods,
+    @JsonPropertyDescription("Hashes of the wanted configurations, by pod.")
+        Map<String, String> wanted,
+    @JsonPropertyDescription("What servers had, by pod and command.") Map<String, String> before,
+    @JsonPropertyDescription("What a server did not take although it was told again, by pod.")
+        Map<String, String> refused,
+    @JsonPropertyDescription("When it was begun.") Instant since) {
+
+  /** Joins a pod name and a command to one map key. Neither contains a space. */
+  private static final char SEPARATOR = ' ';
+
+  static DynamicConfigRolloutStatus of(LiveTrial rollout) {
+    Map<String, String> previous = new TreeMap<>();
+    rollout
+        .before()
+        .forEach(
+            (pod, values) ->
+                values.forEach((command, value) -> previous.put(pod + SEPARATOR + command, value)));
+    return new DynamicConfigRolloutStatus(
+        rollout.wish(),
+        text(rollout.stage()),
+        rollout.tries(),
+        StatusMaps.fromUids(rollout.servers()),
+        rollout.wanted(),
+        previous,
+        rollout.refused(),
+        rollout.since());
+  }
+
+  /** Returns nothing for an unknown stage. */
+  Optional<LiveTrial> toDomain() {
+    SortedMap<String, SortedMap<String, String>> previous = new TreeMap<>();
+    before.forEach(
+        (key, value) -> {
+          int end = key.indexOf(SEPARATOR);
+          if (end > 0) {
+            previous
+                .computeIfAbsent(key.substring(0, end), _ -> new TreeMap<>())
+                .put(key.substring(end + 1), value);
+          }
+        });
+    return Arrays.stream(LiveTrial.Stage.values())
+        .filter(known -> text(known).equals(stage))
+        .findFirst()
+        .map(
+            known ->
+                new LiveTrial(
+                    wish,
+                    known,
+                    tries,
+                    StatusMaps.toUids(pods),
+                    new TreeMap<>(wanted),
+                    previous,
+                    new TreeMap<>(refused),
+                    since));
+  }
+
+  private static String text(LiveTrial.Stage stage) {
+    return switch (stage) {
+      case APPLYING -> "Applying";
+      case RESTORING -> "Restoring";
+      case RESTORED -> "Restored";
+    };
+  }
+}

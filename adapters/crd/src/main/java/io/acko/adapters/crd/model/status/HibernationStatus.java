@@ -1,0 +1,27 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.ledger.Sleep;
+import java.time.Instant;
+import java.util.Map;
+
+/** The state of the cluster when hibernation started. */
+record HibernationStatus(
+    @JsonPropertyDescription("Pods of each StatefulSet, by its name.") Map<String, Long> replicas,
+    @JsonPropertyDescription("UIDs of the pods that served, by name.") Map<String, String> pods,
+    @JsonPropertyDescription("When it was to fall asleep.") Instant since) {
+
+  static HibernationStatus of(Sleep state) {
+    return new HibernationStatus(
+        StatusMaps.mapValues(state.replicas(), Integer::longValue),
+        StatusMaps.fromUids(state.served()),
+        state.since());
+  }
+
+  Sleep toDomain() {
+    return new Sleep(
+        StatusMaps.mapValues(replicas, count -> Math.clamp(count, 0, Integer.MAX_VALUE)),
+        StatusMaps.toUids(pods),
+        since);
+  }
+}

@@ -1,0 +1,21 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.cluster.Uid;
+import io.acko.domain.ledger.Loss;
+import java.time.Instant;
+
+/** An Aerospike node that has left the cluster. */
+record LostNodeStatus(
+    @JsonPropertyDescription("UID of its pod.") String pod,
+    @JsonPropertyDescription("Key of the cluster that it left.") String clusterKey,
+    @JsonPropertyDescription("When it was first missed.") Instant since) {
+
+  static LostNodeStatus of(Loss lost) {
+    return new LostNodeStatus(lost.pod().text(), lost.clusterKey(), lost.since());
+  }
+
+  Loss toDomain() {
+    return new Loss(new Uid(pod), clusterKey, since);
+  }
+}

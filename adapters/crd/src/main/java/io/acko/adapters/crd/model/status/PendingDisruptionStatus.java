@@ -1,0 +1,98 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.adapters.crd.model.spec.Choices;
+import io.acko.domain.ledger.Departure;
+import io.acko.domain.ledger.DisruptionType;
+import io.acko.domain.ledger.RestartReason;
+import io.acko.domain.ledger.Undertaking;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A disruption, stored before it starts and until it is complete. */
+record PendingDisruptionStatus(
+    @JsonPropertyDescription("What it is for.") @SchemaFrom(type = Choices.Purpose.class)
+        String purpose,
+    @JsonPropertyDescription("Why the pods are made anew.")
+        @SchemaFrom(type = Choices.RestartReason.class)
+        String reason,
+    @JsonPropertyDescription("UIDs of the pods that are taken away, by name.")
+        Map<String, String> pods,
+    @JsonPropertyDescription("Whether their servers served.") boolean served,
+    @JsonPropertyDescription("Cluster key that all servers answered when it was announced.")
+        String clusterKey,
+    @JsonPropertyDescription("When it was announced.") Instant since,
+    @JsonPropertyDescription("StatefulSet that loses a pod.") String statefulSet,
+    @JsonPropertyDescription("Pods it had before.") @SchemaFrom(type = Integer.class)
+        Optional<Integer> replicas,
+    @JsonPropertyDescription("Records of each namespace before.") Map<String, Long> records) {
+
+  private static final String RESTART = "Restart";
+  private static final String REPAIR = "Repair";
+  private static final String SCALE_DOWN = "Removal";
+  private static final String HIBERNATION = "Hibernation";
+
+  static PendingDisruptionStatus of(Undertaking pending) {
+    return switch (pending.type()) {
+      case DisruptionType.Restart(var reason) -> withType(RESTART, reason.text(), pending);
+      case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
+      case DisruptionType.Hibernation _ -> withType(HIBERNATION, "", pending);
+      case DisruptionType.ScaleDown _ -> withType(SCALE_DOWN, "", pending);
+    };
+  }
+
+  static PendingDisruptionStatus ofScaleDown(Departure started) {
+    return of(
+        new Undertaking(
+            started.removal(),
+            started.pods(),
+            started.served(),
+            started.clusterKey(),
+            started.since()));
+  }
+
+  private static PendingDisruptionStatus withType(String type, String reason, Undertaking pending) {
+    Optional<DisruptionType.ScaleDown> scaleDown =
+        pending.type() instanceof DisruptionType.ScaleDown details
+            ? Optional.of(details)
+            : Optional.empty();
+    return new PendingDisruptionStatus(
+        type,
+        reason,
+        StatusMaps.fromUids(pending.pods()),
+        pending.served(),
+        pending.clusterKey(),
+        pending.since(),
+        scaleDown.map(DisruptionType.ScaleDown::statefulSet).orElse(""),
+        scaleDown.map(DisruptionType.ScaleDown::replicas),
+        scaleDown.map(DisruptionType.ScaleDown::records).orElseGet(TreeMap::new));
+  }
+
+  /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
+  Optional<Undertaking> toDomain() {
+    Optional<DisruptionType> parsed =
+        switch (purpose) {
+          case RESTART -> RestartReason.of(reason).map(DisruptionType.Restart::new);
+          case REPAIR -> RestartReason.of(reason).map(DisruptionType.Repair::new);
+          case SCALE_DOWN -> Optional.of(scaleDownType());
+          case HIBERNATION -> Optional.of(new DisruptionType.Hibernation());
+          default -> Optional.empty();
+        };
+    return parsed.map(
+        known -> new Undertaking(known, StatusMaps.toUids(pods), served, clusterKey, since));
+  }
+
+  Optional<Departure> toScaleDown() {
+    return purpose.equals(SCALE_DOWN)
+        ? Optional.of(
+            new Departure(scaleDownType(), StatusMaps.toUids(pods), served, clusterKey, since))
+        : Optional.empty();
+  }
+
+  private DisruptionType.ScaleDown scaleDownType() {
+    return new DisruptionType.ScaleDown(statefulSet, replicas.orElse(0), new TreeMap<>(records));
+  }
+}
