@@ -81,7 +81,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>io.acko.adapters.crd.generator.DefinitionWriter</argument>
+                <argument>io.acko.adapters.crd.generator.CrdGenerator</argument>
                 <argument>${project.build.outputDirectory}/META-INF/fabric8</argument>
               </arguments>
             </configuration>

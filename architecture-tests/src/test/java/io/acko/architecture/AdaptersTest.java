@@ -39,7 +39,7 @@ class AdaptersTest {
           "cli",
               Set.of(
                   "ClusterConnector",
-                  "ClusterTool",
+                  "CliServices",
                   "Commands",
                   "Installer",
                   "PlanSimulator",
@@ -47,23 +47,27 @@ class AdaptersTest {
           "kubernetes",
               Set.of(
                   "ClusterWatch",
-                  "DirtyListener",
+                  "ChangeListener",
                   "KubernetesSession",
                   "KubernetesSettings",
-                  "LeaseCampaign",
-                  "RequestTally",
+                  "LeaderElection",
+                  "RequestMetrics",
                   "WebhookInstaller"),
           "observability",
               Set.of(
                   "ApiRequests",
                   "HealthCheck",
-                  "PassQueue",
+                  "WorkQueueStats",
                   "TelemetryEndpoint",
                   "WatchAges",
-                  "WatchFiles"),
+                  "MonitoringAssets"),
           "simulation",
               Set.of(
-                  "OperatorPorts", "OperatorProcess", "Rehearsal", "SimulateCommand", "Timeline"),
+                  "OperatorPorts",
+                  "OperatorProcess",
+                  "PlanSimulation",
+                  "SimulateCommand",
+                  "EventLog"),
           "statuspage", Set.of("Overview", "StatusPageServer"),
           "webhook", Set.of("WebhookKeys", "WebhookServer", "WebhookSettings"));
 

@@ -7,8 +7,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.decision.Step;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WritePrecondition;
 import org.junit.jupiter.api.Test;
 
 /** Rule 11: what takes something away says what it must find. */
@@ -29,7 +29,7 @@ class DisruptionsTest {
         .and()
         .areNotAssignableTo(Step.Apply.class)
         .and()
-        .areNotAssignableTo(Step.Instruct.class)
+        .areNotAssignableTo(Step.SendInfoCommands.class)
         .or()
         .resideInAPackage(layout.domain())
         .and()
@@ -44,7 +44,8 @@ class DisruptionsTest {
                     type.isRecord()
                         && type.getFields().stream()
                             .anyMatch(
-                                field -> field.getRawType().isEquivalentTo(Precondition.class));
+                                field ->
+                                    field.getRawType().isEquivalentTo(WritePrecondition.class));
                 if (!guarded) {
                   events.add(
                       SimpleConditionEvent.violated(type, type.getName() + " has no precondition"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Rule 3: domain types are records, enums, sealed interfaces, or final classes of final fields. */
 class DomainTypesTest {
   /** Sealing it would bring all concerns into one package; nobody switches over it. */
-  private static final Set<String> OPEN_BY_DESIGN = Set.of("io.acko.domain.concern.Concern");
+  private static final Set<String> OPEN_BY_DESIGN = Set.of("io.acko.domain.policy.ReconcilePolicy");
 
   static ArchRule domainTypesAreValues(Layout layout) {
     return classes()

@@ -17,8 +17,8 @@ record Layout(String root) {
     return root + ".domain..";
   }
 
-  String concerns() {
-    return root + ".domain.concern";
+  String policies() {
+    return root + ".domain.policy";
   }
 
   String application() {
@@ -26,7 +26,7 @@ record Layout(String root) {
   }
 
   String ports() {
-    return root + ".application.port";
+    return root + ".application.port..";
   }
 
   String adapters() {

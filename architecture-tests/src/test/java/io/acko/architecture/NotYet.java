@@ -15,12 +15,12 @@ final class NotYet {
   /** Ports whose contract does not run on both a real and a simulated adapter. */
   static final Set<String> PORTS_WITHOUT_A_CONTRACT =
       Set.of(
-          "CertificateJournal",
-          "Execution",
-          "Leadership",
-          "PassJournal",
-          "TemplateCatalog",
-          "Timekeeper");
+          "CertificateMetrics",
+          "ReconcileExecutor",
+          "LeaderStatus",
+          "ReconcileListener",
+          "TemplateRepository",
+          "TimeSource");
 
   private NotYet() {}
 }

@@ -4,14 +4,14 @@ import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Settlement;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PollingTest {
   private static final Instant LATER = NOON.plusSeconds(60);
 
-  private final Reconciliation reconciliation = new Reconciliation("1.0.0", BreakerPolicy.DEFAULT);
+  private final Reconciler reconciliation = new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   private static ObservedCluster with(ObservedCluster view, ClusterStatus status) {
     return ObservedCluster.of(
@@ -33,8 +33,8 @@ class PollingTest {
         .withNodes(view.aerospike().nodes());
   }
 
-  private Settlement pass(ObservedCluster view, Instant at) {
-    Decision decision = reconciliation.decide(view, at);
+  private ReconcileResult pass(ObservedCluster view, Instant at) {
+    ReconcileDecision decision = reconciliation.decide(view, at);
     return reconciliation.settle(decision, List.of(), at);
   }
 
@@ -51,12 +51,12 @@ class PollingTest {
 
   @Test
   void noServerIsAskedWhileTheBreakerIsOpen() {
-    MapValue config = Clusters.config().with("xdr", MapValue.EMPTY);
+    JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ObservedCluster running = Clusters.withPods(Clusters.bare(Clusters.resource(spec)), 3, 3);
     assertThat(reconciliation.inquiry(running, NOON)).hasSize(3);
     ClusterStatus open = pass(running, NOON).status().orElseThrow();
-    assertThat(open.breaker()).isNotEqualTo(Breaker.NEW);
+    assertThat(open.breaker()).isNotEqualTo(CircuitBreaker.NEW);
     assertThat(reconciliation.inquiry(with(running, open), LATER)).isEmpty();
   }
 }

@@ -100,7 +100,7 @@ class SealedSwitchTest {
 
   private static Sources planted(String branch) {
     return Sources.planted(
-        "Answers",
+        "InfoResponses",
         """
         final class Answers {
           sealed interface Answer permits Yes, No {}

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
-import io.acko.domain.cluster.ClusterSpec;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -20,12 +20,12 @@ class TypedSpecTest {
       Map.of(
           "ClusterResource", "merges the template into the spec",
           "AdmissionRequest", "passes the spec to validation, which reports malformed values",
-          "JudgedSpec", "passes the spec to validation",
-          "Subjects", "passes the spec to validation",
-          "PodInputs", "hashes the fields as they are written",
-          "StatusPolicy", "stores the spec as status.appliedSpec",
+          "ValidatedSpec", "passes the spec to validation",
+          "ValidationInputFactory", "passes the spec to validation",
+          "PodSpecHash", "hashes the fields as they are written",
+          "StatusCalculator", "stores the spec as status.appliedSpec",
           "RestartHistory", "names the fields that differ from status.appliedSpec",
-          "Blueprint", "renders the spec without its paused field",
+          "RenderedManifests", "renders the spec without its paused field",
           "PlanCluster", "compares a proposed spec with the stored one");
 
   static ArchRule specJsonIsReadOnlyByListedClasses(Layout layout) {

@@ -2,10 +2,10 @@ package io.acko.bootstrap;
 
 import com.google.inject.CreationException;
 import io.acko.adapters.cli.command.Commands;
-import io.acko.adapters.ui.file.WrongInput;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.bootstrap.config.InvalidSettingException;
 import io.acko.bootstrap.config.SettingOptions;
-import io.acko.bootstrap.config.WrongSetting;
-import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.Injectors;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ public final class Main {
   }
 
   static CommandLine commandLine() {
-    return commandLine(new CommandLineModule(System.getenv(), System.in, new SystemTimekeeper()));
+    return commandLine(new CommandLineModule(System.getenv(), System.in, new SystemTimeSource()));
   }
 
   static CommandLine commandLine(CommandLineModule module) {
@@ -74,14 +74,16 @@ public final class Main {
         (thrown, command, _) -> {
           Collection<String> why =
               switch (thrown) {
-                case WrongSetting wrong -> List.of(String.valueOf(wrong.getMessage()));
-                case WrongInput wrong -> List.of(String.valueOf(wrong.getMessage()));
+                case InvalidSettingException wrong -> List.of(String.valueOf(wrong.getMessage()));
+                case UsageException wrong -> List.of(String.valueOf(wrong.getMessage()));
                 case CreationException unwired -> causes(unwired);
                 case UncheckedIOException failed -> List.of(String.valueOf(failed.getMessage()));
                 default -> throw thrown;
               };
           why.forEach(command.getErr()::println);
-          return thrown instanceof WrongSetting || thrown instanceof WrongInput ? 2 : 1;
+          return thrown instanceof InvalidSettingException || thrown instanceof UsageException
+              ? 2
+              : 1;
         });
     return line;
   }

@@ -4,7 +4,7 @@ import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ public final class RunCommand implements Callable<Integer> {
     CountDownLatch lost = new CountDownLatch(1);
     Operator operator =
         Injectors.wire(
-            new OperatorModule(settings, Operator.newIdentity(), new SystemTimekeeper()),
+            new OperatorModule(settings, Operator.newIdentity(), new SystemTimeSource()),
             Operator.class);
     Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "acko-shutdown"));
     operator.start(lost::countDown);

@@ -1,6 +1,6 @@
 package io.acko.bootstrap;
 
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -14,7 +14,7 @@ import picocli.CommandLine;
 /** The command as a person types it, within this process. */
 public final class Acko {
   private final Map<String, String> environment = new TreeMap<>(Map.of("COLUMNS", "100"));
-  private Timekeeper time = () -> Instant.parse("2026-06-01T12:00:00Z");
+  private TimeSource time = () -> Instant.parse("2026-06-01T12:00:00Z");
   private String input = "";
 
   /** What came of it. */
@@ -30,7 +30,7 @@ public final class Acko {
     return this;
   }
 
-  public Acko at(Timekeeper clock) {
+  public Acko at(TimeSource clock) {
     time = clock;
     return this;
   }

@@ -3,17 +3,17 @@ package io.acko.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.domain.admission.Admission;
-import io.acko.domain.admission.AdmissionPolicy;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.Example;
 import io.acko.domain.admission.Examples;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class CommandLineAgreesTest {
-  private static final ReadResult<MapValue> NOT_GIVEN =
+  private static final ReadResult<JsonObject> NOT_GIVEN =
       new ReadResult.Unknown<>("it is not among the given files (add it with -f)");
 
   @TempDir private Path folder = Path.of("");
@@ -56,7 +56,7 @@ class CommandLineAgreesTest {
     AdmissionRequest request = withTemplatesOfFiles(example.request());
     Acko.Result result = new Acko().run(words(request));
 
-    List<Said> expected = byAdmission(AdmissionPolicy.judge(request));
+    List<Said> expected = byAdmission(SpecValidator.judge(request));
     assertThat(byCommandLine(result)).containsExactlyInAnyOrderElementsOf(expected);
     boolean refused = expected.stream().anyMatch(one -> one.severity().equals("error"));
     if (refused) {
@@ -66,7 +66,7 @@ class CommandLineAgreesTest {
   }
 
   private static AdmissionRequest withTemplatesOfFiles(AdmissionRequest request) {
-    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
+    Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     request.templateNames().forEach(name -> templates.put(name, NOT_GIVEN));
     request
         .templates()
@@ -103,22 +103,22 @@ class CommandLineAgreesTest {
     return words.toArray(String[]::new);
   }
 
-  private static MapValue metadata(String name) {
-    return MapValue.build().put("name", name).build();
+  private static JsonObject metadata(String name) {
+    return JsonObject.build().put("name", name).build();
   }
 
-  private static String document(ResourceKind kind, MapValue object) {
-    return YamlText.write(
+  private static String document(ResourceKind kind, JsonObject object) {
+    return YamlCodec.write(
         object
-            .with("apiVersion", Value.of("acko.io/v1alpha1"))
-            .with("kind", Value.of(kind.text())));
+            .with("apiVersion", JsonValue.of("acko.io/v1alpha1"))
+            .with("kind", JsonValue.of(kind.text())));
   }
 
-  private static List<Said> byAdmission(Admission admission) {
+  private static List<Said> byAdmission(AdmissionResult admission) {
     List<Finding> findings =
         switch (admission) {
-          case Admission.Allowed(var warnings) -> warnings;
-          case Admission.Denied(var refusals, var warnings) ->
+          case AdmissionResult.Allowed(var warnings) -> warnings;
+          case AdmissionResult.Denied(var refusals, var warnings) ->
               Stream.concat(refusals.stream(), warnings.stream()).toList();
         };
     return findings.stream()
@@ -136,7 +136,7 @@ class CommandLineAgreesTest {
 
   /** Of the first object, without what the API server says before it asks the webhook. */
   private static List<Said> byCommandLine(Acko.Result result) throws UnreadableTextException {
-    MapValue page = YamlText.read("output", result.out()).getFirst().object();
+    JsonObject page = YamlCodec.read("output", result.out()).getFirst().object();
     return page.list("objects").maps().getFirst().list("findings").maps().stream()
         .map(
             finding ->
@@ -151,7 +151,7 @@ class CommandLineAgreesTest {
         .toList();
   }
 
-  private static String text(MapValue map, String name) {
+  private static String text(JsonObject map, String name) {
     return map.text(name).orElse("");
   }
 }

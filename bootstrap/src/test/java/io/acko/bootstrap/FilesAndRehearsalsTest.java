@@ -2,18 +2,18 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.scenario.story.Rehearsal;
-import io.acko.application.plan.Blueprint;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.scenario.story.PlanSimulation;
+import io.acko.application.plan.RenderedManifests;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,8 +63,8 @@ class FilesAndRehearsalsTest {
   @ValueSource(strings = {"samples/memory-3.yaml", "samples/file-3.yaml"})
   void whatIsRenderedIsWhatAReconcileApplies(String sample)
       throws IOException, UnreadableTextException {
-    GivenResource given = YamlText.read(sample, Files.readString(Path.of(sample))).getFirst();
-    Rehearsal rehearsal = new Rehearsal(new ClusterKey("data", given.name()), 1);
+    ParsedResource given = YamlCodec.read(sample, Files.readString(Path.of(sample))).getFirst();
+    PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     rehearsal.create(given.object().map("spec"));
 
     ObservedCluster applied =
@@ -79,8 +79,8 @@ class FilesAndRehearsalsTest {
         new Acko()
             .run("render", "-n", "data", "-f", sample)
             .out()
-            .replace(Blueprint.NOT_CREATED_YET.text(), applied.resource().uid().text());
-    List<GivenResource> documents = YamlText.read("rendered", rendered);
+            .replace(RenderedManifests.NOT_CREATED_YET.text(), applied.resource().uid().text());
+    List<ParsedResource> documents = YamlCodec.read("rendered", rendered);
 
     assertThat(documents)
         .extracting(one -> new ObjectRef(kind(one), one.name()))
@@ -88,9 +88,9 @@ class FilesAndRehearsalsTest {
             applied.objects().keySet().stream()
                 .filter(ref -> ref.kind() != ObjectKind.PERSISTENT_VOLUME_CLAIM)
                 .toList());
-    for (GivenResource document : documents) {
+    for (ParsedResource document : documents) {
       ObjectRef ref = new ObjectRef(kind(document), document.name());
-      MapValue wanted = withoutOwner(document.object());
+      JsonObject wanted = withoutOwner(document.object());
       assertThat(new Manifest(ref, wanted).isHeldBy(applied.object(ref).orElseThrow()))
           .as("%s", ref)
           .isTrue();
@@ -178,7 +178,7 @@ class FilesAndRehearsalsTest {
     assertThat(result.out()).isEmpty();
   }
 
-  private static ObjectKind kind(GivenResource document) {
+  private static ObjectKind kind(ParsedResource document) {
     return Arrays.stream(ObjectKind.values())
         .filter(kind -> kind.kind().equals(document.kind()))
         .findFirst()
@@ -186,10 +186,11 @@ class FilesAndRehearsalsTest {
   }
 
   /** The UID of the owner is not known before it exists, and the digest is taken over it. */
-  private static MapValue withoutOwner(MapValue object) {
-    MapValue metadata = object.map("metadata");
-    MapValue annotations = metadata.map("annotations").without(Manifest.DIGEST);
+  private static JsonObject withoutOwner(JsonObject object) {
+    JsonObject metadata = object.map("metadata");
+    JsonObject annotations = metadata.map("annotations").without(Manifest.DIGEST);
     return object.with(
-        "metadata", metadata.without("ownerReferences").with("annotations", (Value) annotations));
+        "metadata",
+        metadata.without("ownerReferences").with("annotations", (JsonValue) annotations));
   }
 }

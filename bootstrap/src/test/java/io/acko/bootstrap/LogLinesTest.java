@@ -9,28 +9,28 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.metrics.ApiRequests;
-import io.acko.adapters.observability.metrics.PassQueue;
 import io.acko.adapters.observability.metrics.WatchAges;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.PassJournal;
-import io.acko.application.port.PassJournal.PassReport;
-import io.acko.application.port.PassJournal.PassReport.StepRun;
+import io.acko.adapters.observability.metrics.WorkQueueStats;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings.LogFormat;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,9 +47,9 @@ class LogLinesTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.acko.pass");
   private final OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
-  private final PassJournal journal = journal();
+  private final ReconcileListener journal = journal();
 
-  private static PassJournal journal() {
+  private static ReconcileListener journal() {
     return Guice.createInjector(
             new ObservabilityModule(0, "1.0"),
             new AbstractModule() {
@@ -57,10 +57,10 @@ class LogLinesTest {
               protected void configure() {
                 bind(WatchAges.class).toInstance(TreeMap::new);
                 bind(ApiRequests.class).toInstance(_ -> {});
-                bind(Leadership.class).toInstance(() -> true);
-                bind(PassQueue.class)
+                bind(LeaderStatus.class).toInstance(() -> true);
+                bind(WorkQueueStats.class)
                     .toInstance(
-                        () -> new PassQueue.Standing(0, 0, 0, Duration.ZERO, Duration.ZERO));
+                        () -> new WorkQueueStats.Standing(0, 0, 0, Duration.ZERO, Duration.ZERO));
                 bind(HealthCheck.class)
                     .toInstance(
                         new HealthCheck() {
@@ -76,7 +76,7 @@ class LogLinesTest {
                         });
               }
             })
-        .getInstance(PassJournal.class);
+        .getInstance(ReconcileListener.class);
   }
 
   @BeforeEach
@@ -99,8 +99,8 @@ class LogLinesTest {
 
   @Test
   void aLineIsOneObjectThatNamesTheClusterThePassAndEachStep() throws Exception {
-    MapValue first = line(spec());
-    MapValue second = line(spec());
+    JsonObject first = line(spec());
+    JsonObject second = line(spec());
     assertThat(value(first, "cluster")).isEqualTo("data/demo");
     assertThat(value(first, "outcome")).isEqualTo("failed");
     assertThat(value(first, "reason")).isEqualTo("Forbidden");
@@ -113,16 +113,16 @@ class LogLinesTest {
 
   @Test
   void whatIsWrittenIntoObjectsIsNotWrittenIntoTheLog() throws Exception {
-    MapValue env =
-        MapValue.build().put("name", "PASSWORD").put("value", "hunter2-of-a-variable").build();
-    MapValue secret =
+    JsonObject env =
+        JsonObject.build().put("name", "PASSWORD").put("value", "hunter2-of-a-variable").build();
+    JsonObject secret =
         spec()
             .with(
                 "podSpec",
-                MapValue.build()
+                JsonObject.build()
                     .put(
                         "aerospikeContainer",
-                        MapValue.build().put("env", ListValue.of(env)).build())
+                        JsonObject.build().put("env", JsonArray.of(env)).build())
                     .build());
     line(secret);
     assertThat(written.toString(StandardCharsets.UTF_8))
@@ -136,21 +136,21 @@ class LogLinesTest {
     assertThat(written.toString(StandardCharsets.UTF_8).lines()).hasSize(1);
   }
 
-  private static MapValue spec() {
+  private static JsonObject spec() {
     return Clusters.specDocument(3);
   }
 
   /** A pass that makes a new cluster and is refused everything, with a message of two lines. */
-  private MapValue line(MapValue spec) throws Exception {
-    Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
-    Decision decision =
+  private JsonObject line(JsonObject spec) throws Exception {
+    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcileDecision decision =
         reconciliation.decide(
             Clusters.bare(Clusters.resource(ClusterSpec.read(spec))), Clusters.NOON);
     StepOutcome refused =
-        new StepOutcome.Failed(new Failure.Refused(FailureReason.FORBIDDEN, "no\nno"));
+        new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "no\nno"));
     written.reset();
     journal.passed(
-        new PassReport(
+        new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
             decision.plan().steps().stream().map(step -> new StepRun(step, refused)).toList(),
@@ -159,10 +159,10 @@ class LogLinesTest {
             "",
             Duration.ofMillis(20),
             List.of()));
-    return YamlText.read("line", written.toString(StandardCharsets.UTF_8)).getFirst().object();
+    return YamlCodec.read("line", written.toString(StandardCharsets.UTF_8)).getFirst().object();
   }
 
-  private static String value(MapValue line, String key) {
+  private static String value(JsonObject line, String key) {
     return line.text(key).orElse("");
   }
 }

@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.scenario.story.Rehearsal;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.scenario.story.PlanSimulation;
 import io.acko.domain.Surroundings;
+import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.Defaulting;
-import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * <p>Secrets are not needed: what the peer's samples say of users is without effect here, and told.
  */
 class SamplesRunTest {
-  private static final String COMPLETED = Phase.COMPLETED.text();
+  private static final String COMPLETED = ClusterPhase.COMPLETED.text();
 
   @Test
   @Tag("F182")
@@ -60,8 +60,8 @@ class SamplesRunTest {
   private static Map<String, String> ends(Path directory)
       throws IOException, UnreadableTextException {
     Map<String, String> ends = new TreeMap<>();
-    List<GivenResource> all = read(directory);
-    for (GivenResource given : all) {
+    List<ParsedResource> all = read(directory);
+    for (ParsedResource given : all) {
       if (given.kind().equals(ResourceKind.CLUSTER.text())) {
         ends.put(given.name(), end(given, all));
       }
@@ -69,28 +69,29 @@ class SamplesRunTest {
     return ends;
   }
 
-  private static List<GivenResource> read(Path directory)
+  private static List<ParsedResource> read(Path directory)
       throws IOException, UnreadableTextException {
-    List<GivenResource> all = new ArrayList<>();
+    List<ParsedResource> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.sorted().toList()) {
-        all.addAll(YamlText.read(file.toString(), Files.readString(file)));
+        all.addAll(YamlCodec.read(file.toString(), Files.readString(file)));
       }
     }
     return all;
   }
 
-  private static MapValue values(GivenResource template) {
+  private static JsonObject values(ParsedResource template) {
     return SchemaDefaults.complete(CustomResourceDefinitions.TEMPLATES, template.object())
         .map("spec");
   }
 
-  private static String end(GivenResource given, List<GivenResource> beside) {
-    MapValue object = SchemaDefaults.complete(CustomResourceDefinitions.CLUSTERS, given.object());
-    MapValue stored =
-        Defaulting.complete(
-            AdmissionRequest.of(Operation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object));
-    Rehearsal rehearsal = new Rehearsal(new ClusterKey("data", given.name()), 1);
+  private static String end(ParsedResource given, List<ParsedResource> beside) {
+    JsonObject object = SchemaDefaults.complete(CustomResourceDefinitions.CLUSTERS, given.object());
+    JsonObject stored =
+        SpecDefaulter.complete(
+            AdmissionRequest.of(
+                AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object));
+    PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     beside.stream()
         .filter(one -> one.kind().equals(ResourceKind.TEMPLATE.text()))
         .forEach(one -> rehearsal.template(one.name(), values(one)));

@@ -2,11 +2,11 @@ package io.acko.bootstrap;
 
 import io.acko.adapters.cli.install.Chart;
 import io.acko.adapters.cli.install.Installer;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.lifecycle.SystemTimekeeper;
+import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
@@ -20,7 +20,7 @@ public final class Wiring {
   private Wiring() {}
 
   /** With whatever settings. */
-  public static Operator operator(Map<Setting, String> given, Timekeeper clock) {
+  public static Operator operator(Map<Setting, String> given, TimeSource clock) {
     return Injectors.wire(
         new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
         Operator.class);
@@ -30,7 +30,7 @@ public final class Wiring {
   public static Chart chart() {
     return new Chart(
         Injectors.wire(
-            new CommandLineModule(Map.of(), System.in, new SystemTimekeeper()), Installer.class));
+            new CommandLineModule(Map.of(), System.in, new SystemTimeSource()), Installer.class));
   }
 
   /** What a command prints; it has to succeed. */

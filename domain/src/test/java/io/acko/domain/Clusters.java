@@ -1,25 +1,25 @@
 package io.acko.domain;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.decision.Step;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNode;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.revision.PodInputs;
-import io.acko.domain.server.ServerConfig;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,30 +39,31 @@ public final class Clusters {
   private Clusters() {}
 
   /** The configuration of a memory cluster with replication factor 2. */
-  public static MapValue config() {
-    MapValue port = MapValue.build().put("port", 3000).put("address", "any").build();
-    MapValue network =
-        MapValue.build()
+  public static JsonObject config() {
+    JsonObject port = JsonObject.build().put("port", 3000).put("address", "any").build();
+    JsonObject network =
+        JsonObject.build()
             .put("service", port)
-            .put("heartbeat", MapValue.build().put("mode", "mesh").put("port", 3002).build())
-            .put("fabric", MapValue.build().put("address", "any").put("port", 3001).build())
+            .put("heartbeat", JsonObject.build().put("mode", "mesh").put("port", 3002).build())
+            .put("fabric", JsonObject.build().put("address", "any").put("port", 3001).build())
             .build();
-    MapValue engine = MapValue.build().put("type", "memory").put("data-size", 1073741824L).build();
-    MapValue namespace =
-        MapValue.build()
+    JsonObject engine =
+        JsonObject.build().put("type", "memory").put("data-size", 1073741824L).build();
+    JsonObject namespace =
+        JsonObject.build()
             .put("name", "test")
             .put("replication-factor", 2)
             .put("storage-engine", engine)
             .build();
-    return MapValue.build()
-        .put("service", MapValue.build().put("cluster-name", "demo").build())
+    return JsonObject.build()
+        .put("service", JsonObject.build().put("cluster-name", "demo").build())
         .put("network", network)
-        .put("namespaces", ListValue.of(namespace))
+        .put("namespaces", JsonArray.of(namespace))
         .build();
   }
 
-  public static MapValue specDocument(int size) {
-    return MapValue.build()
+  public static JsonObject specDocument(int size) {
+    return JsonObject.build()
         .put("size", size)
         .put("image", "aerospike:ce-8.1.1.1")
         .put("aerospikeConfig", config())
@@ -75,17 +76,17 @@ public final class Clusters {
 
   /** A spec whose records are in files that claims keep, and whose claims go with their pods. */
   public static ClusterSpec kept(int size) {
-    MapValue engine =
-        MapValue.build()
+    JsonObject engine =
+        JsonObject.build()
             .put("type", "device")
             .put("file", "/opt/aerospike/data/test.dat")
             .put("filesize", 4294967296L)
             .build();
-    MapValue namespace =
+    JsonObject namespace =
         config().list("namespaces").maps().getFirst().with("storage-engine", engine);
     return ClusterSpec.read(
         specDocument(size)
-            .with("aerospikeConfig", config().with("namespaces", ListValue.of(namespace)))
+            .with("aerospikeConfig", config().with("namespaces", JsonArray.of(namespace)))
             .with("storage", StoredClaims.storage("10Gi", true)));
   }
 
@@ -142,17 +143,17 @@ public final class Clusters {
         .withNodes(before.aerospike().nodes());
   }
 
-  private static MapValue stored(Step.Apply apply) {
-    MapValue body = apply.manifest().body();
+  private static JsonObject stored(Step.Apply apply) {
+    JsonObject body = apply.manifest().body();
     return apply.target().kind() == ObjectKind.STATEFUL_SET
-        ? body.with("status", MapValue.build().put("updateRevision", "rev-1").build())
+        ? body.with("status", JsonObject.build().put("updateRevision", "rev-1").build())
         : body;
   }
 
   /** The view with pods of rack 0, so many of them ready, each with a server that answers. */
   public static ObservedCluster withPods(ObservedCluster before, int count, int ready) {
     List<ObservedPod> pods = new ArrayList<>();
-    TreeMap<String, Reading<ObservedNode>> nodes = new TreeMap<>();
+    TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
     ClusterSpec spec = before.resource().spec();
     for (int i = 0; i < count; i++) {
       String name = before.resource().names().pod(0, i);
@@ -172,17 +173,20 @@ public final class Clusters {
     return TestPod.named(name)
         .rack(rack.id())
         .revision(
-            "rev-1", spec.image(), ServerConfig.of(spec, rack).hash(), PodInputs.digest(spec, rack))
+            "rev-1",
+            spec.image(),
+            ServerConfig.of(spec, rack).hash(),
+            PodSpecHash.digest(spec, rack))
         .ready(ready)
         .build();
   }
 
   /** A member of a cluster of so many that is at rest but for its migrations. */
-  public static ObservedNode node(String id, int size, String key, long migrations) {
+  public static AerospikeNodeInfo node(String id, int size, String key, long migrations) {
     return Nodes.node(id, size, key, migrations);
   }
 
-  public static Value text(String text) {
-    return Value.of(text);
+  public static JsonValue text(String text) {
+    return JsonValue.of(text);
   }
 }

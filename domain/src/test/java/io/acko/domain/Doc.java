@@ -1,10 +1,10 @@
 package io.acko.domain;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +19,9 @@ public final class Doc {
     this.text = text;
   }
 
-  public static MapValue of(String text) {
+  public static JsonObject of(String text) {
     Doc doc = new Doc(text.strip());
-    MapValue map = (MapValue) doc.value();
+    JsonObject map = (JsonObject) doc.value();
     doc.blanks();
     if (doc.at != doc.text.length()) {
       throw new IllegalArgumentException("more text at " + doc.at + " of " + text);
@@ -29,18 +29,18 @@ public final class Doc {
     return map;
   }
 
-  private Value value() {
+  private JsonValue value() {
     blanks();
     return switch (text.charAt(at)) {
       case '{' -> map();
       case '[' -> list();
-      case '"' -> Value.of(quoted());
+      case '"' -> JsonValue.of(quoted());
       default -> scalar(bare(",]}"));
     };
   }
 
-  private MapValue map() {
-    TreeMap<String, Value> entries = new TreeMap<>();
+  private JsonObject map() {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
     at++;
     while (!closes('}')) {
       String key = text.charAt(at) == '"' ? quoted() : bare(":");
@@ -48,16 +48,16 @@ public final class Doc {
       at++;
       entries.put(key, value());
     }
-    return new MapValue(entries);
+    return new JsonObject(entries);
   }
 
-  private ListValue list() {
-    List<Value> items = new ArrayList<>();
+  private JsonArray list() {
+    List<JsonValue> items = new ArrayList<>();
     at++;
     while (!closes(']')) {
       items.add(value());
     }
-    return new ListValue(items);
+    return new JsonArray(items);
   }
 
   private boolean closes(char end) {
@@ -88,14 +88,14 @@ public final class Doc {
     return text.substring(start, at).strip();
   }
 
-  private static Value scalar(String word) {
+  private static JsonValue scalar(String word) {
     return switch (word) {
-      case "true", "false" -> Value.of(Boolean.parseBoolean(word));
-      case "null" -> NullValue.NULL;
+      case "true", "false" -> JsonValue.of(Boolean.parseBoolean(word));
+      case "null" -> JsonNull.NULL;
       default ->
           word.matches("-?[0-9][0-9.]*(e[0-9]+)?") && word.indexOf('.') == word.lastIndexOf('.')
-              ? new NumberValue(new BigDecimal(word))
-              : Value.of(word);
+              ? new JsonNumber(new BigDecimal(word))
+              : JsonValue.of(word);
     };
   }
 

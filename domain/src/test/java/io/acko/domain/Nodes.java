@@ -1,7 +1,7 @@
 package io.acko.domain;
 
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.inquiry.NodeInquiry;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,8 +18,8 @@ public final class Nodes {
   private Nodes() {}
 
   /** A member of a cluster of so many that is at rest but for its migrations. */
-  public static ObservedNode node(String id, int size, String key, long migrations) {
-    return new NodeInquiry(size).of(answers(id, size, key, migrations)::get);
+  public static AerospikeNodeInfo node(String id, int size, String key, long migrations) {
+    return new NodeInfoQuery(size).of(answers(id, size, key, migrations)::get);
   }
 
   /** What such a server answers, by command, to be changed by a test. */

@@ -1,7 +1,7 @@
 package io.acko.domain;
 
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.inquiry.NodeInquiry;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -87,7 +87,7 @@ public final class ServerFacts {
   }
 
   /** What is observed of it when it is one of so many that are asked, and up for a while. */
-  ObservedNode observed(int asked, Duration up) {
+  AerospikeNodeInfo observed(int asked, Duration up) {
     if (!facts.containsKey("statistics/uptime")) {
       return copy().set("statistics/uptime", String.valueOf(up.toSeconds())).observed(asked, up);
     }
@@ -106,7 +106,7 @@ public final class ServerFacts {
     for (String name : facts.getOrDefault("namespaces", "").split(";", -1)) {
       answers.put("namespace/" + name, joined("namespace/" + name + "/"));
     }
-    return new NodeInquiry(asked)
+    return new NodeInfoQuery(asked)
         .of(command -> answers.getOrDefault(command, "ERROR:4:no answer to that"));
   }
 

@@ -1,18 +1,18 @@
 package io.acko.domain;
 
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.ledger.Ledger;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
-import io.acko.domain.template.TemplateSnapshot;
+import io.acko.domain.status.OperatorState;
 import java.util.Optional;
 
 /** Statuses that differ from another in a field or two. */
 public final class Statuses {
   private Statuses() {}
 
-  public static ClusterStatus remembering(ClusterStatus status, Ledger ledger) {
+  public static ClusterStatus remembering(ClusterStatus status, OperatorState ledger) {
     return status.toBuilder().ledger(ledger).build();
   }
 
@@ -20,7 +20,7 @@ public final class Statuses {
     return status.toBuilder().observedGeneration(generation).build();
   }
 
-  public static ClusterStatus applied(ClusterStatus status, MapValue spec) {
+  public static ClusterStatus applied(ClusterStatus status, JsonObject spec) {
     return status.toBuilder().appliedSpec(Optional.of(spec)).build();
   }
 
@@ -29,7 +29,7 @@ public final class Statuses {
   }
 
   public static ClusterStatus showing(
-      ClusterStatus status, Optional<Phase> phase, Breaker breaker) {
+      ClusterStatus status, Optional<ClusterPhase> phase, CircuitBreaker breaker) {
     return status.toBuilder().phase(phase).breaker(breaker).build();
   }
 }

@@ -1,14 +1,14 @@
 package io.acko.domain;
 
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,21 +24,21 @@ public final class StoredClaims {
         .toList();
   }
 
-  private static ObservedObject made(MapValue template, String pod) {
+  private static ObservedObject made(JsonObject template, String pod) {
     ObjectRef ref = ObjectNames.claim(template.text("metadata", "name").orElseThrow(), pod);
-    MapValue metadata =
+    JsonObject metadata =
         template
             .map("metadata")
-            .with("name", Value.of(ref.name()))
-            .with("namespace", Value.of(Clusters.KEY.namespace()));
-    MapValue bound = MapValue.build().put("phase", "Bound").build();
+            .with("name", JsonValue.of(ref.name()))
+            .with("namespace", JsonValue.of(Clusters.KEY.namespace()));
+    JsonObject bound = JsonObject.build().put("phase", "Bound").build();
     return stored(
         ref, "uid-" + ref.name(), template.with("metadata", metadata).with("status", bound), false);
   }
 
   /** One that bears only these labels. */
   public static ObservedObject labelled(ObservedObject claim, Map<String, String> labels) {
-    MapValue metadata = claim.body().map("metadata");
+    JsonObject metadata = claim.body().map("metadata");
     return stored(
         claim.ref(),
         claim.uid().text(),
@@ -46,14 +46,14 @@ public final class StoredClaims {
             .body()
             .with(
                 "metadata",
-                metadata.with("labels", MapValue.ofTexts(labels)).without("annotations")),
+                metadata.with("labels", JsonObject.ofTexts(labels)).without("annotations")),
         false);
   }
 
   /** One that bears an annotation besides. */
   public static ObservedObject annotated(ObservedObject claim, String name, String value) {
-    MapValue metadata = claim.body().map("metadata");
-    MapValue more = metadata.map("annotations").with(name, Value.of(value));
+    JsonObject metadata = claim.body().map("metadata");
+    JsonObject more = metadata.map("annotations").with(name, JsonValue.of(value));
     return stored(
         claim.ref(),
         claim.uid().text(),
@@ -62,33 +62,38 @@ public final class StoredClaims {
   }
 
   /** A spec with data on a raw device of so much, emptied when it is new. */
-  public static MapValue device(String size, String init) {
-    MapValue volume = storage(size, false).list("volumes").maps().getFirst();
-    MapValue claim = volume.map("source").map("persistentVolume");
-    MapValue source =
-        MapValue.EMPTY.with("persistentVolume", claim.with("volumeMode", Value.of("Block")));
-    return MapValue.EMPTY.with(
-        "volumes", ListValue.of(volume.with("source", source).with("initMethod", Value.of(init))));
+  public static JsonObject device(String size, String init) {
+    JsonObject volume = storage(size, false).list("volumes").maps().getFirst();
+    JsonObject claim = volume.map("source").map("persistentVolume");
+    JsonObject source =
+        JsonObject.EMPTY.with("persistentVolume", claim.with("volumeMode", JsonValue.of("Block")));
+    return JsonObject.EMPTY.with(
+        "volumes",
+        JsonArray.of(volume.with("source", source).with("initMethod", JsonValue.of(init))));
   }
 
   /** A spec with data in a claim of the class {@code local}, which a restart may let go. */
   public static ClusterSpec local(int size, String storageClass, boolean releases) {
-    MapValue volume = storage("1Gi", false).list("volumes").maps().getFirst();
-    MapValue claim =
-        volume.map("source").map("persistentVolume").with("storageClass", Value.of(storageClass));
-    MapValue storage =
-        MapValue.build()
+    JsonObject volume = storage("1Gi", false).list("volumes").maps().getFirst();
+    JsonObject claim =
+        volume
+            .map("source")
+            .map("persistentVolume")
+            .with("storageClass", JsonValue.of(storageClass));
+    JsonObject storage =
+        JsonObject.build()
             .put(
                 "volumes",
-                ListValue.of(volume.with("source", MapValue.EMPTY.with("persistentVolume", claim))))
-            .put("localStorageClasses", ListValue.ofTexts(List.of("local")))
+                JsonArray.of(
+                    volume.with("source", JsonObject.EMPTY.with("persistentVolume", claim))))
+            .put("localStorageClasses", JsonArray.ofTexts(List.of("local")))
             .put("deleteLocalStorageOnRestart", releases)
             .build();
-    return ClusterSpec.read(SmallWorld.spec(size).document().with("storage", storage));
+    return ClusterSpec.read(TestCluster.spec(size).document().with("storage", storage));
   }
 
   /** One with another body. */
-  public static ObservedObject saying(ObservedObject claim, MapValue body) {
+  public static ObservedObject saying(ObservedObject claim, JsonObject body) {
     return stored(claim.ref(), claim.uid().text(), body, claim.terminating());
   }
 
@@ -103,25 +108,25 @@ public final class StoredClaims {
   }
 
   private static ObservedObject stored(
-      ObjectRef ref, String uid, MapValue body, boolean terminating) {
+      ObjectRef ref, String uid, JsonObject body, boolean terminating) {
     return new ObservedObject(
         ref, new Uid(uid), new ResourceVersion("180"), Optional.empty(), terminating, body);
   }
 
   /** A spec with data in a claim of so much. */
-  public static MapValue storage(String size, boolean cascade) {
-    MapValue source =
-        MapValue.build()
-            .put("persistentVolume", MapValue.build().put("size", size).build())
+  public static JsonObject storage(String size, boolean cascade) {
+    JsonObject source =
+        JsonObject.build()
+            .put("persistentVolume", JsonObject.build().put("size", size).build())
             .build();
-    return MapValue.build()
+    return JsonObject.build()
         .put(
             "volumes",
-            ListValue.of(
-                MapValue.build()
+            JsonArray.of(
+                JsonObject.build()
                     .put("name", "data")
                     .put("source", source)
-                    .put("aerospike", MapValue.build().put("path", "/opt/aerospike/data").build())
+                    .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
                     .put("cascadeDelete", cascade)
                     .build()))
         .build();

@@ -1,14 +1,14 @@
 package io.acko.domain;
 
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedPod.Containers;
 import io.acko.domain.observation.ObservedPod.Network;
 import io.acko.domain.observation.ObservedPod.Readiness;
 import io.acko.domain.observation.ObservedPod.Revision;
-import io.acko.domain.observation.ServerContainer;
-import io.acko.domain.observation.VolumePreparation;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
 /** Builds an {@link ObservedPod} for tests. */
@@ -22,7 +22,7 @@ public final class TestPod {
   private Network network;
   private Containers containers;
   private Readiness readiness;
-  private Optional<VolumePreparation> volumes;
+  private Optional<ObservedVolumeInit> volumes;
 
   private TestPod(ObservedPod pod) {
     name = pod.name();
@@ -55,7 +55,7 @@ public final class TestPod {
             new Revision(none, "", "", "", ""),
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
-            new Containers(ServerContainer.READY, none, none, none),
+            new Containers(ServerContainerState.READY, none, none, none),
             new Readiness(true, Optional.empty(), false, false),
             Optional.empty()));
   }
@@ -115,7 +115,7 @@ public final class TestPod {
   public TestPod ready(boolean ready) {
     containers =
         new Containers(
-            ready ? ServerContainer.READY : ServerContainer.RUNNING,
+            ready ? ServerContainerState.READY : ServerContainerState.RUNNING,
             containers.problem(),
             containers.containerRunId(),
             containers.dynamicConfigRunId());
@@ -128,7 +128,7 @@ public final class TestPod {
     return this;
   }
 
-  public TestPod volumes(Optional<VolumePreparation> value) {
+  public TestPod volumes(Optional<ObservedVolumeInit> value) {
     volumes = value;
     return this;
   }

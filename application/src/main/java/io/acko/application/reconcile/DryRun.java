@@ -1,8 +1,8 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.decision.Step;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.plan.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,8 +26,8 @@ final class DryRun {
   }
 
   /** Combines the permanent rejections. Transient ones are left for the real write to report. */
-  static Optional<Failure> permanent(List<Answer.Refusal> refusals) {
-    List<Answer.Refusal> permanent =
+  static Optional<Failure> permanent(List<PortResponse.Refusal> refusals) {
+    List<PortResponse.Refusal> permanent =
         refusals.stream()
             .filter(refusal -> refusal.failure().kind() == FailureKind.PERMANENT)
             .toList();
@@ -37,6 +37,6 @@ final class DryRun {
             .collect(Collectors.joining(" | "));
     return permanent.stream()
         .findFirst()
-        .map(first -> new Failure.Refused(first.failure().reason(), all));
+        .map(first -> new Failure.Rejected(first.failure().reason(), all));
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.breaker.RetryToken;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  * @param usedTokens force-reconcile annotations that have had their trial but could not be removed
  */
 public record ReconcileMemory(
-    StaleCacheGuard guard, RetryBackoff backoff, List<RetryToken> usedTokens) {
+    StaleCacheGuard guard, RetryBackoff backoff, List<ForceRetryAnnotation> usedTokens) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(StaleCacheGuard.NONE, RetryBackoff.NONE, List.of());

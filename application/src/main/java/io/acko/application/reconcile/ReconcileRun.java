@@ -1,30 +1,30 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.LatestVersions.Stored;
-import io.acko.application.port.LatestVersions.Unread;
-import io.acko.application.port.PassJournal.PassReport;
-import io.acko.application.port.PassJournal.PassReport.CallTime;
-import io.acko.application.port.PassJournal.PassReport.StepRun;
+import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.application.reconcile.RetryBackoff.Cause;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Amendment;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.decision.Requeue;
-import io.acko.domain.decision.Settlement;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.NodeAddress;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.Versions;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,23 +47,23 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>This class does no I/O. The caller performs the request from {@link #next} and passes the
- * response to {@link #feed}, until the request is {@link Call.Finish}. The simulator can therefore
- * inject a fault between any two requests. Each method below ends by calling another one, by
- * sending a request together with the code that handles its response, or by finishing.
+ * response to {@link #feed}, until the request is {@link PortRequest.Finish}. The simulator can
+ * therefore inject a fault between any two requests. Each method below ends by calling another one,
+ * by sending a request together with the code that handles its response, or by finishing.
  */
 public final class ReconcileRun {
   private final ClusterKey key;
-  private final Reconciliation reconciliation;
+  private final Reconciler reconciliation;
   private final Instant started;
   private Instant now;
 
-  private Call request;
-  private Consumer<Answer> onResponse;
+  private PortRequest request;
+  private Consumer<PortResponse> onResponse;
 
   // Passed on to the next reconcile.
   private StaleCacheGuard guard;
   private RetryBackoff backoff;
-  private final List<RetryToken> usedTokens;
+  private final List<ForceRetryAnnotation> usedTokens;
 
   /** The version of the cluster resource, if this run has changed it. */
   private Optional<ResourceVersion> writtenVersion = Optional.empty();
@@ -71,13 +71,13 @@ public final class ReconcileRun {
   // Collected for the report.
   private final List<CallTime> calls = new ArrayList<>();
   private final List<StepRun> steps = new ArrayList<>();
-  private Optional<Decision> planned = Optional.empty();
-  private Optional<Settlement> completed = Optional.empty();
+  private Optional<ReconcileDecision> planned = Optional.empty();
+  private Optional<ReconcileResult> completed = Optional.empty();
   private Optional<StepOutcome> statusOutcome = Optional.empty();
 
   /** Starts a reconcile with the state that the previous one left. */
   public ReconcileRun(
-      ClusterKey key, Reconciliation reconciliation, ReconcileMemory memory, Instant started) {
+      ClusterKey key, Reconciler reconciliation, ReconcileMemory memory, Instant started) {
     this.key = key;
     this.reconciliation = reconciliation;
     this.started = started;
@@ -85,17 +85,17 @@ public final class ReconcileRun {
     this.guard = memory.guard();
     this.backoff = memory.backoff();
     this.usedTokens = new ArrayList<>(memory.usedTokens());
-    this.request = new Call.Observe();
-    this.onResponse = response -> observe((Answer.Sighted) response);
+    this.request = new PortRequest.Observe();
+    this.onResponse = response -> observe((PortResponse.Sighted) response);
   }
 
   /** Returns the pending request. It stays the same until {@link #feed} is called. */
-  public Call next() {
+  public PortRequest next() {
     return request;
   }
 
   /** Handles the response to the pending request, received at {@code at}. */
-  public void feed(Answer response, Instant at) {
+  public void feed(PortResponse response, Instant at) {
     calls.add(new CallTime(request.question(), now, at));
     now = at;
     onResponse.accept(response);
@@ -107,15 +107,15 @@ public final class ReconcileRun {
   }
 
   /** Ends the reconcile after an exception in the operator, and schedules a retry. */
-  public PassEnd abort(String error, Instant at) {
+  public ReconcileRunResult abort(String error, Instant at) {
     now = at;
     backOff(Cause.BUG, "mistake in the operator: " + error);
-    return new PassEnd((Call.Finish) request, memory());
+    return new ReconcileRunResult((PortRequest.Finish) request, memory());
   }
 
   // Phase 1: observe.
 
-  private void observe(Answer.Sighted response) {
+  private void observe(PortResponse.Sighted response) {
     switch (response.sighting()) {
       case ReadResult.NotFound<ObservedCluster> _ ->
           finish(Requeue.ON_CHANGE, "the resource is gone, or another operator's");
@@ -145,7 +145,7 @@ public final class ReconcileRun {
   }
 
   private void readNodes(ObservedCluster cluster) {
-    List<NodeAddress> nodes = reconciliation.inquiry(cluster, now);
+    List<AerospikeEndpoint> nodes = reconciliation.inquiry(cluster, now);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
       plan(cluster, started, now);
@@ -153,8 +153,8 @@ public final class ReconcileRun {
     }
     Instant requested = now;
     send(
-        new Call.Probe(nodes, ReconcileTimeouts.NODE_REQUEST),
-        Answer.Probed.class,
+        new PortRequest.Probe(nodes, ReconcileTimeouts.NODE_REQUEST),
+        PortResponse.Probed.class,
         response -> readRuntimeConfig(cluster.withNodes(response.nodes()), requested, now));
   }
 
@@ -164,8 +164,8 @@ public final class ReconcileRun {
         .ifPresentOrElse(
             inquiry ->
                 send(
-                    new Call.Consult(inquiry, ReconcileTimeouts.NODE_REQUEST),
-                    Answer.Consulted.class,
+                    new PortRequest.Consult(inquiry, ReconcileTimeouts.NODE_REQUEST),
+                    PortResponse.Consulted.class,
                     response ->
                         plan(cluster.withSettings(response.settings()), requested, answered)),
             () -> plan(cluster, requested, answered));
@@ -175,7 +175,7 @@ public final class ReconcileRun {
 
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
-    Decision decision = reconciliation.decide(cluster, answered);
+    ReconcileDecision decision = reconciliation.decide(cluster, answered);
     planned = Optional.of(decision);
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision.plan().steps())) {
       finish(after(ReconcileTimeouts.OUTDATED_PLAN), "the answers of the servers came too late");
@@ -186,34 +186,34 @@ public final class ReconcileRun {
 
   // Phase 3: verify.
 
-  private void verify(Decision decision) {
+  private void verify(ReconcileDecision decision) {
     List<Step.Apply> objects = DryRun.of(decision.plan().steps());
     if (objects.isEmpty()) {
       verifyVersions(decision);
       return;
     }
     send(
-        new Call.Rehearse(resource(decision), objects),
-        Answer.Rehearsed.class,
+        new PortRequest.Rehearse(resource(decision), objects),
+        PortResponse.Rehearsed.class,
         response ->
             DryRun.permanent(response.refusals())
                 .ifPresentOrElse(
                     failure -> reportFailure(decision, failure), () -> verifyVersions(decision)));
   }
 
-  private void verifyVersions(Decision decision) {
+  private void verifyVersions(ReconcileDecision decision) {
     if (!guard.requiresLiveRead(decision.observed(), decision.plan().steps())) {
       execute(decision);
       return;
     }
-    Versions cached = Versions.of(decision.observed());
+    ObservedResourceVersions cached = ObservedResourceVersions.of(decision.observed());
     send(
-        new Call.Recheck(cached),
-        Answer.Rechecked.class,
+        new PortRequest.Recheck(cached),
+        PortResponse.Rechecked.class,
         response -> {
           switch (response.latest()) {
             case Unread(Failure failure) -> reportFailure(decision, failure);
-            case Stored(Versions live) ->
+            case Stored(ObservedResourceVersions live) ->
                 cached
                     .firstDifference(live)
                     .ifPresentOrElse(
@@ -226,7 +226,7 @@ public final class ReconcileRun {
         });
   }
 
-  private void verifyStatus(Decision decision) {
+  private void verifyStatus(ReconcileDecision decision) {
     if (guard.requiresStatusConfirmation(decision.observed())) {
       writeStatus(resource(decision), resource(decision).status(), () -> execute(decision));
     } else {
@@ -236,7 +236,7 @@ public final class ReconcileRun {
 
   // Phase 4: execute.
 
-  private void execute(Decision decision) {
+  private void execute(ReconcileDecision decision) {
     decision
         .plan()
         .next(outcomes())
@@ -247,14 +247,14 @@ public final class ReconcileRun {
 
   private void runStep(ClusterResource owner, Step step, Consumer<StepOutcome> then) {
     send(
-        Call.of(owner, step),
-        Answer.Ran.class,
+        PortRequest.of(owner, step),
+        PortResponse.Ran.class,
         response -> {
           StepOutcome outcome = step.effectiveOutcome(response.outcome());
           steps.add(new StepRun(step, outcome));
           if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
             guard = guard.afterWrite(step.target(), version);
-            if (step instanceof Step.Amend) {
+            if (step instanceof Step.PatchMetadata) {
               writtenVersion = Optional.of(version);
             }
           }
@@ -264,28 +264,29 @@ public final class ReconcileRun {
 
   // Phase 5: report.
 
-  private void report(Decision decision, List<StepOutcome> outcomes) {
-    Settlement result = reconciliation.settle(decision, outcomes, now);
+  private void report(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    ReconcileResult result = reconciliation.settle(decision, outcomes, now);
     completed = Optional.of(result);
     recordEvents(resource(decision), result, result.notices().iterator());
   }
 
-  private void reportFailure(Decision decision, Failure failure) {
+  private void reportFailure(ReconcileDecision decision, Failure failure) {
     report(decision, List.of(new StepOutcome.Failed(failure)));
   }
 
-  private void recordEvents(ClusterResource resource, Settlement result, Iterator<Notice> events) {
+  private void recordEvents(
+      ClusterResource resource, ReconcileResult result, Iterator<ClusterEvent> events) {
     if (events.hasNext()) {
       send(
-          new Call.Tell(resource, events.next()),
-          Answer.Told.class,
+          new PortRequest.Tell(resource, events.next()),
+          PortResponse.Told.class,
           _ -> recordEvents(resource, result, events));
     } else {
       updateStatus(resource, result);
     }
   }
 
-  private void updateStatus(ClusterResource resource, Settlement result) {
+  private void updateStatus(ClusterResource resource, ReconcileResult result) {
     result
         .status()
         .filter(status -> !status.equals(resource.status()))
@@ -294,7 +295,7 @@ public final class ReconcileRun {
             () -> cleanUp(resource, result));
   }
 
-  private void cleanUp(ClusterResource resource, Settlement result) {
+  private void cleanUp(ClusterResource resource, ReconcileResult result) {
     if (resource.deleting()) {
       // The circuit breaker is not used during deletion, so it does not store a Retry-After.
       backoff = backoff.withRetryAfter(outcomes(), resource, now);
@@ -303,10 +304,10 @@ public final class ReconcileRun {
     usedTokens.forEach(
         token ->
             removals.add(
-                new Step.Amend(
+                new Step.PatchMetadata(
                     resource.names().self(),
-                    new Amendment.RemoveAnnotation(token.annotation(), token.value()),
-                    new Precondition(resource.uid(), resource.version()))));
+                    new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()),
+                    new WritePrecondition(resource.uid(), resource.version()))));
     removeTokens(resource, removals.iterator(), result.requeue(), summary(""));
   }
 
@@ -315,9 +316,9 @@ public final class ReconcileRun {
       ClusterResource resource,
       Iterator<Step.OnObject> removals,
       Requeue requeue,
-      PassReport summary) {
+      ReconcileReport summary) {
     if (!removals.hasNext()) {
-      request = new Call.Finish(requeue, summary);
+      request = new PortRequest.Finish(requeue, summary);
       return;
     }
     Step step = removals.next();
@@ -328,8 +329,11 @@ public final class ReconcileRun {
           boolean failed = outcome instanceof StepOutcome.Failed;
           if (step
               instanceof
-              Step.Amend(var _, Amendment.RemoveAnnotation(var name, var value), var _)) {
-            RetryToken token = new RetryToken(name, value);
+              Step.PatchMetadata(
+                  var _,
+                  MetadataPatch.RemoveAnnotation(var name, var value),
+                  var _)) {
+            ForceRetryAnnotation token = new ForceRetryAnnotation(name, value);
             usedTokens.remove(token);
             if (failed) {
               usedTokens.add(token);
@@ -349,8 +353,8 @@ public final class ReconcileRun {
   /** Writes the status conditionally. Ends the reconcile if the write does not succeed. */
   private void writeStatus(ClusterResource resource, ClusterStatus status, Runnable onSuccess) {
     send(
-        new Call.Publish(resource, writtenVersion.orElse(resource.version()), status),
-        Answer.Ran.class,
+        new PortRequest.Publish(resource, writtenVersion.orElse(resource.version()), status),
+        PortResponse.Ran.class,
         response -> {
           StepOutcome outcome = response.outcome();
           if (!status.equals(resource.status())) {
@@ -386,17 +390,18 @@ public final class ReconcileRun {
     finish(Requeue.at(backoff.retryAt(cause, key, now)), remark);
   }
 
-  private <R extends Answer> void send(Call call, Class<R> responseType, Consumer<R> handler) {
+  private <R extends PortResponse> void send(
+      PortRequest call, Class<R> responseType, Consumer<R> handler) {
     request = call;
     onResponse = response -> handler.accept(responseType.cast(response));
   }
 
   private void finish(Requeue requeue, String remark) {
-    request = new Call.Finish(requeue, summary(remark));
+    request = new PortRequest.Finish(requeue, summary(remark));
   }
 
-  private PassReport summary(String remark) {
-    return new PassReport(
+  private ReconcileReport summary(String remark) {
+    return new ReconcileReport(
         key,
         planned,
         steps,
@@ -417,13 +422,13 @@ public final class ReconcileRun {
 
   private ClusterResource withoutUsedTokens(ClusterResource resource) {
     ClusterResource result = resource;
-    for (RetryToken token : usedTokens) {
+    for (ForceRetryAnnotation token : usedTokens) {
       result = result.withoutAnnotation(token.annotation());
     }
     return result;
   }
 
-  private static ClusterResource resource(Decision decision) {
+  private static ClusterResource resource(ReconcileDecision decision) {
     return decision.observed().resource();
   }
 }

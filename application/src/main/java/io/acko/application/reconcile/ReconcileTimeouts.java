@@ -3,12 +3,12 @@ package io.acko.application.reconcile;
 import java.time.Duration;
 
 /** Timeouts and requeue delays of a reconcile. */
-final class ReconcileTimeouts {
+public final class ReconcileTimeouts {
   /** How long the Aerospike nodes have to answer a query or a command. */
   static final Duration NODE_REQUEST = Duration.ofSeconds(2);
 
   /** The limit for all dry runs of a plan, so that a slow webhook cannot prevent every write. */
-  static final Duration DRY_RUN = Duration.ofSeconds(30);
+  public static final Duration DRY_RUN = Duration.ofSeconds(30);
 
   /** The requeue delay while the informer caches lag behind a write. */
   static final Duration CACHE_LAG = Duration.ofMillis(250);
@@ -20,7 +20,7 @@ final class ReconcileTimeouts {
   static final Duration ANNOTATION_RETRY = Duration.ofMinutes(1);
 
   /** The requeue delay after a node rejected a command or did not answer it. */
-  static final Duration COMMAND_RETRY = Duration.ofSeconds(5);
+  public static final Duration COMMAND_RETRY = Duration.ofSeconds(5);
 
   private ReconcileTimeouts() {}
 }

@@ -1,9 +1,9 @@
 package io.acko.application.reconcile;
 
 import io.acko.domain.breaker.Backoff;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

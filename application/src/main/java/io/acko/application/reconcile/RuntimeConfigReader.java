@@ -1,12 +1,12 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.NodeControl;
-import io.acko.domain.live.LiveSetting;
-import io.acko.domain.live.SettingsInquiry;
-import io.acko.domain.observation.ObservedSettings;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.server.info.ConfigContext;
-import io.acko.domain.server.info.Fields;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.info.ConfigContext;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedRuntimeConfig;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +18,15 @@ public final class RuntimeConfigReader {
   private RuntimeConfigReader() {}
 
   /** Sends one request per configuration context, each with the timeout {@code within}. */
-  public static ObservedSettings read(
-      NodeControl control, SettingsInquiry inquiry, Duration within) {
+  public static ObservedRuntimeConfig read(
+      AerospikeCommander control, GetConfigQuery inquiry, Duration within) {
     SortedMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
     List<ConfigContext> parts =
-        inquiry.settings().stream().map(LiveSetting::context).distinct().toList();
+        inquiry.settings().stream().map(DynamicSetting::context).distinct().toList();
     for (ConfigContext part : parts) {
-      List<LiveSetting> settings =
+      List<DynamicSetting> settings =
           inquiry.settings().stream().filter(setting -> setting.context().equals(part)).toList();
-      Map<String, Reading<Fields>> told = control.settings(inquiry.nodes(), part, within);
+      Map<String, Reading<InfoFields>> told = control.settings(inquiry.nodes(), part, within);
       told.forEach(
           (pod, fields) -> {
             SortedMap<String, Reading<String>> values =
@@ -34,6 +34,6 @@ public final class RuntimeConfigReader {
             settings.forEach(setting -> values.put(setting.beginning(), fields.then(setting::in)));
           });
     }
-    return new ObservedSettings(all);
+    return new ObservedRuntimeConfig(all);
   }
 }

@@ -1,13 +1,13 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Step;
-import io.acko.domain.document.Table;
-import io.acko.domain.growth.Growth;
+import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * @param newest the newest version of the cluster resource that any observation has shown
  * @param statusUncertain whether the last status write may have been applied without a response
  */
-record StaleCacheGuard(
+public record StaleCacheGuard(
     SortedMap<ObjectRef, ResourceVersion> written,
     ResourceVersion newest,
     boolean statusUncertain) {
@@ -46,8 +46,8 @@ record StaleCacheGuard(
    */
   private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
 
-  StaleCacheGuard {
-    written = Table.copyOf(written);
+  public StaleCacheGuard {
+    written = ImmutableSortedMap.copyOf(written);
   }
 
   StaleCacheGuard afterWrite(ObjectRef ref, ResourceVersion version) {
@@ -92,7 +92,7 @@ record StaleCacheGuard(
                 hasRegressed(cluster)
                     || step.restsOnTheView()
                     || (step instanceof Step.Apply apply
-                        && Growth.takesSharedRoom(
+                        && ScaleUpCalculator.takesSharedRoom(
                             cluster, apply.target(), apply.manifest().body())));
   }
 
@@ -112,7 +112,7 @@ record StaleCacheGuard(
   /** Includes a pod whose server is not running, because the server may start at any moment. */
   private static boolean removesPod(Step step) {
     return step.disrupts()
-        || (step instanceof Step.Remove && step.target().kind() == ObjectKind.POD);
+        || (step instanceof Step.Delete && step.target().kind() == ObjectKind.POD);
   }
 
   private static boolean shows(

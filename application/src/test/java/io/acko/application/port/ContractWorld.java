@@ -1,13 +1,13 @@
 package io.acko.application.port;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.Precondition;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ public interface ContractWorld {
   void touch(ClusterKey key, ObjectRef ref);
 
   /** Makes a pod of a StatefulSet, by the name it gives its pods, run and be ready. */
-  Precondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner);
+  WritePrecondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner);
 
   /** Whether a pod is there and not on its way out. */
   boolean podStays(ClusterKey key, String name);
@@ -76,5 +76,5 @@ public interface ContractWorld {
   void letTimePass();
 
   /** An event. */
-  record Told(Notice.Severity severity, String reason, String message) {}
+  record Told(ClusterEvent.Severity severity, String reason, String message) {}
 }

@@ -1,102 +1,102 @@
 package io.acko.application.port;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.util.Map;
 
 /** The objects that the contracts of the ports write and see. */
-final class Fixtures {
+public final class Fixtures {
   private Fixtures() {}
 
-  static ObjectRef settings(ClusterResource owner) {
+  public static ObjectRef settings(ClusterResource owner) {
     return owner.names().configMap(0);
   }
 
-  static Manifest configMap(ClusterResource owner, Map<String, String> data) {
+  public static Manifest configMap(ClusterResource owner, Map<String, String> data) {
     return Manifest.owned(
         owner,
         settings(owner),
         owner.names().labels(),
-        MapValue.EMPTY,
-        MapValue.EMPTY.with("data", MapValue.ofTexts(data)));
+        JsonObject.EMPTY,
+        JsonObject.EMPTY.with("data", JsonObject.ofTexts(data)));
   }
 
   /** A ConfigMap of that name and with those labels that belongs to nobody. */
-  static Manifest strangersConfigMap(ClusterResource owner) {
-    MapValue metadata =
-        MapValue.build()
+  public static Manifest strangersConfigMap(ClusterResource owner) {
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", settings(owner).name())
             .put("namespace", owner.key().namespace())
-            .put("labels", MapValue.ofTexts(owner.names().labels()))
+            .put("labels", JsonObject.ofTexts(owner.names().labels()))
             .build();
     return new Manifest(
         settings(owner),
-        MapValue.build()
+        JsonObject.build()
             .put("apiVersion", ObjectKind.CONFIG_MAP.apiVersion())
             .put("kind", ObjectKind.CONFIG_MAP.kind())
             .put("metadata", metadata)
-            .put("data", MapValue.ofTexts(Map.of("whose", "a stranger's")))
+            .put("data", JsonObject.ofTexts(Map.of("whose", "a stranger's")))
             .build());
   }
 
   /** A claim as a StatefulSet makes it. */
-  static Manifest claim(ClusterResource owner) {
+  public static Manifest claim(ClusterResource owner) {
     ObjectRef ref = ObjectNames.claim("data", owner.names().pod(0, 0));
-    MapValue requests = MapValue.build().put("storage", "1Gi").build();
+    JsonObject requests = JsonObject.build().put("storage", "1Gi").build();
     return new Manifest(
         ref,
-        MapValue.build()
+        JsonObject.build()
             .put("apiVersion", ref.kind().apiVersion())
             .put("kind", ref.kind().kind())
             .put(
                 "metadata",
-                MapValue.build()
+                JsonObject.build()
                     .put("name", ref.name())
                     .put("namespace", owner.key().namespace())
-                    .put("labels", MapValue.ofTexts(owner.names().labels()))
+                    .put("labels", JsonObject.ofTexts(owner.names().labels()))
                     .build())
             .put(
                 "spec",
-                MapValue.build()
-                    .put("accessModes", ListValue.of(Value.of("ReadWriteOnce")))
-                    .put("resources", MapValue.build().put("requests", requests).build())
+                JsonObject.build()
+                    .put("accessModes", JsonArray.of(JsonValue.of("ReadWriteOnce")))
+                    .put("resources", JsonObject.build().put("requests", requests).build())
                     .build())
             .build());
   }
 
   /** A StatefulSet that has no pods until {@link ContractWorld#createPod} makes them. */
-  static Manifest statefulSet(ClusterResource owner) {
-    MapValue labels = MapValue.ofTexts(owner.names().selector());
-    MapValue container =
-        MapValue.build()
+  public static Manifest statefulSet(ClusterResource owner) {
+    JsonObject labels = JsonObject.ofTexts(owner.names().selector());
+    JsonObject container =
+        JsonObject.build()
             .put("name", ObjectNames.SERVER_CONTAINER)
             .put("image", "aerospike:ce-8.1.2.0")
             .build();
-    MapValue template =
-        MapValue.build()
-            .put("metadata", MapValue.EMPTY.with("labels", labels))
-            .put("spec", MapValue.EMPTY.with("containers", ListValue.of(container)))
+    JsonObject template =
+        JsonObject.build()
+            .put("metadata", JsonObject.EMPTY.with("labels", labels))
+            .put("spec", JsonObject.EMPTY.with("containers", JsonArray.of(container)))
             .build();
-    MapValue spec =
-        MapValue.build()
+    JsonObject spec =
+        JsonObject.build()
             .put("replicas", 0)
             .put("podManagementPolicy", "Parallel")
             .put("serviceName", owner.key().name())
-            .put("updateStrategy", MapValue.EMPTY.with("type", Value.of("OnDelete")))
-            .put("selector", MapValue.EMPTY.with("matchLabels", labels))
+            .put("updateStrategy", JsonObject.EMPTY.with("type", JsonValue.of("OnDelete")))
+            .put("selector", JsonObject.EMPTY.with("matchLabels", labels))
             .put("template", template)
             .build();
     return Manifest.owned(
         owner,
         owner.names().statefulSet(0),
         owner.names().labels(),
-        MapValue.EMPTY,
-        MapValue.EMPTY.with("spec", spec));
+        JsonObject.EMPTY,
+        JsonObject.EMPTY.with("spec", spec));
   }
 }

@@ -2,16 +2,16 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,15 +21,16 @@ import org.junit.jupiter.api.Test;
 /** F160: what only watches or reports never stops what the database needs. */
 class BestEffortStepsTest {
   private static final StepOutcome FORBIDDEN =
-      new StepOutcome.Failed(new Failure.Refused(FailureReason.FORBIDDEN, "not for you"));
+      new StepOutcome.Failed(new Failure.Rejected(FailureReason.FORBIDDEN, "not for you"));
 
   private static Step.Apply apply(ObjectKind kind) {
     return new Step.Apply(
-        new Manifest(new ObjectRef(kind, "demo"), MapValue.EMPTY), Optional.empty());
+        new Manifest(new ObjectRef(kind, "demo"), JsonObject.EMPTY), Optional.empty());
   }
 
-  private static Step.Vouch vouch() {
-    return new Step.Vouch("demo-0-0", true, "AerospikeReady", "", Instant.EPOCH, new Uid("u"));
+  private static Step.SetReadinessGate vouch() {
+    return new Step.SetReadinessGate(
+        "demo-0-0", true, "AerospikeReady", "", Instant.EPOCH, new Uid("u"));
   }
 
   @Test
@@ -38,7 +39,7 @@ class BestEffortStepsTest {
     for (Step step : List.of(vouch(), apply(ObjectKind.PROMETHEUS_RULE))) {
       assertThat(step.effectiveOutcome(FORBIDDEN))
           .isInstanceOfSatisfying(
-              StepOutcome.Postponed.class,
+              StepOutcome.Deferred.class,
               postponed -> assertThat(postponed.why()).contains("demo", "not for you"));
     }
   }

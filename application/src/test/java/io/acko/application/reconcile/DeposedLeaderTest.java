@@ -2,16 +2,17 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterWriter;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.reconciliation.Reconciliation;
-import io.acko.domain.server.info.NodeOrder;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,18 +25,21 @@ class DeposedLeaderTest {
 
   @Test
   void noOrderFollowsTheOneDuringWhichTheLeaseEnded() {
-    List<NodeOrder> orders = List.of(new NodeOrder.ForgetDeparted(), new NodeOrder.Recluster());
+    List<AdminCommand> orders =
+        List.of(new AdminCommand.AlumniReset(), new AdminCommand.Recluster());
     var step =
-        new Step.Instruct(Clusters.resource(Clusters.spec(1)).names().self(), List.of(), orders);
+        new Step.SendInfoCommands(
+            Clusters.resource(Clusters.spec(1)).names().self(), List.of(), orders);
 
-    Answer answer =
-        leadingForOneOrder().perform(Clusters.KEY, new Call.Instruct(step, Duration.ofSeconds(1)));
+    PortResponse answer =
+        leadingForOneOrder()
+            .perform(Clusters.KEY, new PortRequest.Instruct(step, Duration.ofSeconds(1)));
 
     assertThat(servers.told()).containsExactly(orders.getFirst());
     assertThat(answer).asString().contains("does not lead any more");
   }
 
-  private record Idle() implements ClusterWriter {
+  private record Idle() implements ResourceWriter {
     @Override
     public StepOutcome write(ClusterResource owner, Step.OnObject step) {
       return new StepOutcome.Unchanged();
@@ -49,7 +53,7 @@ class DeposedLeaderTest {
 
   private ReconcileCluster leadingForOneOrder() {
     return new ReconcileCluster(
-        new Reconciliation("test", BreakerPolicy.DEFAULT),
+        new Reconciler("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.NotFound<>(),
         (_, _) -> {
           throw new AssertionError("not asked for");

@@ -2,18 +2,19 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.Versions;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,15 +35,16 @@ class DryRunTimeoutTest {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
     ReconcileRun pass = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
-    while (!(pass.next() instanceof Call.Rehearse)) {
+    while (!(pass.next() instanceof PortRequest.Rehearse)) {
       pass.feed(useCase.perform(Clusters.KEY, pass.next()), now);
     }
-    Step.Apply step = ((Call.Rehearse) pass.next()).steps().getFirst();
+    Step.Apply step = ((PortRequest.Rehearse) pass.next()).steps().getFirst();
     List<Step.Apply> many = Collections.nCopies(1000, step);
 
-    Answer answer = useCase.perform(Clusters.KEY, new Call.Rehearse(fresh.resource(), many));
+    PortResponse answer =
+        useCase.perform(Clusters.KEY, new PortRequest.Rehearse(fresh.resource(), many));
 
-    assertThat(answer).isEqualTo(new Answer.Rehearsed(List.of()));
+    assertThat(answer).isEqualTo(new PortResponse.Rehearsed(List.of()));
     assertThat(tries).isPositive();
     assertThat(Duration.between(Clusters.NOON, now))
         .isLessThan(ReconcileTimeouts.DRY_RUN.plus(ONE_TRY.multipliedBy(2)));
@@ -50,9 +52,9 @@ class DryRunTimeoutTest {
 
   private ReconcileCluster useCase(ObservedCluster cluster) {
     return new ReconcileCluster(
-        new Reconciliation("test", BreakerPolicy.DEFAULT),
+        new Reconciler("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.Found<>(cluster),
-        (_, _) -> new LatestVersions.Stored(Versions.of(cluster)),
+        (_, _) -> new LiveVersionReader.Stored(ObservedResourceVersions.of(cluster)),
         (_, _) -> new TreeMap<>(),
         new ObedientServers(),
         slowly(),
@@ -62,8 +64,8 @@ class DryRunTimeoutTest {
         () -> now);
   }
 
-  private ClusterWriter slowly() {
-    return new ClusterWriter() {
+  private ResourceWriter slowly() {
+    return new ResourceWriter() {
       @Override
       public StepOutcome write(ClusterResource owner, Step.OnObject step) {
         return new StepOutcome.Unchanged();

@@ -2,26 +2,26 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.LatestVersions.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
 import io.acko.domain.Clusters;
-import io.acko.domain.SmallWorld;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.Versions;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Test;
 /** The order of a pass's calls, for every way it can go. */
 class ReconcileRunTest {
   private static final Instant NOON = Clusters.NOON;
-  private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
-  private final List<Call> asked = new ArrayList<>();
+  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final List<PortRequest> asked = new ArrayList<>();
   private Instant at = NOON;
-  private SortedMap<String, Reading<ObservedNode>> nodes = new TreeMap<>();
+  private SortedMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private Function<Step.Apply, Optional<Failure>> refusals = _ -> Optional.empty();
 
@@ -56,10 +56,10 @@ class ReconcileRunTest {
 
   @Test
   void stopsAtTheFirstStepThatFailsAndStillTellsAndPublishes() {
-    Call.Finish end =
+    PortRequest.Finish end =
         run(
             fresh(),
-            _ -> new StepOutcome.Failed(new Failure.NoAnswer(FailureReason.TIMEOUT, "slow")));
+            _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
     assertThat(names())
         .containsExactly("Observe", "Rehearse", "Write", "Tell", "Publish", "Finish");
     assertThat(end.requeue().at()).isPresent();
@@ -68,8 +68,8 @@ class ReconcileRunTest {
   @Test
   void asksNothingMoreOfAResourceThatIsGone() {
     ReconcileRun pass = pass();
-    pass.feed(new Answer.Sighted(new ReadResult.NotFound<>()), NOON);
-    Call.Finish end = (Call.Finish) pass.next();
+    pass.feed(new PortResponse.Sighted(new ReadResult.NotFound<>()), NOON);
+    PortRequest.Finish end = (PortRequest.Finish) pass.next();
     assertThat(end.requeue().at()).isEmpty();
   }
 
@@ -77,7 +77,7 @@ class ReconcileRunTest {
   void waitsForAViewThatShowsItsOwnLastWrite() {
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
     memory = withGuard(StaleCacheGuard.NONE.afterWrite(set, new ResourceVersion("999")));
-    Call.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
+    PortRequest.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
     assertThat(names()).containsExactly("Observe", "Finish");
     assertThat(end.requeue().at()).contains(NOON.plus(ReconcileTimeouts.CACHE_LAG));
   }
@@ -93,11 +93,11 @@ class ReconcileRunTest {
     refusals =
         step ->
             Optional.of(
-                new Failure.Refused(FailureReason.REFUSED_BY_API_SERVER, "odd " + step.target()));
+                new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "odd " + step.target()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(names()).containsExactly("Observe", "Rehearse", "Tell", "Publish", "Finish");
     assertThat(published().breaker().openings()).isEqualTo(1);
-    List<Step.Apply> steps = ((Call.Rehearse) asked.get(1)).steps();
+    List<Step.Apply> steps = ((PortRequest.Rehearse) asked.get(1)).steps();
     assertThat(published().lastReconcileError())
         .contains("odd " + steps.get(0).target(), "odd " + steps.get(1).target());
   }
@@ -113,7 +113,7 @@ class ReconcileRunTest {
   @Test
   void oneObjectAloneNeedsNoRehearsal() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    List<Step.Apply> several = ((Call.Rehearse) asked.get(1)).steps();
+    List<Step.Apply> several = ((PortRequest.Rehearse) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
     assertThat(DryRun.of(List.of(several.getFirst()))).isEmpty();
   }
@@ -121,20 +121,21 @@ class ReconcileRunTest {
   /** Its write may have been done: what this view says of announced disruptions is then old. */
   @Test
   void takesNoPodWhileItIsNotSureThatTheStatusSeenIsTheLastOne() {
-    SmallWorld world = SmallWorld.calm(3);
-    world.wanting(SmallWorld.changed(world.spec())).pass();
+    TestCluster world = TestCluster.calm(3);
+    world.wanting(TestCluster.changed(world.spec())).pass();
     world.later(Duration.ofSeconds(1)).pass(); // closes the budget
     at = world.later(Duration.ofSeconds(6)).now();
     ObservedCluster restarting = world.view();
     nodes = restarting.aerospike().nodes();
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(true));
-    run(restarting, _ -> new StepOutcome.Superseded("another version"));
+    run(restarting, _ -> new StepOutcome.Conflict("another version"));
     assertThat(names()).containsExactly("Observe", "Probe", "Recheck", "Publish", "Finish");
-    assertThat(((Call.Publish) asked.get(3)).status()).isEqualTo(restarting.resource().status());
+    assertThat(((PortRequest.Publish) asked.get(3)).status())
+        .isEqualTo(restarting.resource().status());
 
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(names()).startsWith("Observe", "Probe", "Recheck", "Publish", "Write");
-    assertThat(((Call.Write) asked.get(4)).step().disrupts()).isTrue();
+    assertThat(((PortRequest.Write) asked.get(4)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
@@ -145,7 +146,7 @@ class ReconcileRunTest {
   /** A client that sends a write again after a broken connection is told that it came too late. */
   @Test
   void isNotSureOfAStatusWriteThatWasSuperseded() {
-    run(fresh(), step -> step instanceof Step.Remove ? superseded() : done());
+    run(fresh(), step -> step instanceof Step.Delete ? superseded() : done());
     assertThat(memory.guard().statusUncertain()).isTrue();
     run(fresh(), _ -> new StepOutcome.Unchanged());
     assertThat(memory.guard().statusUncertain()).as("until one was accepted").isTrue();
@@ -168,7 +169,7 @@ class ReconcileRunTest {
   }
 
   private static StepOutcome superseded() {
-    return new StepOutcome.Superseded("another version");
+    return new StepOutcome.Conflict("another version");
   }
 
   private static StepOutcome done() {
@@ -180,10 +181,10 @@ class ReconcileRunTest {
     ObservedCluster forced =
         Clusters.bare(
             Clusters.resource(
-                withXdr(), 1, ClusterStatus.NONE, Map.of(RetryToken.ANNOTATION, "true")));
+                withXdr(), 1, ClusterStatus.NONE, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
     run(forced, _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(names()).containsExactly("Observe", "Tell", "Publish", "Write", "Finish");
-    assertThat(((Call.Write) asked.get(3)).step()).isInstanceOf(Step.Amend.class);
+    assertThat(((PortRequest.Write) asked.get(3)).step()).isInstanceOf(Step.PatchMetadata.class);
   }
 
   @Test
@@ -191,15 +192,15 @@ class ReconcileRunTest {
     ObservedCluster forced =
         Clusters.bare(
             Clusters.resource(
-                withXdr(), 1, ClusterStatus.NONE, Map.of(RetryToken.ANNOTATION, "true")));
-    run(forced, _ -> new StepOutcome.Failed(new Failure.NoAnswer(FailureReason.TIMEOUT, "slow")));
+                withXdr(), 1, ClusterStatus.NONE, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
+    run(forced, _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
     assertThat(names()).containsExactly("Observe", "Tell", "Publish", "Finish");
   }
 
   @Test
   void triesOnceAlthoughTheForceCannotBeTakenAway() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
-    Call.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
+    PortRequest.Finish first = run(forced, ReconcileRunTest::refusingToTakeAway);
     ClusterStatus told = published();
     assertThat(told.breaker().openings()).isEqualTo(1);
     assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
@@ -213,13 +214,14 @@ class ReconcileRunTest {
 
   @Test
   void aForceThatHadItsTrialIsLeftOutWhereServersAreAskedToo() {
-    ObservedCluster forced = SmallWorld.calm(3).annotate(RetryToken.ANNOTATION, "true").view();
+    ObservedCluster forced =
+        TestCluster.calm(3).annotate(ForceRetryAnnotation.ANNOTATION, "true").view();
     nodes = forced.aerospike().nodes();
     memory =
         new ReconcileMemory(
             memory.guard(),
             memory.backoff(),
-            List.of(new RetryToken(RetryToken.ANNOTATION, "true")));
+            List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")));
 
     run(forced, ReconcileRunTest::refusingToTakeAway);
 
@@ -227,20 +229,20 @@ class ReconcileRunTest {
   }
 
   private static StepOutcome refusingToTakeAway(Step step) {
-    return step instanceof Step.Amend
+    return step instanceof Step.PatchMetadata
         ? new StepOutcome.Failed(new Failure.Unexpected("no"))
         : new StepOutcome.Done(new ResourceVersion("200"));
   }
 
   private static ObservedCluster forcedWithXdr(ClusterStatus status) {
     return Clusters.bare(
-        Clusters.resource(withXdr(), 1, status, Map.of(RetryToken.ANNOTATION, "true")));
+        Clusters.resource(withXdr(), 1, status, Map.of(ForceRetryAnnotation.ANNOTATION, "true")));
   }
 
   private ClusterStatus published() {
     return asked.stream()
-        .filter(Call.Publish.class::isInstance)
-        .map(call -> ((Call.Publish) call).status())
+        .filter(PortRequest.Publish.class::isInstance)
+        .map(call -> ((PortRequest.Publish) call).status())
         .findFirst()
         .orElseThrow();
   }
@@ -251,10 +253,12 @@ class ReconcileRunTest {
   void waitsLongerEachTimeTheStatusCannotBeWritten() {
     Duration before = Duration.ZERO;
     for (int i = 0; i < 6; i++) {
-      Call.Finish end =
+      PortRequest.Finish end =
           run(
               Clusters.bare(Clusters.resource(withXdr())),
-              _ -> new StepOutcome.Failed(new Failure.NoAnswer(FailureReason.UNREACHABLE, "down")));
+              _ ->
+                  new StepOutcome.Failed(
+                      new Failure.NoResponse(FailureReason.UNREACHABLE, "down")));
       Duration wait = Duration.between(NOON, end.requeue().at().orElseThrow());
       assertThat(wait).isGreaterThan(before);
       before = wait;
@@ -281,7 +285,7 @@ class ReconcileRunTest {
                             .document()
                             .with(
                                 "lifecycle",
-                                MapValue.build().put("deletionProtection", true).build())),
+                                JsonObject.build().put("deletionProtection", true).build())),
                     ClusterStatus.NONE),
                 fresh.objects(),
                 fresh.pods(),
@@ -290,10 +294,11 @@ class ReconcileRunTest {
     run(
         unmarked,
         step ->
-            new StepOutcome.Done(new ResourceVersion(step instanceof Step.Amend ? "777" : "200")));
-    Call.Publish publish =
-        (Call.Publish)
-            asked.stream().filter(Call.Publish.class::isInstance).findFirst().orElseThrow();
+            new StepOutcome.Done(
+                new ResourceVersion(step instanceof Step.PatchMetadata ? "777" : "200")));
+    PortRequest.Publish publish =
+        (PortRequest.Publish)
+            asked.stream().filter(PortRequest.Publish.class::isInstance).findFirst().orElseThrow();
     assertThat(publish.version()).isEqualTo(new ResourceVersion("777"));
   }
 
@@ -303,12 +308,12 @@ class ReconcileRunTest {
   @Tag("F007")
   void aStatusThatLosesARaceIsNoFailureAndIsWrittenSoon() {
     for (int edit = 0; edit < 15; edit++) {
-      Call.Finish end =
+      PortRequest.Finish end =
           run(
               fresh(),
               step ->
-                  step instanceof Step.Remove
-                      ? new StepOutcome.Superseded("409")
+                  step instanceof Step.Delete
+                      ? new StepOutcome.Conflict("409")
                       : new StepOutcome.Unchanged());
       assertThat(end.report().settlement().orElseThrow().status().orElseThrow())
           .satisfies(status -> assertThat(status.failedReconcileCount()).isZero());
@@ -321,7 +326,7 @@ class ReconcileRunTest {
   }
 
   private static ClusterSpec withXdr() {
-    MapValue config = Clusters.config().with("xdr", MapValue.EMPTY);
+    JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
@@ -329,24 +334,31 @@ class ReconcileRunTest {
     return new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
   }
 
-  private Call.Finish run(ObservedCluster view, Function<Step, StepOutcome> world) {
+  private PortRequest.Finish run(ObservedCluster view, Function<Step, StepOutcome> world) {
     asked.clear();
     ReconcileRun pass = pass();
     while (true) {
-      Call call = pass.next();
+      PortRequest call = pass.next();
       asked.add(call);
       switch (call) {
-        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ReadResult.Found<>(view)), at);
-        case Call.Probe _ -> pass.feed(new Answer.Probed(nodes), at);
-        case Call.Consult _ -> throw new IllegalStateException();
-        case Call.Recheck _ -> pass.feed(new Answer.Rechecked(new Stored(Versions.of(view))), at);
-        case Call.Rehearse(var _, var steps) ->
-            pass.feed(new Answer.Rehearsed(steps.stream().flatMap(this::refusal).toList()), at);
-        case Call.Write(var _, Step step) -> pass.feed(new Answer.Ran(world.apply(step)), at);
-        case Call.Instruct(Step step, var _) -> pass.feed(new Answer.Ran(world.apply(step)), at);
-        case Call.Tell _ -> pass.feed(new Answer.Told(), at);
-        case Call.Publish publish -> pass.feed(new Answer.Ran(answer(publish, world)), at);
-        case Call.Finish end -> {
+        case PortRequest.Observe _ ->
+            pass.feed(new PortResponse.Sighted(new ReadResult.Found<>(view)), at);
+        case PortRequest.Probe _ -> pass.feed(new PortResponse.Probed(nodes), at);
+        case PortRequest.Consult _ -> throw new IllegalStateException();
+        case PortRequest.Recheck _ ->
+            pass.feed(
+                new PortResponse.Rechecked(new Stored(ObservedResourceVersions.of(view))), at);
+        case PortRequest.Rehearse(var _, var steps) ->
+            pass.feed(
+                new PortResponse.Rehearsed(steps.stream().flatMap(this::refusal).toList()), at);
+        case PortRequest.Write(var _, Step step) ->
+            pass.feed(new PortResponse.Ran(world.apply(step)), at);
+        case PortRequest.Instruct(Step step, var _) ->
+            pass.feed(new PortResponse.Ran(world.apply(step)), at);
+        case PortRequest.Tell _ -> pass.feed(new PortResponse.Told(), at);
+        case PortRequest.Publish publish ->
+            pass.feed(new PortResponse.Ran(answer(publish, world)), at);
+        case PortRequest.Finish end -> {
           memory = pass.memory();
           return end;
         }
@@ -354,16 +366,17 @@ class ReconcileRunTest {
     }
   }
 
-  private Stream<Answer.Refusal> refusal(Step.Apply step) {
-    return refusals.apply(step).map(why -> new Answer.Refusal(step.target(), why)).stream();
+  private Stream<PortResponse.Refusal> refusal(Step.Apply step) {
+    return refusals.apply(step).map(why -> new PortResponse.Refusal(step.target(), why)).stream();
   }
 
-  private static StepOutcome answer(Call.Publish publish, Function<Step, StepOutcome> world) {
+  private static StepOutcome answer(
+      PortRequest.Publish publish, Function<Step, StepOutcome> world) {
     StepOutcome outcome =
         world.apply(
-            new Step.Remove(
+            new Step.Delete(
                 publish.resource().names().self(),
-                new io.acko.domain.decision.Precondition(
+                new io.acko.domain.plan.WritePrecondition(
                     publish.resource().uid(), publish.version()),
                 "stands for the status"));
     return outcome;

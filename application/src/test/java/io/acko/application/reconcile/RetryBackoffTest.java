@@ -2,19 +2,19 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.LatestVersions.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.Versions;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the API server asks for is heeded although no status could be written that tells of it. */
 class RetryBackoffTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
-  private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
+  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
   private final List<String> asked = new ArrayList<>();
   private final ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3)));
   private StepOutcome written = throttled(ASKED);
@@ -90,7 +90,7 @@ class RetryBackoffTest {
 
   @Test
   void aStatusThatLostItsRaceTellsAsLittle() {
-    published = new StepOutcome.Superseded("409");
+    published = new StepOutcome.Conflict("409");
     pass(view);
     at = at.plusSeconds(10);
     pass(view);
@@ -117,7 +117,7 @@ class RetryBackoffTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aWaitThatAnswersTheRemovalOfAForceHoldsWhetherItCameOffOrNot(boolean cameOff) {
-    Map<String, String> force = Map.of(RetryToken.ANNOTATION, "true");
+    Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
     ObservedCluster there = Clusters.after(view, reconciliation.decide(view, at).plan().steps());
     ObservedCluster forced =
         there.withResource(Clusters.resource(Clusters.spec(3), 1, ClusterStatus.NONE, force));
@@ -158,7 +158,7 @@ class RetryBackoffTest {
   }
 
   private static StepOutcome unreachable() {
-    return new StepOutcome.Failed(new Failure.NoAnswer(FailureReason.UNREACHABLE, "down"));
+    return new StepOutcome.Failed(new Failure.NoResponse(FailureReason.UNREACHABLE, "down"));
   }
 
   private static StepOutcome done() {
@@ -170,18 +170,21 @@ class RetryBackoffTest {
     asked.clear();
     ReconcileRun pass = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
     while (true) {
-      Call call = pass.next();
+      PortRequest call = pass.next();
       asked.add(call.getClass().getSimpleName());
       switch (call) {
-        case Call.Observe _ -> pass.feed(new Answer.Sighted(new ReadResult.Found<>(seen)), at);
-        case Call.Rehearse _ -> pass.feed(new Answer.Rehearsed(List.of()), at);
-        case Call.Recheck _ -> pass.feed(new Answer.Rechecked(new Stored(Versions.of(seen))), at);
-        case Call.Write _ -> pass.feed(new Answer.Ran(written), at);
-        case Call.Tell _ -> pass.feed(new Answer.Told(), at);
-        case Call.Publish _ -> pass.feed(new Answer.Ran(published), at);
-        case Call.Probe _, Call.Consult _, Call.Instruct _ ->
+        case PortRequest.Observe _ ->
+            pass.feed(new PortResponse.Sighted(new ReadResult.Found<>(seen)), at);
+        case PortRequest.Rehearse _ -> pass.feed(new PortResponse.Rehearsed(List.of()), at);
+        case PortRequest.Recheck _ ->
+            pass.feed(
+                new PortResponse.Rechecked(new Stored(ObservedResourceVersions.of(seen))), at);
+        case PortRequest.Write _ -> pass.feed(new PortResponse.Ran(written), at);
+        case PortRequest.Tell _ -> pass.feed(new PortResponse.Told(), at);
+        case PortRequest.Publish _ -> pass.feed(new PortResponse.Ran(published), at);
+        case PortRequest.Probe _, PortRequest.Consult _, PortRequest.Instruct _ ->
             throw new IllegalStateException(call.toString());
-        case Call.Finish end -> {
+        case PortRequest.Finish end -> {
           memory = pass.memory();
           return end.requeue().at();
         }

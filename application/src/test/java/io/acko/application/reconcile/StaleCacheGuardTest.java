@@ -2,28 +2,28 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.LatestVersions.Latest;
-import io.acko.application.port.LatestVersions.Stored;
-import io.acko.application.port.LatestVersions.Unread;
+import io.acko.application.port.kubernetes.LiveVersionReader.Latest;
+import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
+import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
 import io.acko.domain.Clusters;
-import io.acko.domain.SmallWorld;
 import io.acko.domain.StoredClaims;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.Versions;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,13 +38,14 @@ import org.junit.jupiter.api.Test;
 class StaleCacheGuardTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-  private final SmallWorld world = SmallWorld.calm(3);
-  private final Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
-  private final List<Call> asked = new ArrayList<>();
+  private final TestCluster world = TestCluster.calm(3);
+  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final List<PortRequest> asked = new ArrayList<>();
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
   private String remark = "";
-  private Function<ObservedCluster, Latest> latest = view -> new Stored(Versions.of(view));
+  private Function<ObservedCluster, Latest> latest =
+      view -> new Stored(ObservedResourceVersions.of(view));
 
   @Test
   void aPodIsTakenAtTheSecondLook() {
@@ -68,64 +69,65 @@ class StaleCacheGuardTest {
   void nobodyIsTakenWhenAnotherPodIsNotWhatWasSeen() {
     latest =
         view -> {
-          TreeMap<ObjectRef, ResourceVersion> stored = new TreeMap<>(Versions.of(view).all());
+          TreeMap<ObjectRef, ResourceVersion> stored =
+              new TreeMap<>(ObservedResourceVersions.of(view).all());
           stored.pollLastEntry();
-          return new Stored(new Versions(stored));
+          return new Stored(new ObservedResourceVersions(stored));
         };
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
-    assertThat(asked).noneMatch(Call.Publish.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Publish.class::isInstance);
     assertThat(remark).contains("the view of", "is old");
   }
 
   @Test
   void nobodyIsTakenWhenNobodyCanSayWhatIsThereAndTheStatusTellsWhy() {
-    latest = _ -> new Unread(new Failure.NoAnswer(FailureReason.TIMEOUT, "no answer in 10 s"));
+    latest = _ -> new Unread(new Failure.NoResponse(FailureReason.TIMEOUT, "no answer in 10 s"));
     pass(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
     assertThat(asked)
-        .filteredOn(Call.Publish.class::isInstance)
-        .map(call -> ((Call.Publish) call).status().lastReconcileError())
+        .filteredOn(PortRequest.Publish.class::isInstance)
+        .map(call -> ((PortRequest.Publish) call).status().lastReconcileError())
         .containsExactly("no answer in 10 s");
   }
 
   @Test
   void noFileIsChangedOnAViewThatIsNotWhatIsStored() {
-    latest = _ -> new Stored(new Versions(new TreeMap<>()));
-    pass(world.wantingOnly(SmallWorld.changed(world.spec())).view());
+    latest = _ -> new Stored(new ObservedResourceVersions(new TreeMap<>()));
+    pass(world.wantingOnly(TestCluster.changed(world.spec())).view());
 
-    assertThat(asked).noneMatch(Call.Write.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
     assertThat(remark).contains("is old");
   }
 
   /** A write that timed out may have given the same place to another rack. */
   @Test
   void noRackGrowsBesideOthersOnAViewThatIsNotWhatIsStored() {
-    MapValue racks =
-        MapValue.EMPTY.with(
+    JsonObject racks =
+        JsonObject.EMPTY.with(
             "racks",
-            ListValue.of(
-                MapValue.build().put("id", 1).build(), MapValue.build().put("id", 2).build()));
-    ClusterSpec spec = ClusterSpec.read(SmallWorld.spec(8).document().with("rackConfig", racks));
-    ObservedCluster view = SmallWorld.calm(spec).replicas("demo-2", 3).without("demo-2-3").view();
+            JsonArray.of(
+                JsonObject.build().put("id", 1).build(), JsonObject.build().put("id", 2).build()));
+    ClusterSpec spec = ClusterSpec.read(TestCluster.spec(8).document().with("rackConfig", racks));
+    ObservedCluster view = TestCluster.calm(spec).replicas("demo-2", 3).without("demo-2-3").view();
     List<Step> steps = reconciliation.decide(view, world.now()).plan().steps();
     assertThat(steps)
         .noneMatch(Step::restsOnTheView)
         .anyMatch(step -> step.target().name().equals("demo-2"));
-    latest = _ -> new Stored(Versions.NONE);
+    latest = _ -> new Stored(ObservedResourceVersions.NONE);
 
     pass(view);
 
-    assertThat(asked).noneMatch(Call.Write.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
   }
 
   @Test
   void theFinalizerStaysWhileClaimsAreStoredThatNoCacheShows() {
-    MapValue storage = StoredClaims.storage("1Gi", true);
-    SmallWorld dying =
-        SmallWorld.calm(ClusterSpec.read(world.spec().document().with("storage", storage)))
+    JsonObject storage = StoredClaims.storage("1Gi", true);
+    TestCluster dying =
+        TestCluster.calm(ClusterSpec.read(world.spec().document().with("storage", storage)))
             .deleting();
     ObservedCluster view = Clusters.bare(dying.view().resource());
     TreeMap<ObjectRef, ObservedObject> claims = new TreeMap<>(dying.claimed().view().objects());
@@ -133,10 +135,10 @@ class StaleCacheGuardTest {
     ObservedCluster stored =
         ObservedCluster.of(view.resource(), claims, view.pods(), view.kubernetes().seenUpTo())
             .withNodes(view.aerospike().nodes());
-    latest = _ -> new Stored(Versions.of(stored));
+    latest = _ -> new Stored(ObservedResourceVersions.of(stored));
     pass(view);
 
-    assertThat(asked).noneMatch(Call.Write.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Write.class::isInstance);
     assertThat(remark).contains("PersistentVolumeClaim", "is old");
   }
 
@@ -144,7 +146,7 @@ class StaleCacheGuardTest {
   void aPassThatTakesNobodyAsksForNothingMore() {
     pass(world.view());
 
-    assertThat(asked).noneMatch(Call.Recheck.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Recheck.class::isInstance);
   }
 
   @Test
@@ -158,16 +160,16 @@ class StaleCacheGuardTest {
   @Test
   void whatIsAnnouncedIsAsOldAsTheAnswers() {
     answering = Duration.ofSeconds(4);
-    world.wanting(SmallWorld.changed(world.spec()));
+    world.wanting(TestCluster.changed(world.spec()));
     ObservedCluster view = world.view();
     Instant answered = world.now().plus(answering);
     pass(view);
 
     assertThat(asked)
-        .filteredOn(Call.Publish.class::isInstance)
+        .filteredOn(PortRequest.Publish.class::isInstance)
         .map(
             call ->
-                ((Call.Publish) call)
+                ((PortRequest.Publish) call)
                     .status()
                     .ledger()
                     .disruption()
@@ -184,45 +186,48 @@ class StaleCacheGuardTest {
     observing = Duration.ofSeconds(6);
     pass(announced(Duration.ZERO));
 
-    assertThat(asked).noneMatch(Call.Probe.class::isInstance);
+    assertThat(asked).noneMatch(PortRequest.Probe.class::isInstance);
     assertThat(taken()).isFalse();
     assertThat(remark).contains("came too late");
   }
 
   private ObservedCluster announced(Duration before) {
-    world.wanting(SmallWorld.changed(world.spec())).pass();
+    world.wanting(TestCluster.changed(world.spec())).pass();
     world.later(Duration.ofSeconds(1)).pass(); // closes the budget
     return world.later(before).view();
   }
 
   private boolean taken() {
     return asked.stream()
-        .anyMatch(call -> call instanceof Call.Write(var _, var step) && step.disrupts());
+        .anyMatch(call -> call instanceof PortRequest.Write(var _, var step) && step.disrupts());
   }
 
   private void pass(ObservedCluster view) {
     Instant at = world.now();
     ReconcileRun pass =
         new ReconcileRun(view.resource().key(), reconciliation, ReconcileMemory.EMPTY, at);
-    for (Call call = pass.next(); !(call instanceof Call.Finish); call = pass.next()) {
+    for (PortRequest call = pass.next();
+        !(call instanceof PortRequest.Finish);
+        call = pass.next()) {
       asked.add(call);
-      at = at.plus(call instanceof Call.Probe ? answering : Duration.ZERO);
-      at = at.plus(call instanceof Call.Observe ? observing : Duration.ZERO);
+      at = at.plus(call instanceof PortRequest.Probe ? answering : Duration.ZERO);
+      at = at.plus(call instanceof PortRequest.Observe ? observing : Duration.ZERO);
       pass.feed(answer(call, view), at);
     }
-    remark = ((Call.Finish) pass.next()).report().remark();
+    remark = ((PortRequest.Finish) pass.next()).report().remark();
   }
 
-  private Answer answer(Call call, ObservedCluster view) {
+  private PortResponse answer(PortRequest call, ObservedCluster view) {
     return switch (call) {
-      case Call.Observe _ -> new Answer.Sighted(new ReadResult.Found<>(view));
-      case Call.Probe _ -> new Answer.Probed(view.aerospike().nodes());
-      case Call.Rehearse _ -> new Answer.Rehearsed(List.of());
-      case Call.Recheck _ -> new Answer.Rechecked(latest.apply(view));
-      case Call.Write _, Call.Instruct _, Call.Publish _ ->
-          new Answer.Ran(new StepOutcome.Done(new ResourceVersion("200")));
-      case Call.Tell _ -> new Answer.Told();
-      case Call.Consult _, Call.Finish _ -> throw new IllegalStateException(call.toString());
+      case PortRequest.Observe _ -> new PortResponse.Sighted(new ReadResult.Found<>(view));
+      case PortRequest.Probe _ -> new PortResponse.Probed(view.aerospike().nodes());
+      case PortRequest.Rehearse _ -> new PortResponse.Rehearsed(List.of());
+      case PortRequest.Recheck _ -> new PortResponse.Rechecked(latest.apply(view));
+      case PortRequest.Write _, PortRequest.Instruct _, PortRequest.Publish _ ->
+          new PortResponse.Ran(new StepOutcome.Done(new ResourceVersion("200")));
+      case PortRequest.Tell _ -> new PortResponse.Told();
+      case PortRequest.Consult _, PortRequest.Finish _ ->
+          throw new IllegalStateException(call.toString());
     };
   }
 

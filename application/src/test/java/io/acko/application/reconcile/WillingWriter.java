@@ -1,15 +1,15 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.ClusterWriter;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A writer whose rehearsals find nothing. */
-record WillingWriter(Supplier<StepOutcome> writing) implements ClusterWriter {
+public record WillingWriter(Supplier<StepOutcome> writing) implements ResourceWriter {
   @Override
   public StepOutcome write(ClusterResource owner, Step.OnObject step) {
     return writing.get();

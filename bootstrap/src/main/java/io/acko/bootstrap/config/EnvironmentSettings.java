@@ -51,7 +51,7 @@ public final class EnvironmentSettings {
         .findFirst()
         .orElseThrow(
             () ->
-                new WrongSetting(
+                new InvalidSettingException(
                     "unknown setting "
                         + name
                         + " in the environment"

@@ -1,9 +1,9 @@
 package io.acko.bootstrap.config;
 
 import io.acko.domain.breaker.Backoff;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSelector;
-import io.acko.domain.disruption.Delays;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +29,8 @@ public record OperatorSettings(
     WebhookChoice webhook,
     int telemetryPort,
     int statusPagePort,
-    BreakerPolicy breaker,
-    Delays delays,
+    CircuitBreakerConfig breaker,
+    ReconcileDelays delays,
     Duration passTimeout,
     Duration drainTime,
     LogFormat logFormat,
@@ -145,20 +145,20 @@ public record OperatorSettings(
         reader.url(Setting.WEBHOOK_URL));
   }
 
-  private static BreakerPolicy breaker(SettingReader reader) {
+  private static CircuitBreakerConfig breaker(SettingReader reader) {
     below(reader, Setting.INITIAL_BACKOFF, Setting.MAX_BACKOFF);
     below(reader, Setting.OPEN_FOR, Setting.MAX_OPEN_FOR);
-    return new BreakerPolicy(
+    return new CircuitBreakerConfig(
         reader.number(Setting.FAILURE_THRESHOLD, 1, HIGHEST_THRESHOLD),
         new Backoff(reader.duration(Setting.INITIAL_BACKOFF), reader.duration(Setting.MAX_BACKOFF)),
         reader.duration(Setting.OPEN_FOR),
         reader.duration(Setting.MAX_OPEN_FOR));
   }
 
-  private static Delays delays(SettingReader reader) {
+  private static ReconcileDelays delays(SettingReader reader) {
     // The scale-down delay replaces the stability window for a removal, so it must cover it.
     below(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
-    return new Delays(
+    return new ReconcileDelays(
         reader.duration(Setting.STABILITY_WINDOW),
         reader.duration(Setting.SCALE_DOWN_DELAY),
         reader.duration(Setting.POLL_INTERVAL));

@@ -1,7 +1,7 @@
 package io.acko.bootstrap.config;
 
 import io.acko.adapters.ui.text.Nearest;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.spec.ClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -166,8 +166,8 @@ final class SettingReader {
     return text(setting).orElseThrow(() -> wrong(setting, "", setting.form()));
   }
 
-  static WrongSetting wrong(Setting setting, String value, String wanted) {
-    return new WrongSetting(
+  static InvalidSettingException wrong(Setting setting, String value, String wanted) {
+    return new InvalidSettingException(
         setting.option()
             + " (or "
             + setting.variable()

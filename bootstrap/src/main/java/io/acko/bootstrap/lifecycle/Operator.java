@@ -2,11 +2,11 @@ package io.acko.bootstrap.lifecycle;
 
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
-import io.acko.adapters.kubernetes.leader.LeaseCampaign;
+import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.webhook.server.WebhookServer;
-import io.acko.application.reconcile.ReconcileLoop;
+import io.acko.application.queue.ReconcileLoop;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -19,10 +19,10 @@ public final class Operator implements AutoCloseable {
   private static final Duration GLANCE = Duration.ofMillis(20);
 
   private final ReconcileLoop loop;
-  private final VirtualThreadExecution execution;
-  private final LeaderIntake intake;
+  private final VirtualThreadReconcileExecutor execution;
+  private final LeaderGatedQueue intake;
   private final ClusterWatch watch;
-  private final LeaseCampaign campaign;
+  private final LeaderElection campaign;
   private final TelemetryEndpoint endpoint;
   private final StatusPageServer statusPage;
   private final WebhookServer webhook;
@@ -30,10 +30,10 @@ public final class Operator implements AutoCloseable {
 
   public Operator(
       ReconcileLoop loop,
-      VirtualThreadExecution execution,
-      LeaderIntake intake,
+      VirtualThreadReconcileExecutor execution,
+      LeaderGatedQueue intake,
       ClusterWatch watch,
-      LeaseCampaign campaign,
+      LeaderElection campaign,
       TelemetryEndpoint endpoint,
       StatusPageServer statusPage,
       WebhookServer webhook,

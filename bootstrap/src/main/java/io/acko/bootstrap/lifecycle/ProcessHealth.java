@@ -13,11 +13,11 @@ import java.util.Optional;
  */
 public final class ProcessHealth implements HealthCheck {
   private final ClusterWatch watch;
-  private final VirtualThreadExecution execution;
+  private final VirtualThreadReconcileExecutor execution;
   private final WebhookServer webhook;
 
   public ProcessHealth(
-      ClusterWatch watch, VirtualThreadExecution execution, WebhookServer webhook) {
+      ClusterWatch watch, VirtualThreadReconcileExecutor execution, WebhookServer webhook) {
     this.watch = watch;
     this.execution = execution;
     this.webhook = webhook;

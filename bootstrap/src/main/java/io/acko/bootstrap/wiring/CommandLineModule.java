@@ -4,7 +4,7 @@ import com.google.inject.AbstractModule;
 import io.acko.adapters.cli.CliModule;
 import io.acko.adapters.cli.command.ClusterConnector;
 import io.acko.adapters.cli.install.Installer;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import java.io.InputStream;
 import java.util.Map;
 
@@ -14,13 +14,13 @@ public final class CommandLineModule extends AbstractModule {
 
   private final Map<String, String> environment;
   private final InputStream input;
-  private final Timekeeper time;
+  private final TimeSource time;
 
   /**
    * @param environment the environment variables
    * @param input the standard input
    */
-  public CommandLineModule(Map<String, String> environment, InputStream input, Timekeeper time) {
+  public CommandLineModule(Map<String, String> environment, InputStream input, TimeSource time) {
     this.environment = Map.copyOf(environment);
     this.input = input;
     this.time = time;
@@ -29,7 +29,7 @@ public final class CommandLineModule extends AbstractModule {
   @Override
   protected void configure() {
     install(new CliModule(environment, input, OperatorModule.VERSION));
-    bind(Timekeeper.class).toInstance(time);
+    bind(TimeSource.class).toInstance(time);
     bind(ClusterConnector.class).toInstance(new KubernetesConnector(environment, time));
     bind(Installer.class).toInstance(new OperatorInstaller(time));
     if (CommandLineModule.class.getResource(SIMULATOR) != null) {

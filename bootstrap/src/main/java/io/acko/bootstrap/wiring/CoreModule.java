@@ -3,23 +3,23 @@ package io.acko.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
-import io.acko.application.reconcile.ReconcileCluster;
-import io.acko.application.shard.ShardedClusters;
-import io.acko.application.survey.SurveyedClusters;
-import io.acko.application.template.TemplatedClusters;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.application.observer.EnrichingObserver;
+import io.acko.application.observer.ShardFilteringObserver;
+import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
 import java.util.function.Predicate;
 
 /**
@@ -30,9 +30,9 @@ import java.util.function.Predicate;
  * this operator's shard.
  */
 final class CoreModule extends AbstractModule {
-  private final Reconciliation reconciliation;
+  private final Reconciler reconciliation;
 
-  CoreModule(Reconciliation reconciliation) {
+  CoreModule(Reconciler reconciliation) {
     this.reconciliation = reconciliation;
   }
 
@@ -41,20 +41,22 @@ final class CoreModule extends AbstractModule {
   ReconcileCluster reconcileCluster(
       ClusterObserver observer,
       Predicate<ClusterKey> shard,
-      LatestVersions latest,
-      Surveyor surveyor,
-      TemplateCatalog templates,
-      NodeProbe probe,
-      NodeControl control,
-      ClusterWriter writer,
+      LiveVersionReader latest,
+      UnwatchedResourceReader surveyor,
+      TemplateRepository templates,
+      AerospikeInfoReader probe,
+      AerospikeCommander control,
+      ResourceWriter writer,
       StatusWriter statusWriter,
-      NoticeBoard notices,
-      Leadership leadership,
-      Timekeeper time) {
+      EventRecorder notices,
+      LeaderStatus leadership,
+      TimeSource time) {
     return new ReconcileCluster(
         reconciliation,
-        new SurveyedClusters(
-            new TemplatedClusters(new ShardedClusters(observer, shard), templates, time), surveyor),
+        new EnrichingObserver(
+            new TemplateResolvingObserver(
+                new ShardFilteringObserver(observer, shard), templates, time),
+            surveyor),
         latest,
         probe,
         control,

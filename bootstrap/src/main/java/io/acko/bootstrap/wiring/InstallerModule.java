@@ -7,8 +7,8 @@ import com.google.inject.util.Modules;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.webhook.WebhookKeys;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.lifecycle.WebhookInstallation;
 
@@ -20,9 +20,9 @@ import io.acko.bootstrap.lifecycle.WebhookInstallation;
 public final class InstallerModule extends AbstractModule {
   private final OperatorSettings settings;
   private final String identity;
-  private final Timekeeper time;
+  private final TimeSource time;
 
-  public InstallerModule(OperatorSettings settings, String identity, Timekeeper time) {
+  public InstallerModule(OperatorSettings settings, String identity, TimeSource time) {
     this.settings = settings;
     this.identity = identity;
     this.time = time;
@@ -36,7 +36,7 @@ public final class InstallerModule extends AbstractModule {
                 new AbstractModule() {
                   @Override
                   protected void configure() {
-                    bind(Leadership.class).toInstance(() -> true);
+                    bind(LeaderStatus.class).toInstance(() -> true);
                   }
                 }));
   }

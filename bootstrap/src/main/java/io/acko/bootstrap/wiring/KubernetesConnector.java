@@ -1,9 +1,9 @@
 package io.acko.bootstrap.wiring;
 
+import io.acko.adapters.cli.command.CliServices;
 import io.acko.adapters.cli.command.ClusterConnector;
-import io.acko.adapters.cli.command.ClusterTool;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.EnvironmentSettings;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
@@ -20,20 +20,20 @@ final class KubernetesConnector implements ClusterConnector {
       EnumSet.of(Setting.KUBECONFIG, Setting.REQUEST_TIMEOUT);
 
   private final Map<String, String> environment;
-  private final Timekeeper time;
+  private final TimeSource time;
 
-  KubernetesConnector(Map<String, String> environment, Timekeeper time) {
+  KubernetesConnector(Map<String, String> environment, TimeSource time) {
     this.environment = environment;
     this.time = time;
   }
 
   @Override
-  public ClusterTool connect(Optional<String> kubeconfig) {
+  public CliServices connect(Optional<String> kubeconfig) {
     OperatorSettings settings = settings(kubeconfig);
     return Injectors.wire(
-        new ToolModule(
+        new CliServicesModule(
             settings.kubeconfig(), settings.requestTimeout(), "acko_" + UUID.randomUUID(), time),
-        ClusterTool.class);
+        CliServices.class);
   }
 
   @Override

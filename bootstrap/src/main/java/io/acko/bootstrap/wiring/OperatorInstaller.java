@@ -1,8 +1,8 @@
 package io.acko.bootstrap.wiring;
 
 import io.acko.adapters.cli.install.Installer;
-import io.acko.adapters.observability.metrics.WatchFiles;
-import io.acko.application.port.Timekeeper;
+import io.acko.adapters.observability.metrics.MonitoringAssets;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
@@ -14,9 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Gives the CLI's installation commands the operator's settings and adapters. */
 final class OperatorInstaller implements Installer {
-  private final Timekeeper time;
+  private final TimeSource time;
 
-  OperatorInstaller(Timekeeper time) {
+  OperatorInstaller(TimeSource time) {
     this.time = time;
   }
 
@@ -32,12 +32,12 @@ final class OperatorInstaller implements Installer {
 
   @Override
   public String alerts(String name, String namespace) {
-    return WatchFiles.alerts(name, namespace);
+    return MonitoringAssets.alerts(name, namespace);
   }
 
   @Override
   public String dashboard() {
-    return WatchFiles.dashboard();
+    return MonitoringAssets.dashboard();
   }
 
   @Override

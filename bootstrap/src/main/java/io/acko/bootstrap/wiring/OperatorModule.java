@@ -7,37 +7,37 @@ import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
-import io.acko.adapters.kubernetes.leader.LeaseCampaign;
+import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.observability.metrics.ApiRequests;
-import io.acko.adapters.observability.metrics.PassQueue;
 import io.acko.adapters.observability.metrics.WatchAges;
+import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.adapters.statuspage.StatusPageModule;
 import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.adapters.webhook.server.WebhookServer;
-import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.PassJournal;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
-import io.acko.application.reconcile.QueueState;
-import io.acko.application.reconcile.ReconcileCluster;
-import io.acko.application.reconcile.ReconcileLoop;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.queue.ReconcileLoop;
+import io.acko.application.queue.WorkQueueState;
+import io.acko.application.usecase.AdmitResource;
+import io.acko.application.usecase.ReconcileCluster;
 import io.acko.bootstrap.config.OperatorSettings;
-import io.acko.bootstrap.lifecycle.LeaderIntake;
+import io.acko.bootstrap.lifecycle.LeaderGatedQueue;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
-import io.acko.bootstrap.lifecycle.VirtualThreadExecution;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -49,13 +49,13 @@ public final class OperatorModule extends AbstractModule {
 
   private final OperatorSettings settings;
   private final String identity;
-  private final Timekeeper time;
+  private final TimeSource time;
 
   /**
    * @param identity names this process and no other
    * @param time the clock; tests move it
    */
-  public OperatorModule(OperatorSettings settings, String identity, Timekeeper time) {
+  public OperatorModule(OperatorSettings settings, String identity, TimeSource time) {
     this.settings = settings;
     this.identity = identity;
     this.time = time;
@@ -63,13 +63,13 @@ public final class OperatorModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new CoreModule(new Reconciliation(VERSION, settings.breaker(), settings.delays())));
+    install(new CoreModule(new Reconciler(VERSION, settings.breaker(), settings.delays())));
     install(new KubernetesModule());
     install(new AerospikeModule());
     install(new ObservabilityModule(settings.telemetryPort(), VERSION));
     install(new StatusPageModule(settings.statusPagePort()));
     install(new WebhookModule(webhook()));
-    bind(Timekeeper.class).toInstance(time);
+    bind(TimeSource.class).toInstance(time);
     bind(KubernetesSettings.class).toInstance(kubernetes());
   }
 
@@ -99,7 +99,7 @@ public final class OperatorModule extends AbstractModule {
         switch (choice.mode()) {
           case OFF -> new WebhookSettings.Off();
           case SELF_MANAGED -> new WebhookSettings.SelfManaged();
-          case GIVEN -> new WebhookSettings.Given(choice.certificates());
+          case GIVEN -> new WebhookSettings.External(choice.certificates());
         },
         choice.port(),
         choice.name() + "-webhook",
@@ -109,14 +109,14 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static AdmitResource admission(TemplateCatalog templates, ClusterObserver clusters) {
+  static AdmitResource admission(TemplateRepository templates, ClusterObserver clusters) {
     return new AdmitResource(templates, clusters);
   }
 
   @Provides
   @Singleton
-  VirtualThreadExecution execution() {
-    return new VirtualThreadExecution(time, settings.passTimeout(), settings.drainTime());
+  VirtualThreadReconcileExecutor execution() {
+    return new VirtualThreadReconcileExecutor(time, settings.passTimeout(), settings.drainTime());
   }
 
   @Provides
@@ -129,28 +129,28 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   ReconcileLoop loop(
       ReconcileCluster reconcile,
-      VirtualThreadExecution execution,
-      Timekeeper time,
-      PassJournal journal) {
+      VirtualThreadReconcileExecutor execution,
+      TimeSource time,
+      ReconcileListener journal) {
     return new ReconcileLoop(reconcile, execution, time, journal, settings.delays());
   }
 
   @Provides
   @Singleton
-  static LeaderIntake intake(ReconcileLoop loop, ClusterWatch watch) {
-    return new LeaderIntake(loop, watch::isSelected);
+  static LeaderGatedQueue intake(ReconcileLoop loop, ClusterWatch watch) {
+    return new LeaderGatedQueue(loop, watch::isSelected);
   }
 
   @Provides
   @Singleton
   static HealthCheck health(
-      ClusterWatch watch, VirtualThreadExecution execution, WebhookServer webhook) {
+      ClusterWatch watch, VirtualThreadReconcileExecutor execution, WebhookServer webhook) {
     return new ProcessHealth(watch, execution, webhook);
   }
 
   @Provides
   @Singleton
-  static Supplier<Overview> overview(ClusterWatch watch, Leadership leadership, Timekeeper time) {
+  static Supplier<Overview> overview(ClusterWatch watch, LeaderStatus leadership, TimeSource time) {
     return () ->
         new Overview(watch.clusters(), leadership.holds(), watch.following(), VERSION, time.now());
   }
@@ -163,17 +163,17 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static PassQueue passQueue(ReconcileLoop loop) {
+  static WorkQueueStats passQueue(ReconcileLoop loop) {
     return () -> {
-      QueueState state = loop.queueState();
-      return new PassQueue.Standing(
+      WorkQueueState state = loop.queueState();
+      return new WorkQueueStats.Standing(
           state.clusters(), state.waiting(), state.running(), state.overdue(), state.longest());
     };
   }
 
   @Provides
   @Singleton
-  static ApiRequests apiRequests(RequestTally tally) {
+  static ApiRequests apiRequests(RequestMetrics tally) {
     return row -> tally.each(row::tell);
   }
 
@@ -181,10 +181,10 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   static Operator operator(
       ReconcileLoop loop,
-      VirtualThreadExecution execution,
-      LeaderIntake intake,
+      VirtualThreadReconcileExecutor execution,
+      LeaderGatedQueue intake,
       ClusterWatch watch,
-      LeaseCampaign campaign,
+      LeaderElection campaign,
       TelemetryEndpoint endpoint,
       StatusPageServer statusPage,
       WebhookServer webhook,

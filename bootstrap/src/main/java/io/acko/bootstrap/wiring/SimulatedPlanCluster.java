@@ -3,15 +3,15 @@ package io.acko.bootstrap.wiring;
 import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.story.Rehearsal;
-import io.acko.application.plan.Outlook;
-import io.acko.application.plan.PlanCluster;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.story.PlanSimulation;
+import io.acko.application.plan.PreviewResult;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   private static final long SEED = 1;
 
   private final ClusterKey key;
-  private final Rehearsal rehearsal;
+  private final PlanSimulation rehearsal;
   private final Optional<ClusterSpec> before;
   private final Optional<String> trouble;
 
@@ -29,10 +29,10 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
    * @param before what it has; absent for a cluster that is to be created
    */
   SimulatedPlanCluster(
-      ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> before) {
+      ClusterKey key, Map<String, JsonObject> templates, Optional<ClusterSpec> before) {
     this.key = key;
     this.before = before;
-    rehearsal = new Rehearsal(key, SEED, SimulatorModule::wire);
+    rehearsal = new PlanSimulation(key, SEED, SimulatorModule::wire);
     templates.forEach(rehearsal::template);
     before.ifPresent(spec -> rehearsal.create(document(spec)));
     trouble =
@@ -49,13 +49,13 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public Outlook plan(ClusterSpec wanted) {
+  public PreviewResult plan(ClusterSpec wanted) {
     if (trouble.isPresent()) {
-      return new Outlook.Unseen(trouble.get());
+      return new PreviewResult.Unavailable(trouble.get());
     }
     OperatorProcess looking = rehearsal.onlooker();
     return new PlanCluster(
-            new Reconciliation(OperatorModule.VERSION, BreakerPolicy.DEFAULT),
+            new Reconciler(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
             looking.observer(),
             looking.templates(),
             looking.probe(),
@@ -66,7 +66,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
 
   @Override
   public SimulatedChange apply(ClusterSpec desired) {
-    Timeline timeline =
+    EventLog timeline =
         before.isPresent()
             ? rehearsal.change(desired.document())
             : rehearsal.create(desired.document());
@@ -75,14 +75,14 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
             .map(
                 entry ->
                     new SimulatedChange.Event(
-                        entry.at(), entry.actor() == Timeline.Actor.OPERATOR, entry.text()))
+                        entry.at(), entry.actor() == EventLog.Actor.OPERATOR, entry.text()))
             .toList(),
         rehearsal.status(),
         rehearsal.isComplete());
   }
 
   /** A cluster that is paused now was not when it became what it is. */
-  private static MapValue document(ClusterSpec spec) {
+  private static JsonObject document(ClusterSpec spec) {
     return spec.document().without("paused");
   }
 }

@@ -11,9 +11,9 @@ import io.acko.adapters.cli.command.PlanSimulator;
 import io.acko.adapters.simulation.SimulationModule;
 import io.acko.adapters.simulation.command.SimulateCommand;
 import io.acko.adapters.simulation.operator.OperatorPorts;
-import io.acko.application.reconcile.ReconcileCluster;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ final class SimulatorModule extends AbstractModule {
   }
 
   /** Wires the same core as {@code acko run}, with simulated adapters in place of the real ones. */
-  static ReconcileCluster wire(Reconciliation reconciliation, OperatorPorts ports) {
+  static ReconcileCluster wire(Reconciler reconciliation, OperatorPorts ports) {
     Module allClusters = binder -> binder.bind(SHARD).toInstance(_ -> true);
     return Injectors.wire(
         Modules.combine(new CoreModule(reconciliation), new SimulationModule(ports), allClusters),

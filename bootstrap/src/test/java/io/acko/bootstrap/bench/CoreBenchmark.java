@@ -1,20 +1,20 @@
 package io.acko.bootstrap.bench;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.admission.Admission;
-import io.acko.domain.admission.AdmissionPolicy;
+import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Settlement;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.reconciliation.Reconciliation;
-import io.acko.domain.server.ServerConfig;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class CoreBenchmark {
-  private final Reconciliation reconciliation = new Reconciliation("bench", BreakerPolicy.DEFAULT);
+  private final Reconciler reconciliation = new Reconciler("bench", CircuitBreakerConfig.DEFAULT);
 
   @Param({"3", "8"})
   private int nodes;
@@ -48,37 +48,41 @@ public class CoreBenchmark {
     wanted = Clusters.bare(Clusters.resource(Clusters.spec(nodes)));
     ObservedCluster running =
         Clusters.withPods(Clusters.after(wanted, firstPass().plan().steps()), nodes, nodes);
-    Decision decision = reconciliation.decide(running, Clusters.NOON);
-    Settlement settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
+    ReconcileDecision decision = reconciliation.decide(running, Clusters.NOON);
+    ReconcileResult settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
     settled =
         running.withResource(running.resource().withStatus(settlement.status().orElseThrow()));
-    MapValue before = object(nodes);
+    JsonObject before = object(nodes);
     edit =
         AdmissionRequest.of(
-            Operation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), object(nodes - 1));
+            AdmissionOperation.UPDATE,
+            ResourceKind.CLUSTER,
+            Optional.of(before),
+            object(nodes - 1));
   }
 
-  private static MapValue object(int size) {
-    MapValue metadata =
-        MapValue.build()
+  private static JsonObject object(int size) {
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", Clusters.KEY.name())
             .put("namespace", Clusters.KEY.namespace())
             .build();
-    return MapValue.build()
+    return JsonObject.build()
         .put("metadata", metadata)
-        .put("spec", Clusters.specDocument(size).with("image", Value.of("aerospike:ce-8.1.1.1")))
+        .put(
+            "spec", Clusters.specDocument(size).with("image", JsonValue.of("aerospike:ce-8.1.1.1")))
         .build();
   }
 
   /** What makes every object of a new cluster. */
   @Benchmark
-  public Decision firstPass() {
+  public ReconcileDecision firstPass() {
     return reconciliation.decide(wanted, Clusters.NOON);
   }
 
   /** What an idle cluster costs once a minute. */
   @Benchmark
-  public Settlement idlePass() {
+  public ReconcileResult idlePass() {
     var later = Clusters.NOON.plus(Duration.ofMinutes(1));
     return reconciliation.settle(reconciliation.decide(settled, later), List.of(), later);
   }
@@ -93,7 +97,7 @@ public class CoreBenchmark {
 
   /** Every rule over an edit, as the webhook asks them. */
   @Benchmark
-  public Admission admission() {
-    return AdmissionPolicy.judge(edit);
+  public AdmissionResult admission() {
+    return SpecValidator.judge(edit);
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.bootstrap.config.OperatorSettings.WebhookMode;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.disruption.Delays;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -17,12 +17,12 @@ class OperatorSettingsTest {
 
   @Test
   void areTheBreakersDefaultsWhenNothingIsGiven() {
-    assertThat(OperatorSettings.read(Map.of()).breaker()).isEqualTo(BreakerPolicy.DEFAULT);
+    assertThat(OperatorSettings.read(Map.of()).breaker()).isEqualTo(CircuitBreakerConfig.DEFAULT);
   }
 
   @Test
   void delaysHaveTheDomainDefaultsUnlessSet() {
-    assertThat(OperatorSettings.read(Map.of()).delays()).isEqualTo(Delays.DEFAULT);
+    assertThat(OperatorSettings.read(Map.of()).delays()).isEqualTo(ReconcileDelays.DEFAULT);
     Map<Setting, String> given =
         Map.of(
             Setting.STABILITY_WINDOW,
@@ -32,7 +32,9 @@ class OperatorSettingsTest {
             Setting.POLL_INTERVAL,
             "4s");
     assertThat(OperatorSettings.read(given).delays())
-        .isEqualTo(new Delays(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
+        .isEqualTo(
+            new ReconcileDelays(
+                Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
   }
 
   @Test
@@ -78,7 +80,7 @@ class OperatorSettingsTest {
   })
   void refuseNonsenseByTheNameOfTheSetting(Setting setting, String value) {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(setting, value)))
-        .isInstanceOf(WrongSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("--");
   }
 
@@ -99,7 +101,7 @@ class OperatorSettingsTest {
   @Test
   void askForALeaseOfItsOwnWhereAnOperatorHasAPartOfTheClusters() {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(Setting.SELECTOR, "shard=west")))
-        .isInstanceOf(WrongSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("--lease-name");
     OperatorSettings settings =
         OperatorSettings.read(
@@ -112,7 +114,7 @@ class OperatorSettingsTest {
   @Test
   void refuseAnUnknownVariableAndNameTheNearest() {
     assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
-        .isInstanceOf(WrongSetting.class)
+        .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("ACKO_OPEN_FOR");
   }
 

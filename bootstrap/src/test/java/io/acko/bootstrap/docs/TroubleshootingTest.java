@@ -3,10 +3,10 @@ package io.acko.bootstrap.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.GateRule;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +40,10 @@ class TroubleshootingTest {
     SortedSet<String> told = new TreeSet<>();
     Stream.of(ConditionType.values()).map(ConditionType::text).forEach(told::add);
     Stream.of(FailureReason.values()).map(FailureReason::text).forEach(told::add);
-    Stream.of(GateRule.values()).map(GateRule::reason).forEach(told::add);
+    Stream.of(SafetyCheck.values()).map(SafetyCheck::reason).forEach(told::add);
     told.add("EditionUnsupported");
     Stream.of(OpenCause.values()).map(OpenCause::text).forEach(told::add);
-    Stream.of(Phase.values()).map(Phase::text).forEach(told::add);
+    Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(told::add);
     for (String file : List.of("ConditionPolicy", "NetworkReport", "Scraping", "Waiting")) {
       told.addAll(words(Files.readString(CORE.resolve("reporting/" + file + ".java")), REASON));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -55,7 +55,7 @@ class CommandsOnTheApiServerTest {
           .contains("could lose data: nothing found");
       assertThat(status.out()).startsWith(rig.namespace.name() + "/memory-3  Completed  3/3");
       assertThat(status.out()).contains("breaker   Closed").contains("agree on a cluster of 3");
-      assertThat(YamlText.read("json", json.out()).getFirst().object().text("status", "phase"))
+      assertThat(YamlCodec.read("json", json.out()).getFirst().object().text("status", "phase"))
           .contains("Completed");
       assertThat(List.of(plan, same, status, json)).extracting(Acko.Result::code).containsOnly(0);
       List<AuditEntry> requests =

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.cluster.Definitions;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.domain.disruption.Consent;
+import io.acko.domain.disruption.DataLossOverride;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,7 +79,7 @@ class InstallByHandTest {
         .contains("memory-3-0-2");
     shell.paste("kubectl annotate asc memory-3 acko.io/consent-to-data-loss=test");
     assertThat(shell.paste("kubectl get asc memory-3 -o yaml"))
-        .contains(Consent.ANNOTATION + ": test");
+        .contains(DataLossOverride.ANNOTATION + ": test");
   }
 
   private static void runWithItsWebhook(Shell shell, KubernetesClient client)

@@ -3,7 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.testkit.aerospike.ServerAnswers;
 import io.acko.adapters.testkit.aerospike.Traffic;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
@@ -32,7 +32,7 @@ class LiveChangeTest {
     return PodHooks.none().withMachines(Machine::new);
   }
 
-  private final class Machine implements HostFacts {
+  private final class Machine implements HostEnvironment {
     private final String node;
 
     Machine(String node) {

@@ -1,12 +1,12 @@
 package io.acko.bootstrap.endtoend;
 
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The system's clock, put forward by whoever does not want to wait. */
-final class MovableClock implements Timekeeper {
+final class MovableClock implements TimeSource {
   private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
 
   @Override

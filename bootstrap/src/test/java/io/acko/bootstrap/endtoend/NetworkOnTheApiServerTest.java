@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.domain.decision.Manifest;
+import io.acko.domain.plan.Manifest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.simulation.aerospike.data.Pace;
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.aerospike.server.Tempo;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.adapters.testkit.cluster.Clusters;
@@ -83,7 +83,8 @@ final class Rig implements AutoCloseable {
 
   /** With servers that take so long to move records that their pods are ready long before. */
   static Rig slow(ControlPlane controlPlane) {
-    MeshSettings slow = new MeshSettings(16, new Tempo(true), new Pace(8_000_000, 0));
+    MeshSettings slow =
+        new MeshSettings(16, new ClusteringTimings(true), new MigrationRate(8_000_000, 0));
     return new Rig(controlPlane, PodHooks.none(), new FabricTiming(slow), SAFE_DELAYS);
   }
 

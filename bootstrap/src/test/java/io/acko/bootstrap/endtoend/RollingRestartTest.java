@@ -8,7 +8,7 @@ import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
-import io.acko.domain.disruption.Delays;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +84,7 @@ class RollingRestartTest {
       List<AuditEntry> taken, RestWatch rest) {
     for (AuditEntry one : taken.subList(1, taken.size())) {
       Duration idle = Duration.between(rest.before(one.at()).orElseThrow(), one.at());
-      assertThat(idle.minus(Delays.DEFAULT.stabilityWindow()))
+      assertThat(idle.minus(ReconcileDelays.DEFAULT.stabilityWindow()))
           .describedAs("own delay before " + one.name())
           .isLessThan(OWN_DELAY);
     }

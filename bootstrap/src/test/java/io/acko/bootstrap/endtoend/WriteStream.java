@@ -3,8 +3,8 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.aerospike.client.Ledger;
-import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
@@ -25,7 +25,7 @@ final class WriteStream implements AutoCloseable {
   private static final long PAUSE_MILLIS = 5;
 
   private final Rig rig;
-  private final Ledger ledger = new Ledger();
+  private final AcknowledgedWrites ledger = new AcknowledgedWrites();
   private final Thread writer;
   private long number;
   private long acknowledged;

@@ -3,7 +3,7 @@ package io.acko.bootstrap.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +19,7 @@ class PassesSideBySideTest {
 
   @Test
   void runsPassesSideBySide() {
-    try (VirtualThreadExecution execution =
+    try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(5))) {
       CountDownLatch both = new CountDownLatch(2);
       Runnable meets =
@@ -35,7 +35,7 @@ class PassesSideBySideTest {
 
   @Test
   void wakesWhenTheClockIsPutForwardAndNotBefore() throws InterruptedException {
-    try (VirtualThreadExecution execution =
+    try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(1))) {
       AtomicInteger woken = new AtomicInteger();
       execution.wakeAt(now.get().plusSeconds(1800), woken::incrementAndGet);
@@ -48,7 +48,7 @@ class PassesSideBySideTest {
 
   @Test
   void interruptsAPassThatTakesTooLong() {
-    try (VirtualThreadExecution execution =
+    try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMillis(200), Duration.ofSeconds(1))) {
       AtomicBoolean interrupted = new AtomicBoolean();
       execution.start(KEY, () -> interrupted.set(!waitFor(new CountDownLatch(1))));
@@ -59,7 +59,7 @@ class PassesSideBySideTest {
   @Test
   void letsPassesEndBeforeItCloses() {
     AtomicBoolean ended = new AtomicBoolean();
-    try (VirtualThreadExecution execution =
+    try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(5))) {
       execution.start(
           KEY,
@@ -71,8 +71,8 @@ class PassesSideBySideTest {
     assertThat(ended).isTrue();
   }
 
-  private VirtualThreadExecution execution(Duration passTimeout, Duration drain) {
-    return new VirtualThreadExecution(now::get, passTimeout, drain);
+  private VirtualThreadReconcileExecutor execution(Duration passTimeout, Duration drain) {
+    return new VirtualThreadReconcileExecutor(now::get, passTimeout, drain);
   }
 
   private static boolean waitFor(CountDownLatch latch) {

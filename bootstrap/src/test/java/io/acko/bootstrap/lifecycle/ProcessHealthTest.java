@@ -2,11 +2,11 @@ package io.acko.bootstrap.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.kubernetes.informer.ChangeListener;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
-import io.acko.adapters.kubernetes.informer.DirtyListener;
 import io.acko.adapters.webhook.server.WebhookServer;
-import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,7 +21,7 @@ class ProcessHealthTest {
 
   private record Watch(boolean synced, Optional<String> behind) implements ClusterWatch {
     @Override
-    public void start(DirtyListener listener) {}
+    public void start(ChangeListener listener) {}
 
     @Override
     public boolean following() {
@@ -72,7 +72,7 @@ class ProcessHealthTest {
   @Tag("B131")
   @Tag("F167")
   void whoDoesNotLeadIsReadyAllTheSame() {
-    try (VirtualThreadExecution idle = idle()) {
+    try (VirtualThreadReconcileExecutor idle = idle()) {
       assertThat(health(new Watch(true, NOTHING), idle).unreadiness()).isEmpty();
       assertThat(health(new Watch(false, NOTHING), idle).unreadiness()).isPresent();
     }
@@ -81,7 +81,7 @@ class ProcessHealthTest {
   /** Only a new process lists everything anew, so this is what makes the kubelet start one. */
   @Test
   void whoseWatchHasDiedIsIllAndSaysOfWhat() {
-    try (VirtualThreadExecution ticking = idle()) {
+    try (VirtualThreadReconcileExecutor ticking = idle()) {
       assertThat(health(new Watch(true, NOTHING), ticking).illness()).isEmpty();
       assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).illness())
           .hasValueSatisfying(
@@ -89,12 +89,12 @@ class ProcessHealthTest {
     }
   }
 
-  private static ProcessHealth health(Watch watch, VirtualThreadExecution execution) {
+  private static ProcessHealth health(Watch watch, VirtualThreadReconcileExecutor execution) {
     return new ProcessHealth(watch, execution, new Webhook());
   }
 
-  private static VirtualThreadExecution idle() {
-    return new VirtualThreadExecution(
+  private static VirtualThreadReconcileExecutor idle() {
+    return new VirtualThreadReconcileExecutor(
         () -> Instant.EPOCH, Duration.ofMinutes(5), Duration.ofSeconds(1));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
-import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

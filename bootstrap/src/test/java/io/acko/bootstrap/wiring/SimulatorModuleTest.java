@@ -2,9 +2,9 @@ package io.acko.bootstrap.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,7 @@ class SimulatorModuleTest {
     AtomicInteger starts = new AtomicInteger();
     Scenario scenario = Scenario.brief(seed);
 
-    Outcome wired =
+    SimulationResult wired =
         Simulation.run(
             scenario.wiredBy(
                 (reconciliation, ports) -> {

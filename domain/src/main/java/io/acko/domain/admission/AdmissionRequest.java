@@ -1,9 +1,8 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -20,11 +19,11 @@ import java.util.stream.Stream;
  *     nothing if there is none of that name; a name that is missing here was not looked for
  */
 public record AdmissionRequest(
-    Operation operation,
+    AdmissionOperation operation,
     ResourceKind kind,
-    Optional<MapValue> before,
-    MapValue after,
-    Map<String, ReadResult<MapValue>> templates) {
+    Optional<JsonObject> before,
+    JsonObject after,
+    Map<String, ReadResult<JsonObject>> templates) {
 
   public AdmissionRequest {
     templates = Map.copyOf(templates);
@@ -32,21 +31,24 @@ public record AdmissionRequest(
 
   /** A request that nobody has looked up templates for yet. */
   public static AdmissionRequest of(
-      Operation operation, ResourceKind kind, Optional<MapValue> before, MapValue after) {
+      AdmissionOperation operation,
+      ResourceKind kind,
+      Optional<JsonObject> before,
+      JsonObject after) {
     return new AdmissionRequest(operation, kind, before, after, Map.of());
   }
 
   /** The request of the scale subresource, which carries no more than a number. */
   public static AdmissionRequest scale(ClusterResource stored, int size) {
-    MapValue metadata =
-        MapValue.build()
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", stored.key().name())
             .put("namespace", stored.key().namespace())
             .build();
-    MapValue before =
-        MapValue.build().put("metadata", metadata).put("spec", stored.spec().document()).build();
-    MapValue after = before.with("spec", before.map("spec").with("size", Value.of(size)));
-    return of(Operation.SCALE, ResourceKind.CLUSTER, Optional.of(before), after);
+    JsonObject before =
+        JsonObject.build().put("metadata", metadata).put("spec", stored.spec().document()).build();
+    JsonObject after = before.with("spec", before.map("spec").with("size", JsonValue.of(size)));
+    return of(AdmissionOperation.SCALE, ResourceKind.CLUSTER, Optional.of(before), after);
   }
 
   /** The names of the templates that a judgement needs. */
@@ -59,20 +61,20 @@ public record AdmissionRequest(
   }
 
   /** The template that a cluster refers to. */
-  static Optional<String> templateName(MapValue object) {
+  static Optional<String> templateName(JsonObject object) {
     return object.text("spec", "templateRef", "name").filter(name -> !name.isEmpty());
   }
 
-  public AdmissionRequest withTemplates(Map<String, ReadResult<MapValue>> found) {
+  public AdmissionRequest withTemplates(Map<String, ReadResult<JsonObject>> found) {
     return new AdmissionRequest(operation, kind, before, after, found);
   }
 
-  public AdmissionRequest withAfter(MapValue other) {
+  public AdmissionRequest withAfter(JsonObject other) {
     return new AdmissionRequest(operation, kind, before, other, templates);
   }
 
   /** What is known of a template. */
-  ReadResult<MapValue> template(String name) {
+  ReadResult<JsonObject> template(String name) {
     return templates.getOrDefault(name, new ReadResult.Unknown<>("not looked for"));
   }
 }

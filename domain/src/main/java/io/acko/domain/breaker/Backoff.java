@@ -1,6 +1,6 @@
 package io.acko.domain.breaker;
 
-import io.acko.domain.document.Digest;
+import io.acko.domain.json.JsonDigest;
 import java.time.Duration;
 
 /**
@@ -34,7 +34,7 @@ public record Backoff(Duration initial, Duration cap) {
   /** The wait with jitter, within ±{@link #JITTER} of {@link #nominal} and never above the cap. */
   public Duration jittered(int failures, String seed) {
     long nominal = nominal(failures).toMillis();
-    long draw = Long.parseLong(Digest.of(seed + failures).substring(0, 8), 16);
+    long draw = Long.parseLong(JsonDigest.of(seed + failures).substring(0, 8), 16);
     double share = (2.0 * draw / 0xFFFFFFFFL - 1.0) * JITTER;
     return shorter(Duration.ofMillis(Math.max(1, Math.round(nominal * (1 + share)))), cap);
   }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  */
 public record Closed(
     int failures, Optional<Instant> nextAttempt, SortedSet<FailureReason> told, String message)
-    implements BreakerState {
+    implements CircuitBreakerState {
 
   /** The other side's wish for patience counts up to this. */
   static final Duration LONGEST_ASKED = Duration.ofHours(1);
@@ -41,17 +41,17 @@ public record Closed(
   }
 
   @Override
-  public Permit permit(Breaker breaker, Instant at, BreakerPolicy policy) {
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
     // A longer wait can only come from a clock that was wrong when it was written.
     Instant latest = at.plus(longer(policy.backoff().cap(), LONGEST_ASKED));
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
-      return new Permit.Proceed(Transition.to(breaker.in(withoutWait())));
+      return new ReconcilePermit.Proceed(CircuitBreakerTransition.to(breaker.in(withoutWait())));
     }
-    Transition unchanged = Transition.to(breaker);
+    CircuitBreakerTransition unchanged = CircuitBreakerTransition.to(breaker);
     return nextAttempt
         .filter(at::isBefore)
-        .<Permit>map(next -> new Permit.Refuse(unchanged, next))
-        .orElseGet(() -> new Permit.Proceed(unchanged));
+        .<ReconcilePermit>map(next -> new ReconcilePermit.Deny(unchanged, next))
+        .orElseGet(() -> new ReconcilePermit.Proceed(unchanged));
   }
 
   /** So that nobody else waits for that time either, or tells of it. */
@@ -60,16 +60,17 @@ public record Closed(
   }
 
   @Override
-  public Transition succeeded(Breaker breaker) {
-    Breaker clean = new Breaker(CLEAN, InputFingerprint.NONE, breaker.openings());
+  public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
+    CircuitBreaker clean = new CircuitBreaker(CLEAN, InputFingerprint.NONE, breaker.openings());
     return failures == 0
-        ? Transition.to(clean)
-        : Transition.to(clean, new BreakerEvent.Recovered(failures));
+        ? CircuitBreakerTransition.to(clean)
+        : CircuitBreakerTransition.to(clean, new CircuitBreakerEvent.Recovered(failures));
   }
 
   @Override
-  public Transition failed(Breaker breaker, Failure failure, Instant at, BreakerPolicy policy) {
-    int count = Breaker.next(failures);
+  public CircuitBreakerTransition failed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
+    int count = CircuitBreaker.next(failures);
     if (failure.kind() == FailureKind.PERMANENT) {
       return Open.opened(
           breaker,
@@ -85,18 +86,19 @@ public record Closed(
     return backOff(breaker, failure, at, policy, count);
   }
 
-  private Transition backOff(
-      Breaker breaker, Failure failure, Instant at, BreakerPolicy policy, int count) {
+  private CircuitBreakerTransition backOff(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy, int count) {
     Duration wait = policy.backoff().jittered(count, breaker.input().text());
     Duration asked = failure.retryAfter().orElse(Duration.ZERO);
     Duration patience = asked.compareTo(LONGEST_ASKED) > 0 ? LONGEST_ASKED : asked;
     Instant next = at.plus(longer(wait, patience));
     TreeSet<FailureReason> nowTold = new TreeSet<>(told);
     boolean news = nowTold.add(failure.reason());
-    Breaker after = breaker.in(new Closed(count, Optional.of(next), nowTold, failure.message()));
+    CircuitBreaker after =
+        breaker.in(new Closed(count, Optional.of(next), nowTold, failure.message()));
     return news
-        ? Transition.to(after, new BreakerEvent.Failed(failure, count, next))
-        : Transition.to(after);
+        ? CircuitBreakerTransition.to(after, new CircuitBreakerEvent.Failed(failure, count, next))
+        : CircuitBreakerTransition.to(after);
   }
 
   private static Duration longer(Duration one, Duration other) {

@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param opened the open state that the trial may end or prolong
  */
-public record HalfOpen(Open opened) implements BreakerState {
+public record HalfOpen(Open opened) implements CircuitBreakerState {
 
   @Override
   public int failures() {
@@ -17,19 +17,20 @@ public record HalfOpen(Open opened) implements BreakerState {
 
   /** Still the same trial: a pass that was superseded or held has not decided it. */
   @Override
-  public Permit permit(Breaker breaker, Instant at, BreakerPolicy policy) {
-    return new Permit.Probe(Transition.to(breaker));
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
+    return new ReconcilePermit.Trial(CircuitBreakerTransition.to(breaker));
   }
 
   @Override
-  public Transition succeeded(Breaker breaker) {
-    return Transition.to(
-        new Breaker(Closed.CLEAN, InputFingerprint.NONE, breaker.openings()),
-        new BreakerEvent.ClosedAgain(CloseCause.TRIAL_SUCCEEDED, breaker.openings()));
+  public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
+    return CircuitBreakerTransition.to(
+        new CircuitBreaker(Closed.CLEAN, InputFingerprint.NONE, breaker.openings()),
+        new CircuitBreakerEvent.Reset(CloseCause.TRIAL_SUCCEEDED, breaker.openings()));
   }
 
   @Override
-  public Transition failed(Breaker breaker, Failure failure, Instant at, BreakerPolicy policy) {
+  public CircuitBreakerTransition failed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
     return opened.trialFailed(breaker, failure, at, policy);
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.domain.breaker;
 
-import io.acko.domain.document.Digest;
+import io.acko.domain.json.JsonDigest;
 
 /**
  * A digest of everything whose change makes another try worth while: the spec's generation, what it
@@ -17,6 +17,6 @@ public record InputFingerprint(String text) {
   public static InputFingerprint of(
       String uid, long generation, String references, String version) {
     return new InputFingerprint(
-        Digest.of(uid + '\n' + generation + '\n' + references + '\n' + version));
+        JsonDigest.of(uid + '\n' + generation + '\n' + references + '\n' + version));
   }
 }

@@ -24,14 +24,14 @@ public record Open(
     Instant nextTrial,
     int failures,
     int failedTrials)
-    implements BreakerState {
+    implements CircuitBreakerState {
 
-  static Transition opened(
-      Breaker breaker,
+  static CircuitBreakerTransition opened(
+      CircuitBreaker breaker,
       OpenCause cause,
       Failure failure,
       Instant at,
-      BreakerPolicy policy,
+      CircuitBreakerConfig policy,
       int failures) {
     return enter(
         breaker,
@@ -41,7 +41,8 @@ public record Open(
   }
 
   /** Open again after a failed trial, with a longer wait. */
-  Transition trialFailed(Breaker breaker, Failure failure, Instant at, BreakerPolicy policy) {
+  CircuitBreakerTransition trialFailed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
     return enter(
         breaker,
         new Open(
@@ -50,19 +51,20 @@ public record Open(
             failure.message(),
             since,
             at,
-            Breaker.next(failures),
-            Breaker.next(failedTrials)),
+            CircuitBreaker.next(failures),
+            CircuitBreaker.next(failedTrials)),
         at,
         policy);
   }
 
-  private static Transition enter(Breaker breaker, Open open, Instant at, BreakerPolicy policy) {
+  private static CircuitBreakerTransition enter(
+      CircuitBreaker breaker, Open open, Instant at, CircuitBreakerConfig policy) {
     Duration wait = policy.trialWait(open.failedTrials);
     Open waiting = open.withTrial(at.plus(wait));
-    int openings = Breaker.next(breaker.openings());
-    return Transition.to(
-        new Breaker(waiting, breaker.input(), openings),
-        new BreakerEvent.Opened(
+    int openings = CircuitBreaker.next(breaker.openings());
+    return CircuitBreakerTransition.to(
+        new CircuitBreaker(waiting, breaker.input(), openings),
+        new CircuitBreakerEvent.Opened(
             waiting.cause, waiting.reason, waiting.message, waiting.nextTrial, openings));
   }
 
@@ -71,26 +73,27 @@ public record Open(
   }
 
   @Override
-  public Permit permit(Breaker breaker, Instant at, BreakerPolicy policy) {
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
     // A trial further away than the longest wait comes from a clock that was wrong when it was
     // written, or from a policy that was shortened: waiting it out could mean waiting for ever.
     boolean due = !at.isBefore(nextTrial) || at.plus(policy.maxOpenFor()).isBefore(nextTrial);
     return due
-        ? new Permit.Probe(
-            Transition.to(
+        ? new ReconcilePermit.Trial(
+            CircuitBreakerTransition.to(
                 breaker.in(new HalfOpen(this)),
-                new BreakerEvent.Probing(cause, breaker.openings())))
-        : new Permit.Refuse(Transition.to(breaker), nextTrial);
+                new CircuitBreakerEvent.HalfOpened(cause, breaker.openings())))
+        : new ReconcilePermit.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
 
   /** A pass that ran although this was open can only have been a trial. */
   @Override
-  public Transition succeeded(Breaker breaker) {
+  public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
     return new HalfOpen(this).succeeded(breaker);
   }
 
   @Override
-  public Transition failed(Breaker breaker, Failure failure, Instant at, BreakerPolicy policy) {
+  public CircuitBreakerTransition failed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
     return trialFailed(breaker, failure, at, policy);
   }
 }

@@ -1,14 +1,14 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.Occasion.CALM;
-import static io.acko.domain.disruption.Occasion.DISCARD;
-import static io.acko.domain.disruption.Occasion.HALT;
-import static io.acko.domain.disruption.Occasion.REMOVAL;
-import static io.acko.domain.disruption.Occasion.REPAIR;
-import static io.acko.domain.disruption.Occasion.RESTART;
-import static io.acko.domain.disruption.Occasion.SALVAGE;
-import static io.acko.domain.disruption.Occasion.SURRENDER;
-import static io.acko.domain.disruption.Occasion.THAW;
+import static io.acko.domain.disruption.SafetyCheckProfile.CALM;
+import static io.acko.domain.disruption.SafetyCheckProfile.DISCARD;
+import static io.acko.domain.disruption.SafetyCheckProfile.HALT;
+import static io.acko.domain.disruption.SafetyCheckProfile.REMOVAL;
+import static io.acko.domain.disruption.SafetyCheckProfile.REPAIR;
+import static io.acko.domain.disruption.SafetyCheckProfile.RESTART;
+import static io.acko.domain.disruption.SafetyCheckProfile.SALVAGE;
+import static io.acko.domain.disruption.SafetyCheckProfile.SURRENDER;
+import static io.acko.domain.disruption.SafetyCheckProfile.THAW;
 
 import java.util.Set;
 
@@ -53,13 +53,13 @@ enum CheckGroup {
 
   // Set.of returns an immutable set.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Set<Occasion> profiles;
+  private final Set<SafetyCheckProfile> profiles;
 
-  CheckGroup(Occasion... profiles) {
+  CheckGroup(SafetyCheckProfile... profiles) {
     this.profiles = Set.of(profiles);
   }
 
-  boolean appliesTo(Occasion profile) {
+  boolean appliesTo(SafetyCheckProfile profile) {
     return profiles.contains(profile);
   }
 }

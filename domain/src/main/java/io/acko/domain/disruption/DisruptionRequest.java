@@ -1,7 +1,7 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.ledger.DisruptionType;
-import io.acko.domain.ledger.RestartReason;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.RestartReason;
 import java.util.Collections;
 import java.util.List;
 

@@ -9,7 +9,7 @@
  * <p>Danger: on the peer, which asks once and goes on when nobody answers, a shrink from 5 to 3
  * nodes lost 1,972 of 20,000 acknowledged records and the restart after it 2,846 more.
  *
- * <p>{@code GateRule} lists all rules. Concerns share this package; it knows none of them.
+ * <p>{@code SafetyCheck} lists all rules. Concerns share this package; it knows none of them.
  */
 @NullMarked
 package io.acko.domain.disruption;

@@ -45,7 +45,7 @@ public sealed interface Failure {
   }
 
   /** The API server answered to a call, and the answer was no. */
-  record Refused(FailureReason reason, String message) implements Failure {}
+  record Rejected(FailureReason reason, String message) implements Failure {}
 
   /** The API server or a quota asked for patience. */
   record Throttled(String message, Optional<Duration> retryAfter) implements Failure {
@@ -56,7 +56,7 @@ public sealed interface Failure {
   }
 
   /** No answer came: refused, reset, timed out. Whether the call took effect is unknown. */
-  record NoAnswer(FailureReason reason, String message) implements Failure {}
+  record NoResponse(FailureReason reason, String message) implements Failure {}
 
   /** Something nobody foresaw; transient, because unknown is never permanent. */
   record Unexpected(String message) implements Failure {

@@ -1,13 +1,13 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.claim.ClaimMark;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.server.ServerConfig;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.Optional;
 
 /** Builds the ConfigMap of a rack: {@code aerospike.conf}, its hash and the init scripts. */
@@ -23,20 +23,20 @@ public final class ConfigMapManifest {
    */
   public static Manifest of(
       ClusterResource owner, Rack rack, String conf, Optional<ObservedObject> statefulSet) {
-    MapValue data =
-        MapValue.build()
+    JsonObject data =
+        JsonObject.build()
             .put("aerospike.conf", conf)
             .put(ConfigHash.KEY, ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(), conf))
-            .put("aerospike-init.sh", InitScript.TEXT)
+            .put("aerospike-init.sh", InitContainerScript.TEXT)
             .putText(
                 "aerospike-volumes.sh",
-                ClaimMark.of(owner, rack, statefulSet).map(_ -> VolumeScript.TEXT))
+                VolumeInitMarker.of(owner, rack, statefulSet).map(_ -> VolumeInitScript.TEXT))
             .build();
     return Manifest.owned(
         owner,
         owner.names().configMap(rack.id()),
         owner.names().rackLabels(rack.id()),
-        MapValue.EMPTY,
-        MapValue.of("data", data));
+        JsonObject.EMPTY,
+        JsonObject.of("data", data));
   }
 }

@@ -1,8 +1,8 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
 import java.util.Map;
 
 /**
@@ -20,14 +20,14 @@ final class DefaultAlertRules {
   private DefaultAlertRules() {}
 
   /** The rule group of a cluster. */
-  static MapValue group(ObjectNames names) {
+  static JsonObject group(ObjectNames names) {
     String cluster = names.cluster().name();
     String job =
         "job=\"%s\",namespace=\"%s\""
             .formatted(names.metricsService().name(), names.cluster().namespace());
     String size = "aerospike_node_stats_cluster_size{" + job + "}";
-    ListValue rules =
-        ListValue.of(
+    JsonArray rules =
+        JsonArray.of(
             alert(
                 cluster,
                 "AerospikeNodeDown",
@@ -68,10 +68,10 @@ final class DefaultAlertRules {
                 "5m",
                 "critical",
                 "The operator has stopped trying; kubectl describe asc " + cluster + " says why."));
-    return MapValue.of("name", cluster + ".rules").with("rules", rules);
+    return JsonObject.of("name", cluster + ".rules").with("rules", rules);
   }
 
-  private static MapValue usageAlert(String cluster, String name, String job, String engine) {
+  private static JsonObject usageAlert(String cluster, String name, String job, String engine) {
     return alert(
         cluster,
         name,
@@ -92,19 +92,19 @@ final class DefaultAlertRules {
         .formatted(metric, names.cluster().name(), names.cluster().namespace());
   }
 
-  private static MapValue alert(
+  private static JsonObject alert(
       String cluster,
       String name,
       String expression,
       String pendingFor,
       String severity,
       String description) {
-    return MapValue.build()
+    return JsonObject.build()
         .put("alert", name)
         .put("expr", expression)
         .put("for", pendingFor)
-        .put("labels", MapValue.ofTexts(Map.of("severity", severity, "cluster", cluster)))
-        .put("annotations", MapValue.of("description", description))
+        .put("labels", JsonObject.ofTexts(Map.of("severity", severity, "cluster", cluster)))
+        .put("annotations", JsonObject.of("description", description))
         .build();
   }
 }

@@ -1,11 +1,11 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Monitoring;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.MonitoringSettings;
+import io.acko.domain.spec.ObjectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,31 +29,31 @@ final class ExporterSidecar {
    *
    * @param servicePort the server's port for clients
    */
-  static MapValue of(ClusterSpec spec, int servicePort) {
-    Monitoring monitoring = spec.monitoring();
-    MapValue request =
-        MapValue.build()
+  static JsonObject of(ClusterSpec spec, int servicePort) {
+    MonitoringSettings monitoring = spec.monitoring();
+    JsonObject request =
+        JsonObject.build()
             .put("path", "/metrics")
             .put("port", monitoring.port())
             .put("scheme", "HTTP")
             .build();
-    MapValue probe =
-        Fragments.probe(30, 5, 3)
+    JsonObject probe =
+        ManifestFragments.probe(30, 5, 3)
             .put("httpGet", request)
             .put("initialDelaySeconds", 30)
             .put("successThreshold", 1)
             .build();
-    return Fragments.container(ObjectNames.EXPORTER_CONTAINER, monitoring.image())
-        .put("ports", ListValue.of(Fragments.containerPort("metrics", monitoring.port())))
+    return ManifestFragments.container(ObjectNames.EXPORTER_CONTAINER, monitoring.image())
+        .put("ports", JsonArray.of(ManifestFragments.containerPort("metrics", monitoring.port())))
         .put("env", environment(monitoring, servicePort))
         .put("livenessProbe", probe)
         .putUnlessEmpty("resources", monitoring.resources())
-        .put("securityContext", ContainerSecurity.of(spec.pod(), MapValue.EMPTY))
+        .put("securityContext", DefaultSecurityContext.of(spec.pod(), JsonObject.EMPTY))
         .build();
   }
 
   /** The operator's variables, then the user's, which replace those of the same name. */
-  private static ListValue environment(Monitoring monitoring, int servicePort) {
+  private static JsonArray environment(MonitoringSettings monitoring, int servicePort) {
     Map<String, String> defaults = new TreeMap<>();
     defaults.put("AS_HOST", "127.0.0.1");
     defaults.put("AS_PORT", String.valueOf(servicePort));
@@ -62,13 +62,13 @@ final class ExporterSidecar {
     if (!labels.isEmpty()) {
       defaults.put("METRIC_LABELS", toToml(labels));
     }
-    List<MapValue> user = monitoring.env().maps();
+    List<JsonObject> user = monitoring.env().maps();
     user.forEach(variable -> variable.text("name").ifPresent(defaults::remove));
-    List<Value> all = new ArrayList<>();
+    List<JsonValue> all = new ArrayList<>();
     defaults.forEach(
-        (name, value) -> all.add(MapValue.of("name", name).with("value", Value.of(value))));
+        (name, value) -> all.add(JsonObject.of("name", name).with("value", JsonValue.of(value))));
     all.addAll(user);
-    return ListValue.of(all);
+    return JsonArray.of(all);
   }
 
   /** The content of a TOML inline table. */

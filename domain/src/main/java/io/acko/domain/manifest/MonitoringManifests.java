@@ -1,13 +1,13 @@
 package io.acko.domain.manifest;
 
-import static io.acko.domain.manifest.Fragments.owned;
+import static io.acko.domain.manifest.ManifestFragments.owned;
 
-import io.acko.domain.cluster.CustomMetadata;
-import io.acko.domain.cluster.Monitoring;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.CustomMetadata;
+import io.acko.domain.spec.MonitoringSettings;
 import java.util.List;
 
 /** Builds the metrics Service and the objects for the Prometheus operator. */
@@ -24,43 +24,43 @@ public final class MonitoringManifests {
         owner,
         owner.names().metricsService(),
         CustomMetadata.NONE,
-        MapValue.build()
+        JsonObject.build()
             .put("type", "ClusterIP")
-            .put("selector", MapValue.ofTexts(owner.names().selector()))
-            .put("ports", ListValue.of(Fragments.servicePort(PORT_NAME, port, port))));
+            .put("selector", JsonObject.ofTexts(owner.names().selector()))
+            .put("ports", JsonArray.of(ManifestFragments.servicePort(PORT_NAME, port, port))));
   }
 
   /** The ServiceMonitor that selects the metrics Service. */
   public static Manifest serviceMonitor(ClusterResource owner) {
-    Monitoring.ServiceMonitor monitor = owner.spec().monitoring().serviceMonitor();
-    MapValue endpoint =
-        MapValue.build()
+    MonitoringSettings.ServiceMonitor monitor = owner.spec().monitoring().serviceMonitor();
+    JsonObject endpoint =
+        JsonObject.build()
             .put("port", PORT_NAME)
             .put("path", "/metrics")
             .put("interval", monitor.interval())
             .build();
-    ListValue namespaces = Fragments.strings(owner.key().namespace());
+    JsonArray namespaces = ManifestFragments.strings(owner.key().namespace());
     return owned(
         owner,
         owner.names().serviceMonitor(),
-        new CustomMetadata(monitor.labels(), MapValue.EMPTY),
-        MapValue.build()
-            .put("selector", Fragments.podSelector(owner.names()))
-            .put("namespaceSelector", MapValue.of("matchNames", namespaces))
-            .put("endpoints", ListValue.of(endpoint)));
+        new CustomMetadata(monitor.labels(), JsonObject.EMPTY),
+        JsonObject.build()
+            .put("selector", ManifestFragments.podSelector(owner.names()))
+            .put("namespaceSelector", JsonObject.of("matchNames", namespaces))
+            .put("endpoints", JsonArray.of(endpoint)));
   }
 
   /** The PrometheusRule with the user's rule groups, or with the default alerts. */
   public static Manifest prometheusRule(ClusterResource owner) {
-    Monitoring.PrometheusRule rule = owner.spec().monitoring().prometheusRule();
-    List<MapValue> groups =
+    MonitoringSettings.PrometheusRule rule = owner.spec().monitoring().prometheusRule();
+    List<JsonObject> groups =
         rule.customRules().isEmpty()
             ? List.of(DefaultAlertRules.group(owner.names()))
             : rule.customRules();
     return owned(
         owner,
         owner.names().prometheusRule(),
-        new CustomMetadata(rule.labels(), MapValue.EMPTY),
-        MapValue.build().put("groups", ListValue.of(groups)));
+        new CustomMetadata(rule.labels(), JsonObject.EMPTY),
+        JsonObject.build().put("groups", JsonArray.of(groups)));
   }
 }

@@ -1,18 +1,18 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.CustomMetadata;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.formation.FormerRacks;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.server.ServerConfig;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.CustomMetadata;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -32,7 +32,7 @@ public final class NetworkPolicyManifest {
     ClusterResource owner = observed.resource();
     ClusterSpec spec = owner.spec();
     List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(FormerRacks.of(observed));
+    racks.addAll(RemovedRacks.of(observed));
     SortedSet<Integer> internal = new TreeSet<>();
     SortedSet<Integer> open = new TreeSet<>();
     for (Rack rack : racks) {
@@ -45,8 +45,8 @@ public final class NetworkPolicyManifest {
     if (spec.monitoring().isEnabled()) {
       open.add(spec.monitoring().port());
     }
-    MapValue pods = Fragments.podSelector(owner.names());
-    return Fragments.owned(
+    JsonObject pods = ManifestFragments.podSelector(owner.names());
+    return ManifestFragments.owned(
         owner,
         owner.names().networkPolicy(kind),
         CustomMetadata.NONE,
@@ -55,37 +55,39 @@ public final class NetworkPolicyManifest {
             : kubernetesSpec(pods, internal, open));
   }
 
-  private static MapBuilder kubernetesSpec(
-      MapValue pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
-    MapValue fromPods =
-        kubernetesRule(internal).with("from", ListValue.of(MapValue.of("podSelector", pods)));
-    return MapValue.build()
+  private static JsonObjectBuilder kubernetesSpec(
+      JsonObject pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
+    JsonObject fromPods =
+        kubernetesRule(internal).with("from", JsonArray.of(JsonObject.of("podSelector", pods)));
+    return JsonObject.build()
         .put("podSelector", pods)
-        .put("policyTypes", Fragments.strings("Ingress"))
-        .put("ingress", ListValue.of(fromPods, kubernetesRule(open)));
+        .put("policyTypes", ManifestFragments.strings("Ingress"))
+        .put("ingress", JsonArray.of(fromPods, kubernetesRule(open)));
   }
 
-  private static MapValue kubernetesRule(SortedSet<Integer> ports) {
-    return portList(ports.stream().map(Value::of));
+  private static JsonObject kubernetesRule(SortedSet<Integer> ports) {
+    return portList(ports.stream().map(JsonValue::of));
   }
 
-  private static MapBuilder ciliumSpec(
-      MapValue pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
-    MapValue fromPods = ciliumRule(internal).with("fromEndpoints", ListValue.of(pods));
-    return MapValue.build()
+  private static JsonObjectBuilder ciliumSpec(
+      JsonObject pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
+    JsonObject fromPods = ciliumRule(internal).with("fromEndpoints", JsonArray.of(pods));
+    return JsonObject.build()
         .put("endpointSelector", pods)
-        .put("ingress", ListValue.of(fromPods, ciliumRule(open)));
+        .put("ingress", JsonArray.of(fromPods, ciliumRule(open)));
   }
 
   /** Cilium takes port numbers as strings. */
-  private static MapValue ciliumRule(SortedSet<Integer> ports) {
-    return MapValue.of(
-        "toPorts", ListValue.of(portList(ports.stream().map(port -> Value.of(port.toString())))));
+  private static JsonObject ciliumRule(SortedSet<Integer> ports) {
+    return JsonObject.of(
+        "toPorts",
+        JsonArray.of(portList(ports.stream().map(port -> JsonValue.of(port.toString())))));
   }
 
-  private static MapValue portList(Stream<Value> ports) {
-    return MapValue.of(
+  private static JsonObject portList(Stream<JsonValue> ports) {
+    return JsonObject.of(
         "ports",
-        ListValue.of(ports.map(port -> Fragments.tcp().put("port", port).build()).toList()));
+        JsonArray.of(
+            ports.map(port -> ManifestFragments.tcp().put("port", port).build()).toList()));
   }
 }

@@ -1,10 +1,10 @@
 package io.acko.domain.manifest;
 
-import io.acko.domain.cluster.CustomMetadata;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.CustomMetadata;
 
 /** Builds the PodDisruptionBudget of a cluster. */
 public final class PdbManifest {
@@ -16,13 +16,13 @@ public final class PdbManifest {
    *
    * @param maxUnavailable a number or a percentage; 0 blocks all evictions
    */
-  public static Manifest of(ClusterResource owner, Value maxUnavailable) {
-    return Fragments.owned(
+  public static Manifest of(ClusterResource owner, JsonValue maxUnavailable) {
+    return ManifestFragments.owned(
         owner,
         owner.names().disruptionBudget(),
         CustomMetadata.NONE,
-        MapValue.build()
+        JsonObject.build()
             .put("maxUnavailable", maxUnavailable)
-            .put("selector", Fragments.podSelector(owner.names())));
+            .put("selector", ManifestFragments.podSelector(owner.names())));
   }
 }

@@ -1,12 +1,12 @@
 package io.acko.domain.manifest;
 
-import static io.acko.domain.manifest.Fragments.append;
+import static io.acko.domain.manifest.ManifestFragments.append;
 
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 import java.util.List;
 
 /**
@@ -19,49 +19,50 @@ final class PodScheduling {
 
   private PodScheduling() {}
 
-  static MapValue affinity(ObjectNames names, ClusterSpec spec, Rack rack) {
-    List<MapValue> placement =
+  static JsonObject affinity(ObjectNames names, ClusterSpec spec, Rack rack) {
+    List<JsonObject> placement =
         rack.placement().entrySet().stream()
             .map(label -> requirement(label.getKey(), "In", label.getValue()))
             .toList();
     // The hostname label can differ from the node name, and a field requirement takes one value.
-    List<MapValue> blocked =
+    List<JsonObject> blocked =
         spec.blockedMachines().stream()
             .map(node -> requirement("metadata.name", "NotIn", node))
             .toList();
-    MapValue affinity = rack.podOverrides().affinity().orElse(spec.pod().affinity());
+    JsonObject affinity = rack.podOverrides().affinity().orElse(spec.pod().affinity());
     affinity = require(affinity, "matchExpressions", placement);
     affinity = require(affinity, "matchFields", blocked);
     return spec.pod().multiPodPerHost() ? affinity : withOnePodPerHost(affinity, names);
   }
 
   /** Adds requirements to every required node selector term, because terms are alternatives. */
-  private static MapValue require(MapValue affinity, String field, List<MapValue> requirements) {
+  private static JsonObject require(
+      JsonObject affinity, String field, List<JsonObject> requirements) {
     if (requirements.isEmpty()) {
       return affinity;
     }
-    MapValue node = affinity.map("nodeAffinity");
-    List<MapValue> terms = node.map(REQUIRED).list("nodeSelectorTerms").maps();
-    List<MapValue> extended =
-        (terms.isEmpty() ? List.of(MapValue.EMPTY) : terms)
+    JsonObject node = affinity.map("nodeAffinity");
+    List<JsonObject> terms = node.map(REQUIRED).list("nodeSelectorTerms").maps();
+    List<JsonObject> extended =
+        (terms.isEmpty() ? List.of(JsonObject.EMPTY) : terms)
             .stream().map(term -> append(term, field, requirements)).toList();
-    MapValue required = node.map(REQUIRED).with("nodeSelectorTerms", ListValue.of(extended));
+    JsonObject required = node.map(REQUIRED).with("nodeSelectorTerms", JsonArray.of(extended));
     return affinity.with("nodeAffinity", node.with(REQUIRED, required));
   }
 
-  private static MapValue withOnePodPerHost(MapValue affinity, ObjectNames names) {
-    MapValue term =
-        MapValue.of("topologyKey", Rack.HOSTNAME_LABEL)
-            .with("labelSelector", Fragments.podSelector(names));
+  private static JsonObject withOnePodPerHost(JsonObject affinity, ObjectNames names) {
+    JsonObject term =
+        JsonObject.of("topologyKey", Rack.HOSTNAME_LABEL)
+            .with("labelSelector", ManifestFragments.podSelector(names));
     return affinity.with(
         "podAntiAffinity", append(affinity.map("podAntiAffinity"), REQUIRED, List.of(term)));
   }
 
-  private static MapValue requirement(String key, String operator, String value) {
-    return MapValue.build()
+  private static JsonObject requirement(String key, String operator, String value) {
+    return JsonObject.build()
         .put("key", key)
         .put("operator", operator)
-        .put("values", Fragments.strings(value))
+        .put("values", ManifestFragments.strings(value))
         .build();
   }
 }

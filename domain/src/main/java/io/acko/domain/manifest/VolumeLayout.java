@@ -1,22 +1,22 @@
 package io.acko.domain.manifest;
 
-import static io.acko.domain.manifest.Fragments.annotationRef;
-import static io.acko.domain.manifest.Fragments.append;
-import static io.acko.domain.manifest.Fragments.device;
-import static io.acko.domain.manifest.Fragments.downwardApiVolume;
-import static io.acko.domain.manifest.Fragments.mount;
-import static io.acko.domain.manifest.Fragments.readOnlyMount;
-import static io.acko.domain.manifest.Fragments.volume;
+import static io.acko.domain.manifest.ManifestFragments.annotationRef;
+import static io.acko.domain.manifest.ManifestFragments.append;
+import static io.acko.domain.manifest.ManifestFragments.device;
+import static io.acko.domain.manifest.ManifestFragments.downwardApiVolume;
+import static io.acko.domain.manifest.ManifestFragments.mount;
+import static io.acko.domain.manifest.ManifestFragments.readOnlyMount;
+import static io.acko.domain.manifest.ManifestFragments.volume;
 
-import io.acko.domain.claim.ClaimMark;
-import io.acko.domain.cluster.Mount;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.Storage;
-import io.acko.domain.cluster.Volume;
-import io.acko.domain.cluster.VolumeSource;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeMount;
+import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,75 +34,77 @@ record VolumeLayout(
     Storage storage,
     int rack,
     boolean needsAddresses,
-    Optional<ClaimMark> mark) {
+    Optional<VolumeInitMarker> mark) {
 
   private static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
   private static final String CONFIG_VOLUME = "aerospike-config";
   private static final String COMMAND_VOLUME = "aerospike-order";
   private static final String PREPARE_DIRECTORY = "/volumes/";
-  private static final MapValue CONFIG_MAP_MOUNT = readOnlyMount(CONFIG_MAP_VOLUME, "/configmap");
-  private static final MapValue CONFIG_MOUNT = mount(CONFIG_VOLUME, "/etc/aerospike");
+  private static final JsonObject CONFIG_MAP_MOUNT = readOnlyMount(CONFIG_MAP_VOLUME, "/configmap");
+  private static final JsonObject CONFIG_MOUNT = mount(CONFIG_VOLUME, "/etc/aerospike");
 
   /** The mounts with the volume script and its command. */
-  static final List<Value> SCRIPT_MOUNTS =
+  static final List<JsonValue> SCRIPT_MOUNTS =
       List.of(CONFIG_MAP_MOUNT, readOnlyMount(COMMAND_VOLUME, "/order"));
 
   /** The volumes of the pod that are not PVCs. */
-  ListValue podVolumes() {
-    List<Value> volumes = new ArrayList<>();
+  JsonArray podVolumes() {
+    List<JsonValue> volumes = new ArrayList<>();
     for (Volume volume : storage.volumes()) {
-      if (volume.source() instanceof VolumeSource.PassedThrough(String type, Value source)) {
+      if (volume.source() instanceof VolumeSource.PassedThrough(String type, JsonValue source)) {
         volumes.add(volume(volume.name(), type, source));
       }
     }
     volumes.add(
-        volume(CONFIG_MAP_VOLUME, "configMap", MapValue.of("name", names.configMap(rack).name())));
-    volumes.add(volume(CONFIG_VOLUME, "emptyDir", MapValue.EMPTY));
+        volume(
+            CONFIG_MAP_VOLUME, "configMap", JsonObject.of("name", names.configMap(rack).name())));
+    volumes.add(volume(CONFIG_VOLUME, "emptyDir", JsonObject.EMPTY));
     // The kubelet updates a downward API file as soon as the annotation changes.
     if (needsAddresses) {
-      MapValue field = annotationRef(ObjectNames.ADVERTISED);
+      JsonObject field = annotationRef(ObjectNames.ADVERTISED);
       volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
     }
     if (mark.isPresent()) {
-      MapValue field = annotationRef(ObjectNames.VOLUME_ORDER).with("apiVersion", Value.of("v1"));
+      JsonObject field =
+          annotationRef(ObjectNames.VOLUME_ORDER).with("apiVersion", JsonValue.of("v1"));
       volumes.add(downwardApiVolume(COMMAND_VOLUME, "order", field));
     }
-    return ListValue.of(volumes);
+    return JsonArray.of(volumes);
   }
 
-  ListValue serverMounts() {
-    List<Value> mounts = mounts(Volume::aerospike);
+  JsonArray serverMounts() {
+    List<JsonValue> mounts = mounts(Volume::aerospike);
     mounts.add(CONFIG_MOUNT);
-    return ListValue.of(mounts);
+    return JsonArray.of(mounts);
   }
 
-  List<Value> serverDevices() {
+  List<JsonValue> serverDevices() {
     return devices(Volume::aerospike);
   }
 
-  ListValue initMounts() {
-    List<Value> mounts = mounts(ofInitContainer(ObjectNames.INIT_CONTAINER));
+  JsonArray initMounts() {
+    List<JsonValue> mounts = mounts(ofInitContainer(ObjectNames.INIT_CONTAINER));
     mounts.add(CONFIG_MAP_MOUNT);
     mounts.add(CONFIG_MOUNT);
     if (needsAddresses) {
       mounts.add(readOnlyMount(ObjectNames.ADVERTISED_VOLUME, "/advertised"));
     }
-    return ListValue.of(mounts);
+    return JsonArray.of(mounts);
   }
 
-  List<Value> initDevices() {
+  List<JsonValue> initDevices() {
     return devices(ofInitContainer(ObjectNames.INIT_CONTAINER));
   }
 
   /** The mounts of the init container that initializes and wipes volumes. */
-  ListValue prepareMounts() {
-    List<Value> mounts = new ArrayList<>(SCRIPT_MOUNTS);
+  JsonArray prepareMounts() {
+    List<JsonValue> mounts = new ArrayList<>(SCRIPT_MOUNTS);
     mounts.add(CONFIG_MOUNT);
     preparedVolumes(false).forEach(name -> mounts.add(mount(name, PREPARE_DIRECTORY + name)));
-    return ListValue.of(mounts);
+    return JsonArray.of(mounts);
   }
 
-  List<MapValue> prepareDevices() {
+  List<JsonObject> prepareDevices() {
     return preparedVolumes(true).map(name -> device(name, PREPARE_DIRECTORY + name)).toList();
   }
 
@@ -114,31 +116,31 @@ record VolumeLayout(
   }
 
   /** A sidecar of the user with the volumes that name it. */
-  MapValue attachToSidecar(MapValue container) {
+  JsonObject attachToSidecar(JsonObject container) {
     String name = container.text("name").orElse("");
     return attach(container, volume -> find(volume.sidecars(), name));
   }
 
   /** An init container of the user with the volumes that name it. */
-  MapValue attachToInit(MapValue container) {
+  JsonObject attachToInit(JsonObject container) {
     return attach(container, ofInitContainer(container.text("name").orElse("")));
   }
 
-  private MapValue attach(MapValue container, Function<Volume, Optional<Mount>> mountOf) {
-    MapValue mounted = append(container, "volumeMounts", mounts(mountOf));
+  private JsonObject attach(JsonObject container, Function<Volume, Optional<VolumeMount>> mountOf) {
+    JsonObject mounted = append(container, "volumeMounts", mounts(mountOf));
     return append(mounted, "volumeDevices", devices(mountOf));
   }
 
-  private static Function<Volume, Optional<Mount>> ofInitContainer(String container) {
+  private static Function<Volume, Optional<VolumeMount>> ofInitContainer(String container) {
     return volume -> find(volume.initContainers(), container);
   }
 
-  private static Optional<Mount> find(List<Mount> mounts, String container) {
+  private static Optional<VolumeMount> find(List<VolumeMount> mounts, String container) {
     return mounts.stream().filter(mount -> mount.containerName().equals(container)).findFirst();
   }
 
-  private List<Value> mounts(Function<Volume, Optional<Mount>> mountOf) {
-    List<Value> mounts = new ArrayList<>();
+  private List<JsonValue> mounts(Function<Volume, Optional<VolumeMount>> mountOf) {
+    List<JsonValue> mounts = new ArrayList<>();
     for (Volume volume : storage.volumes()) {
       mountOf
           .apply(volume)
@@ -148,8 +150,8 @@ record VolumeLayout(
     return mounts;
   }
 
-  private List<Value> devices(Function<Volume, Optional<Mount>> mountOf) {
-    List<Value> devices = new ArrayList<>();
+  private List<JsonValue> devices(Function<Volume, Optional<VolumeMount>> mountOf) {
+    List<JsonValue> devices = new ArrayList<>();
     for (Volume volume : storage.volumes()) {
       mountOf
           .apply(volume)

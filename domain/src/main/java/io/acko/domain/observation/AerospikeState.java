@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.document.Table;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
 import java.util.SortedMap;
 
@@ -11,11 +12,11 @@ import java.util.SortedMap;
  * @param settings the runtime values of the parameters that are being changed dynamically
  */
 public record AerospikeState(
-    SortedMap<String, Reading<ObservedNode>> nodes, ObservedSettings settings) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> nodes, ObservedRuntimeConfig settings) {
   static final AerospikeState NOT_QUERIED =
-      new AerospikeState(Collections.emptySortedMap(), ObservedSettings.UNASKED);
+      new AerospikeState(Collections.emptySortedMap(), ObservedRuntimeConfig.UNASKED);
 
   public AerospikeState {
-    nodes = Table.copyOf(nodes);
+    nodes = ImmutableSortedMap.copyOf(nodes);
   }
 }

@@ -1,16 +1,16 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Lifecycle;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Table;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.LifecycleSettings;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.template.EffectiveSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,8 +38,8 @@ public record ClusterResource(
     SortedMap<String, String> annotations,
     ClusterSpec spec,
     ClusterStatus status,
-    MapValue written,
-    TemplateUse template) {
+    JsonObject written,
+    TemplateResolution template) {
 
   /** A resource whose spec is as it is written: no template lies under it. */
   public ClusterResource(
@@ -66,15 +66,16 @@ public record ClusterResource(
         unread(spec.document()));
   }
 
-  private static TemplateUse unread(MapValue written) {
-    return TemplateChoice.nameIn(written)
-        .<TemplateUse>map(name -> new TemplateUse.Awaited(name, "templates were not read"))
-        .orElse(TemplateUse.NONE);
+  private static TemplateResolution unread(JsonObject written) {
+    return TemplateResolver.nameIn(written)
+        .<TemplateResolution>map(
+            name -> new TemplateResolution.Unavailable(name, "templates were not read"))
+        .orElse(TemplateResolution.NONE);
   }
 
   public ClusterResource {
     finalizers = Collections.unmodifiableSortedSet(new TreeSet<>(finalizers));
-    annotations = Table.copyOf(annotations);
+    annotations = ImmutableSortedMap.copyOf(annotations);
   }
 
   public ObjectNames names() {
@@ -82,7 +83,7 @@ public record ClusterResource(
   }
 
   /** What is asked for the cluster as a whole; no template has a say in it. */
-  public Lifecycle lifecycle() {
+  public LifecycleSettings lifecycle() {
     return spec.lifecycle();
   }
 
@@ -95,16 +96,17 @@ public record ClusterResource(
   }
 
   /** The user's wish for a trial, if the resource carries one. */
-  public Optional<RetryToken> retryToken() {
+  public Optional<ForceRetryAnnotation> retryToken() {
     return retryTokens().stream().findFirst();
   }
 
   /** Every form of the wish that the resource carries; one trial serves all. */
-  public List<RetryToken> retryTokens() {
-    List<RetryToken> tokens = new ArrayList<>();
-    for (String name : List.of(RetryToken.ANNOTATION, RetryToken.BARE_ANNOTATION)) {
+  public List<ForceRetryAnnotation> retryTokens() {
+    List<ForceRetryAnnotation> tokens = new ArrayList<>();
+    for (String name :
+        List.of(ForceRetryAnnotation.ANNOTATION, ForceRetryAnnotation.BARE_ANNOTATION)) {
       Optional.ofNullable(annotations.get(name))
-          .ifPresent(value -> tokens.add(new RetryToken(name, value)));
+          .ifPresent(value -> tokens.add(new ForceRetryAnnotation(name, value)));
     }
     return List.copyOf(tokens);
   }
@@ -126,15 +128,15 @@ public record ClusterResource(
   }
 
   /** What there is to choose a copy of the template by. */
-  public TemplateChoice templateChoice() {
-    boolean asked = "true".equals(annotations.get(TemplateChoice.RESYNC));
-    return new TemplateChoice(written, status.templateSnapshot(), asked);
+  public TemplateResolver templateChoice() {
+    boolean asked = "true".equals(annotations.get(TemplateResolver.RESYNC));
+    return new TemplateResolver(written, status.templateSnapshot(), asked);
   }
 
   /** The resource with what it has of its template under its own values. */
-  public ClusterResource with(TemplateUse use) {
-    MapValue below = use.values().found().orElse(MapValue.EMPTY);
-    MapValue effective = EffectiveSpec.of(written, below, names());
+  public ClusterResource with(TemplateResolution use) {
+    JsonObject below = use.values().found().orElse(JsonObject.EMPTY);
+    JsonObject effective = EffectiveSpec.of(written, below, names());
     ClusterSpec laid = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
     return copy(finalizers, annotations, laid, laidUnder(status), use);
   }
@@ -158,7 +160,7 @@ public record ClusterResource(
       SortedMap<String, String> otherAnnotations,
       ClusterSpec otherSpec,
       ClusterStatus otherStatus,
-      TemplateUse otherTemplate) {
+      TemplateResolution otherTemplate) {
     return new ClusterResource(
         key,
         uid,

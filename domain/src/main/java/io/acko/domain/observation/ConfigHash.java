@@ -1,8 +1,8 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.Digest;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -20,15 +20,15 @@ public final class ConfigHash {
 
   /** The hash of a wish, and the digest of the file that was made of it. */
   public static String seal(String hash, String file) {
-    return hash + " " + Digest.of(file);
+    return hash + " " + JsonDigest.of(file);
   }
 
   /**
    * What an init container says of the data of a ConfigMap: the hash of the wish, or the file's own
    * digest if somebody has edited it; nothing without a seal.
    */
-  public static String in(MapValue data) {
-    String digest = Digest.of(data.text("aerospike.conf").orElse(""));
+  public static String in(JsonObject data) {
+    String digest = JsonDigest.of(data.text("aerospike.conf").orElse(""));
     return data.text(KEY)
         .map(seal -> seal.endsWith(" " + digest) ? seal.substring(0, seal.indexOf(' ')) : digest)
         .orElse("");

@@ -1,9 +1,10 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.document.Table;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,31 +27,31 @@ public record KubernetesState(
     List<ObservedPod> pods,
     Map<ObjectKind, ResourceVersion> seenUpTo,
     Set<ObjectKind> unserved,
-    SortedMap<String, Reading<HostAddresses>> hosts,
-    Surroundings surroundings) {
+    SortedMap<String, Reading<KubernetesNodeAddresses>> hosts,
+    UnwatchedResources surroundings) {
 
   public KubernetesState {
-    objects = Table.copyOf(objects);
+    objects = ImmutableSortedMap.copyOf(objects);
     pods = List.copyOf(pods);
     seenUpTo = Map.copyOf(seenUpTo);
     unserved = Set.copyOf(unserved);
-    hosts = Table.copyOf(hosts);
+    hosts = ImmutableSortedMap.copyOf(hosts);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
     return new KubernetesState(objects, pods, seenUpTo, kinds, hosts, surroundings);
   }
 
-  KubernetesState withHosts(SortedMap<String, Reading<HostAddresses>> addresses) {
+  KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
     return new KubernetesState(objects, pods, seenUpTo, unserved, addresses, surroundings);
   }
 
-  KubernetesState withSurroundings(Surroundings read) {
+  KubernetesState withSurroundings(UnwatchedResources read) {
     TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>(objects);
     read.objects()
         .forEach(
             (ref, lookup) -> {
-              if (lookup instanceof Lookup.Found(ObservedObject object)) {
+              if (lookup instanceof ObjectLookup.Found(ObservedObject object)) {
                 all.put(ref, object);
               }
             });

@@ -1,8 +1,9 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,12 @@ public record ObservedCluster(
     return new ObservedCluster(
         resource,
         new KubernetesState(
-            objects, pods, seenUpTo, Set.of(), Collections.emptySortedMap(), Surroundings.UNASKED),
+            objects,
+            pods,
+            seenUpTo,
+            Set.of(),
+            Collections.emptySortedMap(),
+            UnwatchedResources.UNASKED),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -51,17 +57,17 @@ public record ObservedCluster(
   }
 
   /** Returns the addresses of a pod's Kubernetes node; unknown if they were not read. */
-  public Reading<HostAddresses> host(String pod) {
+  public Reading<KubernetesNodeAddresses> host(String pod) {
     return kubernetes.hosts().getOrDefault(pod, new Reading.Unknown<>("its host was not asked"));
   }
 
   /** Returns the info response of a pod's server; unknown if it was not queried. */
-  public Reading<ObservedNode> node(String pod) {
+  public Reading<AerospikeNodeInfo> node(String pod) {
     return aerospike.nodes().getOrDefault(pod, new Reading.Unknown<>("not asked"));
   }
 
   /** Returns the endpoints of the ready servers. */
-  public List<NodeAddress> servers() {
+  public List<AerospikeEndpoint> servers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
   }
 
@@ -73,21 +79,21 @@ public record ObservedCluster(
     return new ObservedCluster(resource, kubernetes.withUnserved(kinds), aerospike);
   }
 
-  public ObservedCluster withHosts(SortedMap<String, Reading<HostAddresses>> addresses) {
+  public ObservedCluster withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
     return new ObservedCluster(resource, kubernetes.withHosts(addresses), aerospike);
   }
 
   /** Adds the unwatched resources. Those that were found also become part of {@link #objects}. */
-  public ObservedCluster withSurroundings(Surroundings read) {
+  public ObservedCluster withSurroundings(UnwatchedResources read) {
     return new ObservedCluster(resource, kubernetes.withSurroundings(read), aerospike);
   }
 
-  public ObservedCluster withNodes(SortedMap<String, Reading<ObservedNode>> responses) {
+  public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {
     return new ObservedCluster(
         resource, kubernetes, new AerospikeState(responses, aerospike.settings()));
   }
 
-  public ObservedCluster withSettings(ObservedSettings settings) {
+  public ObservedCluster withSettings(ObservedRuntimeConfig settings) {
     return new ObservedCluster(
         resource, kubernetes, new AerospikeState(aerospike.nodes(), settings));
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Reading;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,7 +25,7 @@ public record ObservedMembership(
     Reading<Boolean> integrity,
     Reading<Boolean> member,
     Reading<String> twins,
-    Reading<Stability> stability) {
+    Reading<ClusterStability> stability) {
   /** What a server says that has heard no id twice. */
   public static final String NO_TWINS = "null";
 

@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Reading;
+
 /**
  * How far one server is with moving data (8.1.2).
  *

@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Reading;
+
 /**
  * A namespace on one server (8.1.2).
  *

@@ -1,9 +1,9 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
 /**
@@ -18,4 +18,4 @@ public record ObservedObject(
     ResourceVersion version,
     Optional<Uid> owner,
     boolean terminating,
-    MapValue body) {}
+    JsonObject body) {}

@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Reading;
+
 /**
  * Counts of the 4096 partitions of a namespace as one server knows them (8.1.2).
  *

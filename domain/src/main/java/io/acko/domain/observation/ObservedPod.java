@@ -1,7 +1,7 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ public record ObservedPod(
     Network network,
     Containers containers,
     Readiness readiness,
-    Optional<VolumePreparation> volumes) {
+    Optional<ObservedVolumeInit> volumes) {
 
   /**
    * What the pod was created from. The strings are compared with those of the desired revision; a
@@ -64,7 +64,7 @@ public record ObservedPod(
    * @param dynamicConfigRunId the run in which the configuration was last changed dynamically
    */
   public record Containers(
-      ServerContainer server,
+      ServerContainerState server,
       Optional<String> problem,
       Optional<String> containerRunId,
       Optional<String> dynamicConfigRunId) {}
@@ -81,7 +81,7 @@ public record ObservedPod(
       boolean ready, Optional<Instant> notReadySince, boolean hasGate, boolean gateSatisfied) {}
 
   /** Returns the state of the server container. */
-  public ServerContainer server() {
+  public ServerContainerState server() {
     return containers.server();
   }
 
@@ -107,7 +107,7 @@ public record ObservedPod(
 
   /** Returns whether the server container is ready and the pod is not terminating. */
   public boolean isServerReady() {
-    return server() == ServerContainer.READY && !terminating;
+    return server() == ServerContainerState.READY && !terminating;
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */
@@ -143,10 +143,10 @@ public record ObservedPod(
   }
 
   /** Returns the endpoint for info commands; absent unless the server is ready. */
-  public Optional<NodeAddress> node() {
+  public Optional<AerospikeEndpoint> node() {
     return network
         .podIp()
         .filter(_ -> isServerReady())
-        .map(ip -> new NodeAddress(name, ip, network.servicePort()));
+        .map(ip -> new AerospikeEndpoint(name, ip, network.servicePort()));
   }
 }

@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Reading;
+
 /**
  * How full the storage of a namespace is on one server, in memory and on devices alike.
  *

@@ -1,10 +1,9 @@
 package io.acko.domain.status;
 
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Table;
-import io.acko.domain.ledger.Ledger;
-import io.acko.domain.template.TemplateSnapshot;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.TemplateSnapshot;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +26,7 @@ import java.util.SortedMap;
  * @param restarts the latest restarts, the newest first
  */
 public record ClusterStatus(
-    Optional<Phase> phase,
+    Optional<ClusterPhase> phase,
     String phaseReason,
     int size,
     String health,
@@ -35,17 +34,17 @@ public record ClusterStatus(
     SortedMap<String, PodStatus> pods,
     long observedGeneration,
     String selector,
-    Optional<MapValue> aerospikeConfig,
-    Optional<MapValue> appliedSpec,
+    Optional<JsonObject> aerospikeConfig,
+    Optional<JsonObject> appliedSpec,
     String operatorVersion,
     Optional<Instant> lastReconcileTime,
     Optional<Integer> aerospikeClusterSize,
     Optional<MigrationStatus> migration,
     int failedReconcileCount,
     String lastReconcileError,
-    Breaker breaker,
+    CircuitBreaker breaker,
     List<String> pendingRestartPods,
-    Ledger ledger,
+    OperatorState ledger,
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts) {
@@ -54,8 +53,8 @@ public record ClusterStatus(
   public static final ClusterStatus NONE = builder().build();
 
   public ClusterStatus {
-    conditions = Table.copyOf(conditions);
-    pods = Table.copyOf(pods);
+    conditions = ImmutableSortedMap.copyOf(conditions);
+    pods = ImmutableSortedMap.copyOf(pods);
     pendingRestartPods = List.copyOf(pendingRestartPods);
     restarts = List.copyOf(restarts);
   }
@@ -70,7 +69,7 @@ public record ClusterStatus(
   }
 
   /** This status with another spec that was wholly reached. */
-  public ClusterStatus applied(MapValue spec) {
+  public ClusterStatus applied(JsonObject spec) {
     return toBuilder().appliedSpec(Optional.of(spec)).build();
   }
 
@@ -118,7 +117,7 @@ public record ClusterStatus(
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
   public static final class Builder {
-    private Optional<Phase> phase = Optional.empty();
+    private Optional<ClusterPhase> phase = Optional.empty();
     private String phaseReason = "";
     private int size;
     private String health = "";
@@ -126,24 +125,24 @@ public record ClusterStatus(
     private SortedMap<String, PodStatus> pods = Collections.emptySortedMap();
     private long observedGeneration;
     private String selector = "";
-    private Optional<MapValue> aerospikeConfig = Optional.empty();
-    private Optional<MapValue> appliedSpec = Optional.empty();
+    private Optional<JsonObject> aerospikeConfig = Optional.empty();
+    private Optional<JsonObject> appliedSpec = Optional.empty();
     private String operatorVersion = "";
     private Optional<Instant> lastReconcileTime = Optional.empty();
     private Optional<Integer> aerospikeClusterSize = Optional.empty();
     private Optional<MigrationStatus> migration = Optional.empty();
     private int failedReconcileCount;
     private String lastReconcileError = "";
-    private Breaker breaker = Breaker.NEW;
+    private CircuitBreaker breaker = CircuitBreaker.NEW;
     private List<String> pendingRestartPods = List.of();
-    private Ledger ledger = Ledger.EMPTY;
+    private OperatorState ledger = OperatorState.EMPTY;
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
     private Optional<String> seedsEndpoint = Optional.empty();
     private List<PodRestart> restarts = List.of();
 
     private Builder() {}
 
-    public Builder phase(Optional<Phase> value) {
+    public Builder phase(Optional<ClusterPhase> value) {
       phase = value;
       return this;
     }
@@ -183,12 +182,12 @@ public record ClusterStatus(
       return this;
     }
 
-    public Builder aerospikeConfig(Optional<MapValue> value) {
+    public Builder aerospikeConfig(Optional<JsonObject> value) {
       aerospikeConfig = value;
       return this;
     }
 
-    public Builder appliedSpec(Optional<MapValue> value) {
+    public Builder appliedSpec(Optional<JsonObject> value) {
       appliedSpec = value;
       return this;
     }
@@ -223,7 +222,7 @@ public record ClusterStatus(
       return this;
     }
 
-    public Builder breaker(Breaker value) {
+    public Builder breaker(CircuitBreaker value) {
       breaker = value;
       return this;
     }
@@ -233,7 +232,7 @@ public record ClusterStatus(
       return this;
     }
 
-    public Builder ledger(Ledger value) {
+    public Builder ledger(OperatorState value) {
       ledger = value;
       return this;
     }

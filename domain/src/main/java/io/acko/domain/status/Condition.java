@@ -9,21 +9,21 @@ import java.time.Instant;
  */
 public record Condition(
     ConditionType type,
-    Truth truth,
+    Status truth,
     String reason,
     String message,
     long observedGeneration,
     Instant since) {
 
   /** True, false, or not known. */
-  public enum Truth {
+  public enum Status {
     TRUE("True"),
     FALSE("False"),
     UNKNOWN("Unknown");
 
     private final String text;
 
-    Truth(String text) {
+    Status(String text) {
       this.text = text;
     }
 
@@ -32,7 +32,7 @@ public record Condition(
       return text;
     }
 
-    public static Truth of(boolean holds) {
+    public static Status of(boolean holds) {
       return holds ? TRUE : FALSE;
     }
   }

@@ -1,6 +1,6 @@
 package io.acko.domain.status;
 
-import io.acko.domain.cluster.Uid;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 
 /**

@@ -21,7 +21,7 @@ public record PodStatus(
     boolean runningAndReady,
     String configHash,
     String podSpecHash,
-    Optional<LiveChange> liveChange,
+    Optional<DynamicConfigStatus> liveChange,
     boolean readinessGateSatisfied,
     Optional<Instant> unstableSince,
     Optional<LastRestart> lastRestart,

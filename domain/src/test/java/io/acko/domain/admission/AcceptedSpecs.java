@@ -1,10 +1,9 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -20,7 +19,7 @@ public final class AcceptedSpecs {
    *
    * @param number which one of its seed
    */
-  public record Accepted(long seed, int number, ObjectNames names, MapValue document) {
+  public record Accepted(long seed, int number, ObjectNames names, JsonObject document) {
     public ClusterSpec spec() {
       return ClusterSpec.read(document);
     }
@@ -41,16 +40,20 @@ public final class AcceptedSpecs {
   }
 
   /** Whether a cluster with this spec could be created. */
-  static boolean isAllowed(MapValue spec) {
-    MapValue object =
-        MapValue.build()
+  static boolean isAllowed(JsonObject spec) {
+    JsonObject object =
+        JsonObject.build()
             .put(
                 "metadata",
-                MapValue.build().put("name", KEY.name()).put("namespace", KEY.namespace()).build())
+                JsonObject.build()
+                    .put("name", KEY.name())
+                    .put("namespace", KEY.namespace())
+                    .build())
             .put("spec", spec)
             .build();
-    return AdmissionPolicy.judge(
-            AdmissionRequest.of(Operation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object))
-        instanceof Admission.Allowed;
+    return SpecValidator.judge(
+            AdmissionRequest.of(
+                AdmissionOperation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object))
+        instanceof AdmissionResult.Allowed;
   }
 }

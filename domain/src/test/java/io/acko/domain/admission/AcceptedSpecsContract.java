@@ -2,11 +2,11 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.server.NodeIdentity;
-import io.acko.domain.server.ServerConfig;
-import io.acko.domain.server.parameter.ServerVersion;
+import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,8 @@ public abstract class AcceptedSpecsContract {
                 String conf =
                     ServerConfig.of(spec, rack)
                         .render(accepted.names(), spec, List.of(), 0)
-                        .replace(NodeIdentity.PLACEHOLDER, new NodeIdentity(rack.id(), 0).text());
+                        .replace(
+                            AerospikeNodeId.PLACEHOLDER, new AerospikeNodeId(rack.id(), 0).text());
                 assertThat(conf).as("%s", accepted).isNotBlank();
                 start(accepted, spec, conf);
               }

@@ -2,14 +2,14 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
+import io.acko.domain.aerospike.validation.EffectiveConfig;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.server.conf.ConfParser;
-import io.acko.domain.server.conf.ParsedConf;
-import io.acko.domain.server.parameter.ParameterTable;
-import io.acko.domain.server.parameter.ServerVersion;
-import io.acko.domain.server.review.EffectiveConfig;
-import io.acko.domain.server.review.Review;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -25,14 +25,14 @@ class AcceptedSpecsTest extends AcceptedSpecsContract {
 
   @Override
   protected void start(AcceptedSpecs.Accepted accepted, ClusterSpec spec, String conf) {
-    ParsedConf parsed = ConfParser.parse(conf);
-    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(ParsedConf.Read.class);
-    ParsedConf.Read read = (ParsedConf.Read) parsed;
+    ConfParseResult parsed = ConfParser.parse(conf);
+    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(ConfParseResult.Read.class);
+    ConfParseResult.Read read = (ConfParseResult.Read) parsed;
     assertThat(read.conf().text()).isEqualTo(conf);
     ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
     EffectiveConfig config =
         EffectiveConfig.of(Optional.of(ConfDocument.of(read.conf())), "demo", table);
-    assertThat(Finding.errors(Review.of(config, 0, table).findings()))
+    assertThat(Finding.errors(ConfigValidationResult.of(config, 0, table).findings()))
         .as("%s%n%s", accepted, conf)
         .isEmpty();
   }

@@ -3,8 +3,7 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Subjects;
+import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
 import java.util.List;
@@ -18,8 +17,8 @@ class AccessControlRulesTest {
   private static List<Finding> findings(String acl) {
     AdmissionRequest request =
         Example.of("", false, "{aerospikeAccessControl: " + acl + "}").request();
-    return Rules.findings(
-            Subjects.ofCluster(
+    return RuleCatalog.findings(
+            ValidationInputFactory.ofCluster(
                 Clusters.KEY, request.after().map("spec"), new ReadResult.NotFound<>()))
         .stream()
         .filter(finding -> finding.rule().startsWith("acl-"))

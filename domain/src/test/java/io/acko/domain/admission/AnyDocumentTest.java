@@ -2,11 +2,10 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.RandomDocuments;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.RandomDocuments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,25 +26,25 @@ class AnyDocumentTest {
     List<Example> examples = Examples.all();
     for (int i = 0; i < 6000; i++) {
       AdmissionRequest request = examples.get(random.nextInt(examples.size())).request();
-      MapValue after = documents.mutated(documents.mutated(request.after())).asMap();
-      MapValue before = documents.mutated(request.after()).asMap();
+      JsonObject after = documents.mutated(documents.mutated(request.after())).asMap();
+      JsonObject before = documents.mutated(request.after()).asMap();
       AdmissionRequest one =
           new AdmissionRequest(
-              random.nextBoolean() ? Operation.UPDATE : Operation.CREATE,
+              random.nextBoolean() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
               random.nextInt(4) == 0 ? ResourceKind.TEMPLATE : request.kind(),
               random.nextBoolean() ? Optional.of(before) : Optional.empty(),
               after,
               templates(random, documents));
-      Admission admission = AdmissionPolicy.judge(one);
-      assertThat(AdmissionPolicy.judge(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
+      AdmissionResult admission = SpecValidator.judge(one);
+      assertThat(SpecValidator.judge(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
       assertThat(admission.warnings()).extracting(Finding::text).doesNotContain("");
-      assertThat(Defaulting.complete(one))
+      assertThat(SpecDefaulter.complete(one))
           .as("-Dadmission.seed=%d", SEED)
-          .isEqualTo(Defaulting.complete(one));
+          .isEqualTo(SpecDefaulter.complete(one));
     }
   }
 
-  private static Map<String, ReadResult<MapValue>> templates(
+  private static Map<String, ReadResult<JsonObject>> templates(
       Random random, RandomDocuments documents) {
     return switch (random.nextInt(3)) {
       case 0 -> Map.of();
@@ -53,7 +52,7 @@ class AnyDocumentTest {
       default ->
           Map.of(
               "t",
-              new ReadResult.Found<>(MapValue.build().put("spec", documents.value(4)).build()));
+              new ReadResult.Found<>(JsonObject.build().put("spec", documents.value(4)).build()));
     };
   }
 }

@@ -1,12 +1,12 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.server.conf.Block;
-import io.acko.domain.server.conf.Conf;
-import io.acko.domain.server.conf.ConfItem;
-import io.acko.domain.server.conf.Setting;
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfItem;
+import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,27 +18,27 @@ final class ConfDocument {
 
   private ConfDocument() {}
 
-  static MapValue of(Conf conf) {
+  static JsonObject of(ConfFile conf) {
     return map(conf.items());
   }
 
-  private static MapValue map(List<ConfItem> items) {
-    MapValue map = MapValue.EMPTY;
+  private static JsonObject map(List<ConfItem> items) {
+    JsonObject map = JsonObject.EMPTY;
     for (ConfItem item : items) {
       map =
           switch (item) {
-            case Setting setting when setting.name().equals("storage-engine") ->
-                map.with("storage-engine", typed(setting.values().getFirst(), MapValue.EMPTY));
-            case Setting setting ->
-                added(map, setting.name(), Value.of(String.join(" ", setting.values())));
-            case Block block -> block(map, block);
+            case ConfSetting setting when setting.name().equals("storage-engine") ->
+                map.with("storage-engine", typed(setting.values().getFirst(), JsonObject.EMPTY));
+            case ConfSetting setting ->
+                added(map, setting.name(), JsonValue.of(String.join(" ", setting.values())));
+            case ConfBlock block -> block(map, block);
           };
     }
     return map;
   }
 
-  private static MapValue block(MapValue map, Block block) {
-    MapValue inside = map(block.items());
+  private static JsonObject block(JsonObject map, ConfBlock block) {
+    JsonObject inside = map(block.items());
     String label = String.join(" ", block.label());
     return switch (block.name()) {
       case "storage-engine" -> map.with(block.name(), typed(label, inside));
@@ -46,39 +46,39 @@ final class ConfDocument {
       case "namespace", "set" ->
           map.with(
               LISTS.get(block.name()),
-              with(map.list(LISTS.get(block.name())), inside.with("name", Value.of(label))));
+              with(map.list(LISTS.get(block.name())), inside.with("name", JsonValue.of(label))));
       default -> map.with(block.name(), inside);
     };
   }
 
-  private static ListValue sinks(Block logging) {
-    List<Value> sinks = new ArrayList<>();
+  private static JsonArray sinks(ConfBlock logging) {
+    List<JsonValue> sinks = new ArrayList<>();
     for (ConfItem item : logging.items()) {
-      if (item instanceof Block sink) {
+      if (item instanceof ConfBlock sink) {
         String name = sink.name().equals("file") ? sink.label().getFirst() : sink.name();
-        sinks.add(map(sink.items()).with("name", Value.of(name)));
+        sinks.add(map(sink.items()).with("name", JsonValue.of(name)));
       }
     }
-    return ListValue.of(sinks);
+    return JsonArray.of(sinks);
   }
 
-  private static MapValue typed(String type, MapValue inside) {
-    return inside.with("type", Value.of(type));
+  private static JsonObject typed(String type, JsonObject inside) {
+    return inside.with("type", JsonValue.of(type));
   }
 
   /** A name that stands again makes a list. */
-  private static MapValue added(MapValue map, String name, Value value) {
-    Optional<Value> there = map.get(name);
+  private static JsonObject added(JsonObject map, String name, JsonValue value) {
+    Optional<JsonValue> there = map.get(name);
     if (there.isEmpty()) {
       return map.with(name, value);
     }
-    ListValue list = there.get() instanceof ListValue many ? many : ListValue.of(there.get());
+    JsonArray list = there.get() instanceof JsonArray many ? many : JsonArray.of(there.get());
     return map.with(name, with(list, value));
   }
 
-  private static ListValue with(ListValue list, Value item) {
-    List<Value> items = new ArrayList<>(list.items());
+  private static JsonArray with(JsonArray list, JsonValue item) {
+    List<JsonValue> items = new ArrayList<>(list.items());
     items.add(item);
-    return new ListValue(items);
+    return new JsonArray(items);
   }
 }

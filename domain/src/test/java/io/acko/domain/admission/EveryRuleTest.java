@@ -2,8 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Rule;
+import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.Severity;
 import java.util.List;
@@ -23,15 +22,15 @@ class EveryRuleTest {
   }
 
   private static List<Finding> findings(Example example) {
-    return switch (AdmissionPolicy.judge(example.request())) {
-      case Admission.Allowed(var warnings) -> warnings;
-      case Admission.Denied(var refusals, var warnings) ->
+    return switch (SpecValidator.judge(example.request())) {
+      case AdmissionResult.Allowed(var warnings) -> warnings;
+      case AdmissionResult.Denied(var refusals, var warnings) ->
           Stream.concat(refusals.stream(), warnings.stream()).toList();
     };
   }
 
-  private static Rule rule(String id) {
-    return Rules.ALL.stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
+  private static ValidationRule rule(String id) {
+    return RuleCatalog.ALL.stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
   }
 
   @ParameterizedTest
@@ -52,7 +51,7 @@ class EveryRuleTest {
   @ParameterizedTest
   @MethodSource("examples")
   void itsFindingsAreOfItsPathItsWordsAndItsSeverity(Example example) {
-    Rule rule = rule(example.rule());
+    ValidationRule rule = rule(example.rule());
     findings(example).stream()
         .filter(one -> one.rule().equals(rule.id()))
         .forEach(
@@ -70,7 +69,7 @@ class EveryRuleTest {
   @MethodSource("examples")
   void aRequestIsDeniedJustWhenSomethingRefusesIt(Example example) {
     boolean refused = findings(example).stream().anyMatch(one -> one.severity().refuses());
-    assertThat(AdmissionPolicy.judge(example.request()) instanceof Admission.Denied)
+    assertThat(SpecValidator.judge(example.request()) instanceof AdmissionResult.Denied)
         .isEqualTo(refused);
     if (!example.fine() && rule(example.rule()).severity() != Severity.WARN) {
       assertThat(refused).isTrue();
@@ -87,19 +86,19 @@ class EveryRuleTest {
                   .distinct()
                   .sorted())
           .as(fine ? "rules with an example that passes" : "rules with one that is found")
-          .isEqualTo(Rules.ALL.stream().map(Rule::id).sorted().toList());
+          .isEqualTo(RuleCatalog.ALL.stream().map(ValidationRule::id).sorted().toList());
     }
   }
 
   @Test
   void idsAreUniqueAndInKebabCase() {
-    List<String> ids = Rules.ALL.stream().map(Rule::id).toList();
+    List<String> ids = RuleCatalog.ALL.stream().map(ValidationRule::id).toList();
     assertThat(ids).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z]+(-[a-z]+)+"));
   }
 
   @Test
   void everyRuleSaysWhatToWriteInstead() {
-    assertThat(Rules.ALL)
+    assertThat(RuleCatalog.ALL)
         .allSatisfy(
             rule -> {
               assertThat(rule.text().fix()).isNotBlank();

@@ -1,13 +1,12 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.Doc;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.aerospike.config.Placed;
 import io.acko.domain.failure.ReadResult;
-import io.acko.domain.server.Placed;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +25,8 @@ public record Example(String rule, boolean fine, String text, AdmissionRequest r
       Set.of("spec", "before", "metadata", "status", "template", "kind");
 
   /** The cluster that every example is laid over. */
-  public static final MapValue SPEC =
-      MapValue.build()
+  public static final JsonObject SPEC =
+      JsonObject.build()
           .put("size", 3)
           .put("image", "aerospike:ce-8.1.1.1")
           .put("aerospikeConfig", Placed.BASE)
@@ -60,58 +59,59 @@ public record Example(String rule, boolean fine, String text, AdmissionRequest r
     for (Map.Entry<String, String> one : SHORT.entrySet()) {
       whole = whole.replace(one.getKey(), one.getValue());
     }
-    MapValue given = Doc.of(whole);
+    JsonObject given = Doc.of(whole);
     boolean more = given.entries().keySet().stream().anyMatch(MORE::contains);
-    MapValue all = more ? given : MapValue.build().put("spec", given).build();
+    JsonObject all = more ? given : JsonObject.build().put("spec", given).build();
     return new Example(rule, fine, text, request(all));
   }
 
-  private static AdmissionRequest request(MapValue example) {
+  private static AdmissionRequest request(JsonObject example) {
     boolean template = example.text("kind").equals(Optional.of("template"));
-    MapValue below = template ? MapValue.EMPTY : SPEC;
-    MapValue after = object(example, below, example.map("spec"));
-    Optional<MapValue> before =
+    JsonObject below = template ? JsonObject.EMPTY : SPEC;
+    JsonObject after = object(example, below, example.map("spec"));
+    Optional<JsonObject> before =
         example.get("before").map(spec -> object(example, below, spec.asMap()));
     return new AdmissionRequest(
-        before.isPresent() ? Operation.UPDATE : Operation.CREATE,
+        before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
         template ? ResourceKind.TEMPLATE : ResourceKind.CLUSTER,
         before,
         after,
         templates(example));
   }
 
-  private static MapValue object(MapValue example, MapValue below, MapValue spec) {
-    MapValue metadata =
-        MapValue.build()
+  private static JsonObject object(JsonObject example, JsonObject below, JsonObject spec) {
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", "demo")
             .put("namespace", "data")
             .build()
             .overlaidBy(example.map("metadata"));
-    return MapValue.build()
+    return JsonObject.build()
         .put("metadata", metadata)
         .put("spec", withoutNulls(below.overlaidBy(spec)))
         .putUnlessEmpty("status", example.map("status"))
         .build();
   }
 
-  private static MapValue withoutNulls(MapValue map) {
-    MapValue rest = map;
+  private static JsonObject withoutNulls(JsonObject map) {
+    JsonObject rest = map;
     for (String name : map.entries().keySet()) {
-      rest = map.get(name).orElseThrow() == NullValue.NULL ? rest.without(name) : rest;
+      rest = map.get(name).orElseThrow() == JsonNull.NULL ? rest.without(name) : rest;
     }
     return rest;
   }
 
-  private static Map<String, ReadResult<MapValue>> templates(MapValue example) {
-    Optional<Value> template = example.get("template");
+  private static Map<String, ReadResult<JsonObject>> templates(JsonObject example) {
+    Optional<JsonValue> template = example.get("template");
     if (template.isEmpty()) {
       return Map.of();
     }
     return Map.of(
         "t",
         switch (template.get()) {
-          case MapValue spec -> new ReadResult.Found<>(MapValue.build().put("spec", spec).build());
-          case TextValue(String word) when word.equals("missing") -> new ReadResult.NotFound<>();
+          case JsonObject spec ->
+              new ReadResult.Found<>(JsonObject.build().put("spec", spec).build());
+          case JsonString(String word) when word.equals("missing") -> new ReadResult.NotFound<>();
           default -> new ReadResult.Unknown<>("the cache is empty");
         });
   }

@@ -1,13 +1,13 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.server.parameter.Bounds;
-import io.acko.domain.server.parameter.Choice;
-import io.acko.domain.server.parameter.Parameter;
-import io.acko.domain.server.parameter.ParameterTable;
-import io.acko.domain.server.parameter.ServerVersion;
-import io.acko.domain.server.parameter.ValueForm;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.EnumValueType;
+import io.acko.domain.aerospike.parameter.NumberRange;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.parameter.ValueType;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -24,32 +24,33 @@ final class ParameterValues {
   }
 
   /** Some parameters of a section, at most so many. */
-  MapValue section(String context, int most) {
-    List<Parameter> known =
+  JsonObject section(String context, int most) {
+    List<ConfigParameter> known =
         TABLE.parameters().stream().filter(one -> one.context().equals(context)).toList();
-    MapValue section = MapValue.EMPTY;
+    JsonObject section = JsonObject.EMPTY;
     for (int i = random.nextInt(most + 1); i > 0; i--) {
-      Parameter one = known.get(random.nextInt(known.size()));
+      ConfigParameter one = known.get(random.nextInt(known.size()));
       boolean wanted = !one.isEnterpriseOnly() || random.nextInt(20) == 0;
-      Optional<Value> value = wanted ? value(one.form()) : Optional.empty();
+      Optional<JsonValue> value = wanted ? value(one.form()) : Optional.empty();
       section = value.isPresent() ? section.with(one.name(), value.get()) : section;
     }
     return section;
   }
 
-  private Optional<Value> value(ValueForm form) {
+  private Optional<JsonValue> value(ValueType form) {
     return switch (form) {
-      case ValueForm.Flag _ -> Optional.of(Value.of(random.nextBoolean()));
-      case ValueForm.Whole(Bounds bounds, boolean power) ->
-          Optional.of(Value.of((power ? bounds.least() : within(bounds)).toString()));
-      case ValueForm.Seconds(Bounds bounds) -> Optional.of(Value.of(within(bounds).toString()));
-      case Choice(List<String> words) ->
-          Optional.of(Value.of(words.get(random.nextInt(words.size()))));
+      case ValueType.Bool _ -> Optional.of(JsonValue.of(random.nextBoolean()));
+      case ValueType.Int(NumberRange bounds, boolean power) ->
+          Optional.of(JsonValue.of((power ? bounds.least() : within(bounds)).toString()));
+      case ValueType.Seconds(NumberRange bounds) ->
+          Optional.of(JsonValue.of(within(bounds).toString()));
+      case EnumValueType(List<String> words) ->
+          Optional.of(JsonValue.of(words.get(random.nextInt(words.size()))));
       default -> Optional.empty();
     };
   }
 
-  private BigInteger within(Bounds bounds) {
+  private BigInteger within(NumberRange bounds) {
     BigInteger least = bounds.least().max(BigInteger.ZERO);
     return switch (random.nextInt(8)) {
       case 0 -> bounds.most();

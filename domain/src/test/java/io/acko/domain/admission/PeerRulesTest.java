@@ -3,8 +3,7 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Surroundings;
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Rule;
+import io.acko.domain.admission.rules.RuleCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nothing that the peer checks is lost without a reason, and each of its gaps is closed. */
 class PeerRulesTest {
   private static final Set<String> OURS =
-      Rules.ALL.stream().map(Rule::id).collect(Collectors.toSet());
+      RuleCatalog.ALL.stream().map(ValidationRule::id).collect(Collectors.toSet());
 
   /** A line of a table: the peer's number, what has become of it, and a remark. */
   private record Row(String number, String ours, String remark) {

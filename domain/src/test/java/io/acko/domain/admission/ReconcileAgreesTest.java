@@ -4,20 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Course;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.TemplateChoice;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster that came past the webhook fails for just what the webhook would have refused. */
 class ReconcileAgreesTest {
-  private static final Reconciliation RECONCILIATION =
-      new Reconciliation("1.0.0", BreakerPolicy.DEFAULT);
+  private static final Reconciler RECONCILIATION =
+      new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   private static List<Example> clusters() {
     return Examples.all().stream()
@@ -44,33 +43,37 @@ class ReconcileAgreesTest {
   @ParameterizedTest
   @MethodSource("clusters")
   void withTheSameFindings(Example example) {
-    MapValue object = example.request().after();
+    JsonObject object = example.request().after();
     AdmissionRequest create =
         new AdmissionRequest(
-            Operation.CREATE, ResourceKind.CLUSTER, Optional.empty(), object, templates(example));
-    Admission admission = AdmissionPolicy.judge(create);
+            AdmissionOperation.CREATE,
+            ResourceKind.CLUSTER,
+            Optional.empty(),
+            object,
+            templates(example));
+    AdmissionResult admission = SpecValidator.judge(create);
     List<Finding> refused =
         switch (admission) {
-          case Admission.Allowed _ -> List.of();
-          case Admission.Denied(var findings, _) -> findings;
+          case AdmissionResult.Allowed _ -> List.of();
+          case AdmissionResult.Denied(var findings, _) -> findings;
         };
     ClusterResource resource = templated(example);
-    assertThat(JudgedSpec.of(resource).findings())
+    assertThat(ValidatedSpec.of(resource).findings())
         .as("warnings too")
         .containsExactlyInAnyOrderElementsOf(findings(admission));
-    Course course = RECONCILIATION.decide(Clusters.bare(resource), Clusters.NOON).course();
+    ReconcileMode course = RECONCILIATION.decide(Clusters.bare(resource), Clusters.NOON).course();
     if (refused.isEmpty()) {
-      assertThat(course).isNotInstanceOf(Course.Rejected.class);
+      assertThat(course).isNotInstanceOf(ReconcileMode.Invalid.class);
     } else {
-      Failure failure = ((Course.Rejected) course).failure();
+      Failure failure = ((ReconcileMode.Invalid) course).failure();
       assertThat(failure).isEqualTo(new Failure.InvalidSpec(refused));
       assertThat(failure.kind()).isEqualTo(FailureKind.PERMANENT);
     }
   }
 
   /** That a template does not exist is admission's to tell, and a pass's to wait for. */
-  private static Map<String, ReadResult<MapValue>> templates(Example example) {
-    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
+  private static Map<String, ReadResult<JsonObject>> templates(Example example) {
+    Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     templates.put("t", new ReadResult.Unknown<>("not listed yet"));
     example
         .request()
@@ -87,17 +90,17 @@ class ReconcileAgreesTest {
   /** The resource as a pass sees it, with its template. */
   private static ClusterResource templated(Example example) {
     ClusterResource raw = resource(example.request().after());
-    ReadResult<MapValue> live =
-        TemplateChoice.nameIn(raw.written())
+    ReadResult<JsonObject> live =
+        TemplateResolver.nameIn(raw.written())
             .map(name -> templates(example).getOrDefault(name, new ReadResult.Unknown<>("none")))
             .orElseGet(() -> new ReadResult.NotFound<>());
     return raw.with(raw.templateChoice().with(live, Clusters.NOON));
   }
 
-  private static List<Finding> findings(Admission admission) {
+  private static List<Finding> findings(AdmissionResult admission) {
     return switch (admission) {
-      case Admission.Allowed(var warnings) -> warnings;
-      case Admission.Denied(var refusals, var warnings) ->
+      case AdmissionResult.Allowed(var warnings) -> warnings;
+      case AdmissionResult.Denied(var refusals, var warnings) ->
           Stream.concat(refusals.stream(), warnings.stream()).toList();
     };
   }
@@ -106,24 +109,24 @@ class ReconcileAgreesTest {
   @ParameterizedTest
   @MethodSource("changesOfWhatRuns")
   void withTheSameFindingsOnAChangeOfWhatRuns(Example example) {
-    MapValue before = example.request().before().orElseThrow();
-    MapValue after = example.request().after();
+    JsonObject before = example.request().before().orElseThrow();
+    JsonObject after = example.request().after();
     List<Finding> refused =
-        switch (AdmissionPolicy.judge(
+        switch (SpecValidator.judge(
             new AdmissionRequest(
-                Operation.UPDATE,
+                AdmissionOperation.UPDATE,
                 ResourceKind.CLUSTER,
                 Optional.of(before),
                 after,
                 example.request().templates()))) {
-          case Admission.Allowed _ -> List.of();
-          case Admission.Denied(var findings, _) -> findings;
+          case AdmissionResult.Allowed _ -> List.of();
+          case AdmissionResult.Denied(var findings, _) -> findings;
         };
     // What both specs have broken is admission's to tolerate, and a pass's to refuse.
     ClusterResource reached = resource(after, Optional.of(before.map("spec")));
 
     List<Finding> told =
-        JudgedSpec.of(reached).violations(true).stream()
+        ValidatedSpec.of(reached).violations(true).stream()
             .filter(one -> one.rule().equals(example.rule()))
             .toList();
 
@@ -157,14 +160,14 @@ class ReconcileAgreesTest {
                     .after()
                     .map("spec")));
 
-    assertThat(JudgedSpec.of(reached).violations(true)).isEmpty();
+    assertThat(ValidatedSpec.of(reached).violations(true)).isEmpty();
   }
 
-  private static ClusterResource resource(MapValue object) {
+  private static ClusterResource resource(JsonObject object) {
     return resource(object, Optional.empty());
   }
 
-  private static ClusterResource resource(MapValue object, Optional<MapValue> reached) {
+  private static ClusterResource resource(JsonObject object, Optional<JsonObject> reached) {
     return new ClusterResource(
         new ClusterKey("data", object.text("metadata", "name").orElse("")),
         Clusters.UID,

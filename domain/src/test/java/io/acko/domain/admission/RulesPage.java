@@ -1,7 +1,6 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Rule;
+import io.acko.domain.admission.rules.RuleCatalog;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -37,10 +36,10 @@ final class RulesPage {
 
   static String text() {
     return HEAD
-        + Rules.ALL.stream().map(RulesPage::row).collect(Collectors.joining("\n", "", "\n"));
+        + RuleCatalog.ALL.stream().map(RulesPage::row).collect(Collectors.joining("\n", "", "\n"));
   }
 
-  private static String row(Rule rule) {
+  private static String row(ValidationRule rule) {
     String kinds =
         rule.kinds().stream()
             .sorted()

@@ -1,8 +1,8 @@
 package io.acko.domain.admission;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -26,11 +26,11 @@ final class SpecGenerator {
     this.values = new ParameterValues(random);
   }
 
-  MapValue spec() {
+  JsonObject spec() {
     paths = 0;
     int size = 1 + random.nextInt(chance(40) ? 9 : 8);
-    MapValue spec =
-        MapValue.build()
+    JsonObject spec =
+        JsonObject.build()
             .put("size", size)
             .put("image", IMAGES.get(random.nextInt(IMAGES.size())))
             .put("aerospikeConfig", config(size))
@@ -40,115 +40,119 @@ final class SpecGenerator {
     return chance(3)
         ? spec.with(
             "aerospikeNetworkPolicy",
-            MapValue.build().put("accessType", pick("pod", "hostInternal", "configuredIP")).build())
+            JsonObject.build()
+                .put("accessType", pick("pod", "hostInternal", "configuredIP"))
+                .build())
         : spec;
   }
 
-  private MapValue config(int size) {
-    MapValue config =
-        MapValue.build().put("namespaces", namespaces(size)).put("network", network()).build();
+  private JsonObject config(int size) {
+    JsonObject config =
+        JsonObject.build().put("namespaces", namespaces(size)).put("network", network()).build();
     config = chance(2) ? config.with("service", values.section("service", 3)) : config;
     return chance(3)
         ? config.with(
             "logging",
-            ListValue.of(
-                MapValue.build()
+            JsonArray.of(
+                JsonObject.build()
                     .put("name", pick("console", "/var/log/aerospike.log"))
                     .put("context", pick("any info", "any warning"))
                     .build()))
         : config;
   }
 
-  private MapValue network() {
-    MapValue network =
-        MapValue.build()
+  private JsonObject network() {
+    JsonObject network =
+        JsonObject.build()
             .put("service", values.section("network/service", 1))
             .put("heartbeat", values.section("network/heartbeat", 2))
             .put("fabric", values.section("network/fabric", 2))
             .build();
     return network.overlaidBy(
-        MapValue.build()
-            .put("service", MapValue.build().put("port", pickNumber(3000, 3000, 4000)).build())
-            .put("fabric", MapValue.build().put("port", pickNumber(3001, 3001, 4001)).build())
+        JsonObject.build()
+            .put("service", JsonObject.build().put("port", pickNumber(3000, 3000, 4000)).build())
+            .put("fabric", JsonObject.build().put("port", pickNumber(3001, 3001, 4001)).build())
             .put(
                 "heartbeat",
-                MapValue.build()
+                JsonObject.build()
                     .put("port", pickNumber(3002, 3002, 4000))
                     .put("mode", "mesh")
                     .build())
             .build());
   }
 
-  private ListValue namespaces(int size) {
-    List<Value> namespaces = new ArrayList<>();
+  private JsonArray namespaces(int size) {
+    List<JsonValue> namespaces = new ArrayList<>();
     for (int i = chance(30) ? 3 : 1 + random.nextInt(2); i > 0; i--) {
-      MapValue namespace =
+      JsonObject namespace =
           values
               .section("namespace", 3)
-              .with("name", Value.of("ns" + i))
+              .with("name", JsonValue.of("ns" + i))
               .with("storage-engine", engine())
-              .with("replication-factor", Value.of(1 + random.nextInt(Math.min(4, size))));
+              .with("replication-factor", JsonValue.of(1 + random.nextInt(Math.min(4, size))));
       namespaces.add(
           chance(5)
-              ? namespace.with("nsup-period", Value.of(120)).with("default-ttl", Value.of("30d"))
+              ? namespace
+                  .with("nsup-period", JsonValue.of(120))
+                  .with("default-ttl", JsonValue.of("30d"))
               : namespace);
     }
-    return ListValue.of(namespaces);
+    return JsonArray.of(namespaces);
   }
 
-  private MapValue engine() {
+  private JsonObject engine() {
     paths++;
     return switch (random.nextInt(4)) {
       case 0 ->
           values
               .section("namespace/storage-engine-memory", 1)
               .without("flush-size")
-              .with("type", Value.of("memory"))
-              .with("data-size", Value.of(pick("512M", "1G", "1073741824")));
-      case 1 -> MapValue.build().put("type", "memory").build();
+              .with("type", JsonValue.of("memory"))
+              .with("data-size", JsonValue.of(pick("512M", "1G", "1073741824")));
+      case 1 -> JsonObject.build().put("type", "memory").build();
       case 2 ->
           values
               .section("namespace/storage-engine-device", 2)
-              .with("type", Value.of("device"))
-              .with("device", Value.of("/dev/raw" + paths));
+              .with("type", JsonValue.of("device"))
+              .with("device", JsonValue.of("/dev/raw" + paths));
       default ->
           values
               .section("namespace/storage-engine-device", 2)
-              .with("type", Value.of(pick("device", "memory")))
-              .with("file", Value.of("/opt/aerospike/data/f" + paths + ".dat"))
-              .with("filesize", Value.of(pick("128M", "1G", "2147483648")));
+              .with("type", JsonValue.of(pick("device", "memory")))
+              .with("file", JsonValue.of("/opt/aerospike/data/f" + paths + ".dat"))
+              .with("filesize", JsonValue.of(pick("128M", "1G", "2147483648")));
     };
   }
 
-  private MapValue racks() {
-    List<Value> racks = new ArrayList<>();
+  private JsonObject racks() {
+    List<JsonValue> racks = new ArrayList<>();
     for (int i = 1 + random.nextInt(3); i > 0; i--) {
-      MapValue rack = MapValue.build().put("id", i).put("zone", "zone-" + i).build();
+      JsonObject rack = JsonObject.build().put("id", i).put("zone", "zone-" + i).build();
       racks.add(
           chance(3)
               ? rack.with(
                   "aerospikeConfig",
-                  MapValue.build().put("service", values.section("service", 1)).build())
+                  JsonObject.build().put("service", values.section("service", 1)).build())
               : rack);
     }
-    return MapValue.build().put("racks", ListValue.of(racks)).build();
+    return JsonObject.build().put("racks", JsonArray.of(racks)).build();
   }
 
-  private MapValue storage() {
-    List<Value> volumes = new ArrayList<>();
+  private JsonObject storage() {
+    List<JsonValue> volumes = new ArrayList<>();
     volumes.add(volume("data", "/opt/aerospike/data", "Filesystem"));
     for (int i = 1; i <= paths; i++) {
       volumes.add(volume("raw" + i, "/dev/raw" + i, "Block"));
     }
-    return MapValue.build().put("volumes", ListValue.of(volumes)).build();
+    return JsonObject.build().put("volumes", JsonArray.of(volumes)).build();
   }
 
-  private static MapValue volume(String name, String path, String mode) {
-    MapValue claim = MapValue.build().put("size", "10Gi").put("volumeMode", mode).build();
-    return MapValue.build()
+  private static JsonObject volume(String name, String path, String mode) {
+    JsonObject claim = JsonObject.build().put("size", "10Gi").put("volumeMode", mode).build();
+    return JsonObject.build()
         .put("name", name)
-        .put("source", MapValue.build().put("persistentVolume", claim).build())
-        .put("aerospike", MapValue.build().put("path", path).build())
+        .put("source", JsonObject.build().put("persistentVolume", claim).build())
+        .put("aerospike", JsonObject.build().put("path", path).build())
         .build();
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BackoffTest {
-  private static final Backoff BACKOFF = BreakerPolicy.DEFAULT.backoff();
+  private static final Backoff BACKOFF = CircuitBreakerConfig.DEFAULT.backoff();
 
   @Test
   void doublesFromOneSecondToFiveMinutes() {

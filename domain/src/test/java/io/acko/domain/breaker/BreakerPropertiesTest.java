@@ -23,20 +23,20 @@ class BreakerPropertiesTest {
 
   private Random random = new Random();
   private Instant now = T0;
-  private Breaker breaker = Breaker.NEW;
+  private CircuitBreaker breaker = CircuitBreaker.NEW;
   private InputFingerprint input = new InputFingerprint("0");
 
   @RepeatedTest(200)
   void staysWithinItsPromisesWhateverHappens(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
-    BreakerPolicy policy = policy();
+    CircuitBreakerConfig policy = policy();
     for (int i = 0; i < STEPS; i++) {
       now = now.plusSeconds(random.nextInt(3000));
       boolean changed = random.nextInt(20) == 0;
       input = changed ? new InputFingerprint(String.valueOf(i)) : input;
       boolean forced = random.nextInt(25) == 0;
-      Permit permit = breaker.permit(input, force(forced), now, policy);
-      if (permit instanceof Permit.Refuse refuse) {
+      ReconcilePermit permit = breaker.permit(input, force(forced), now, policy);
+      if (permit instanceof ReconcilePermit.Deny refuse) {
         assertThat(forced || changed).describedAs("a force or change was refused").isFalse();
         assertThat(refuse.until()).isAfter(now).isBeforeOrEqualTo(now.plus(policy.maxOpenFor()));
         assertThat(refuse.breaker()).isEqualTo(breaker);
@@ -46,8 +46,8 @@ class BreakerPropertiesTest {
     }
   }
 
-  private void attempt(Permit permit, BreakerPolicy policy) {
-    Breaker trying = permit.breaker();
+  private void attempt(ReconcilePermit permit, CircuitBreakerConfig policy) {
+    CircuitBreaker trying = permit.breaker();
     int draw = random.nextInt(4);
     if (draw == 0) {
       breaker = trying.succeeded().next();
@@ -60,9 +60,9 @@ class BreakerPropertiesTest {
       return;
     }
     Failure failure = failure();
-    Breaker after = trying.failed(failure, now, policy).next();
+    CircuitBreaker after = trying.failed(failure, now, policy).next();
     assertThat(after.state().failures()).isGreaterThan(0);
-    if (failure.kind() == FailureKind.PERMANENT || permit instanceof Permit.Probe) {
+    if (failure.kind() == FailureKind.PERMANENT || permit instanceof ReconcilePermit.Trial) {
       assertThat(after.state()).isInstanceOf(Open.class);
     }
     if (after.state() instanceof Open open) {
@@ -79,7 +79,7 @@ class BreakerPropertiesTest {
   @Tag("F001")
   void neverStaysOpenOnceTheCauseIsGone(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
-    BreakerPolicy policy = policy();
+    CircuitBreakerConfig policy = policy();
     for (int i = 0; i < random.nextInt(1, 60); i++) {
       now = now.plus(policy.maxOpenFor());
       breaker =
@@ -92,23 +92,23 @@ class BreakerPropertiesTest {
     // The clock may even have been wrong when the state was written.
     now = random.nextBoolean() ? now.minus(Duration.ofDays(400)) : now;
     Instant deadline = now.plus(policy.maxOpenFor());
-    Permit permit = breaker.permit(input, Optional.empty(), deadline, policy);
-    assertThat(permit).isNotInstanceOf(Permit.Refuse.class);
+    ReconcilePermit permit = breaker.permit(input, Optional.empty(), deadline, policy);
+    assertThat(permit).isNotInstanceOf(ReconcilePermit.Deny.class);
     assertThat(permit.breaker().succeeded().next().isClean()).isTrue();
   }
 
   @Test
   void opensAtOnceOnAPermanentFailureWhateverTheThreshold() {
     for (int threshold = 1; threshold <= 100; threshold++) {
-      BreakerPolicy policy =
-          new BreakerPolicy(
+      CircuitBreakerConfig policy =
+          new CircuitBreakerConfig(
               threshold,
-              BreakerPolicy.DEFAULT.backoff(),
+              CircuitBreakerConfig.DEFAULT.backoff(),
               Duration.ofMinutes(30),
               Duration.ofHours(4));
-      Breaker after =
-          Breaker.NEW
-              .failed(new Failure.Refused(FailureReason.REFUSED_BY_API_SERVER, "422"), T0, policy)
+      CircuitBreaker after =
+          CircuitBreaker.NEW
+              .failed(new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "422"), T0, policy)
               .next();
       assertThat(after.state()).isInstanceOf(Open.class);
       assertThat(after.state().failures()).isGreaterThanOrEqualTo(threshold);
@@ -117,15 +117,15 @@ class BreakerPropertiesTest {
 
   @Test
   void countsNoFurtherThanANumberCanHold() {
-    Breaker full =
-        new Breaker(
+    CircuitBreaker full =
+        new CircuitBreaker(
             Closed.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
             InputFingerprint.NONE,
             Integer.MAX_VALUE);
     Failure failure = new Failure.Unexpected("e");
-    Breaker open = full.failed(failure, T0, BreakerPolicy.DEFAULT).next();
-    Breaker again = open.failed(failure, T0, BreakerPolicy.DEFAULT).next();
-    for (Breaker breaker : List.of(open, again)) {
+    CircuitBreaker open = full.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
+    CircuitBreaker again = open.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
+    for (CircuitBreaker breaker : List.of(open, again)) {
       assertThat(breaker.state()).isInstanceOf(Open.class);
       assertThat(breaker.state().failures()).isPositive();
       assertThat(breaker.openings()).isPositive();
@@ -135,30 +135,32 @@ class BreakerPropertiesTest {
   @Test
   void waitsAsLongAsTheServerAsked() {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofSeconds(90)));
-    Breaker after = Breaker.NEW.failed(throttled, T0, BreakerPolicy.DEFAULT).next();
+    CircuitBreaker after =
+        CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
     assertThat(((Closed) after.state()).nextAttempt()).contains(T0.plusSeconds(90));
   }
 
   @Test
   void waitsAsLongAsTheServerAskedAlthoughItsOwnWaitsAreShorter() {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofMinutes(10)));
-    Breaker after = Breaker.NEW.failed(throttled, T0, BreakerPolicy.DEFAULT).next();
-    assertThat(after.state().permit(after, T0.plusSeconds(1), BreakerPolicy.DEFAULT))
-        .isInstanceOf(Permit.Refuse.class);
-    assertThat(after.state().permit(after, T0.plusSeconds(600), BreakerPolicy.DEFAULT))
-        .isInstanceOf(Permit.Proceed.class);
+    CircuitBreaker after =
+        CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
+    assertThat(after.state().permit(after, T0.plusSeconds(1), CircuitBreakerConfig.DEFAULT))
+        .isInstanceOf(ReconcilePermit.Deny.class);
+    assertThat(after.state().permit(after, T0.plusSeconds(600), CircuitBreakerConfig.DEFAULT))
+        .isInstanceOf(ReconcilePermit.Proceed.class);
   }
 
   @Test
   void tellsEachReasonOnceUntilASuccess() {
-    Breaker current = Breaker.NEW;
+    CircuitBreaker current = CircuitBreaker.NEW;
     int told = 0;
     FailureReason[] reasons = {
       FailureReason.TIMEOUT, FailureReason.FORBIDDEN, FailureReason.TIMEOUT, FailureReason.FORBIDDEN
     };
     for (FailureReason reason : reasons) {
-      Transition transition =
-          current.failed(new Failure.Refused(reason, "x"), T0, BreakerPolicy.DEFAULT);
+      CircuitBreakerTransition transition =
+          current.failed(new Failure.Rejected(reason, "x"), T0, CircuitBreakerConfig.DEFAULT);
       told += transition.events().size();
       current = transition.next();
     }
@@ -167,13 +169,13 @@ class BreakerPropertiesTest {
 
   @Test
   void lengthensTheWaitWithEveryFailedTrialUpToFourHours() {
-    Failure failure = new Failure.NoAnswer(FailureReason.TIMEOUT, "slow");
-    Breaker current =
-        Breaker.NEW
+    Failure failure = new Failure.NoResponse(FailureReason.TIMEOUT, "slow");
+    CircuitBreaker current =
+        CircuitBreaker.NEW
             .failed(
-                new Failure.Refused(FailureReason.REFUSED_BY_API_SERVER, "x"),
+                new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "x"),
                 T0,
-                BreakerPolicy.DEFAULT)
+                CircuitBreakerConfig.DEFAULT)
             .next();
     Instant at = T0;
     long[] minutes = {30, 60, 120, 240, 240};
@@ -182,14 +184,16 @@ class BreakerPropertiesTest {
       assertThat(Duration.between(at, open.nextTrial()).toMinutes()).isEqualTo(wait);
       at = open.nextTrial();
       current =
-          current.permit(current.input(), Optional.empty(), at, BreakerPolicy.DEFAULT).breaker();
-      current = current.failed(failure, at, BreakerPolicy.DEFAULT).next();
+          current
+              .permit(current.input(), Optional.empty(), at, CircuitBreakerConfig.DEFAULT)
+              .breaker();
+      current = current.failed(failure, at, CircuitBreakerConfig.DEFAULT).next();
     }
     assertThat(((Open) current.state()).since()).isEqualTo(T0);
   }
 
-  private BreakerPolicy policy() {
-    return new BreakerPolicy(
+  private CircuitBreakerConfig policy() {
+    return new CircuitBreakerConfig(
         random.nextInt(1, 15),
         new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(random.nextInt(1, 600))),
         Duration.ofMinutes(random.nextInt(5, 60)),
@@ -198,10 +202,12 @@ class BreakerPropertiesTest {
 
   private Failure failure() {
     FailureReason[] reasons = FailureReason.values();
-    return new Failure.Refused(reasons[random.nextInt(reasons.length)], "seeded");
+    return new Failure.Rejected(reasons[random.nextInt(reasons.length)], "seeded");
   }
 
-  private static Optional<RetryToken> force(boolean asked) {
-    return asked ? Optional.of(new RetryToken(RetryToken.ANNOTATION, "true")) : Optional.empty();
+  private static Optional<ForceRetryAnnotation> force(boolean asked) {
+    return asked
+        ? Optional.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"))
+        : Optional.empty();
   }
 }

@@ -3,11 +3,11 @@ package io.acko.domain.breaker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.acko.domain.breaker.BreakerEvent.ClosedAgain;
-import io.acko.domain.breaker.BreakerEvent.Failed;
-import io.acko.domain.breaker.BreakerEvent.Opened;
-import io.acko.domain.breaker.BreakerEvent.Probing;
-import io.acko.domain.breaker.BreakerEvent.Recovered;
+import io.acko.domain.breaker.CircuitBreakerEvent.Failed;
+import io.acko.domain.breaker.CircuitBreakerEvent.HalfOpened;
+import io.acko.domain.breaker.CircuitBreakerEvent.Opened;
+import io.acko.domain.breaker.CircuitBreakerEvent.Recovered;
+import io.acko.domain.breaker.CircuitBreakerEvent.Reset;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Finding;
@@ -27,18 +27,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The whole transition table of the breaker, one row each. */
 class BreakerTransitionsTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
-  private static final BreakerPolicy POLICY = BreakerPolicy.DEFAULT;
+  private static final CircuitBreakerConfig POLICY = CircuitBreakerConfig.DEFAULT;
   private static final InputFingerprint SAME = new InputFingerprint("same");
   private static final InputFingerprint OTHER = new InputFingerprint("other");
-  private static final RetryToken FORCE = new RetryToken(RetryToken.ANNOTATION, "true");
+  private static final ForceRetryAnnotation FORCE =
+      new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
   private static final Failure PERMANENT =
       new Failure.InvalidSpec(
           List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "write 8")));
   private static final Failure TRANSIENT =
-      new Failure.Refused(FailureReason.API_SERVER_ERROR, "500");
+      new Failure.Rejected(FailureReason.API_SERVER_ERROR, "500");
 
   /** What a row does to a breaker: gives the breaker after it and the events on the way. */
-  private interface Input extends java.util.function.Function<Breaker, Transition> {}
+  private interface Input
+      extends java.util.function.Function<CircuitBreaker, CircuitBreakerTransition> {}
 
   static Stream<Arguments> rows() {
     return Stream.of(
@@ -76,14 +78,14 @@ class BreakerTransitionsTest {
             "Open PermanentError +30m",
             List.of(Opened.class)),
         row("open, before the trial", open(), ask(SAME, false, 29), "Refused +30m", List.of()),
-        row("open, trial time", open(), ask(SAME, false, 30), "HalfOpen", List.of(Probing.class)),
         row(
-            "open, input changed",
+            "open, trial time",
             open(),
-            ask(OTHER, false, 1),
-            "Closed 0",
-            List.of(ClosedAgain.class)),
-        row("open, forced", open(), ask(SAME, true, 1), "Closed 0", List.of(ClosedAgain.class)),
+            ask(SAME, false, 30),
+            "HalfOpen",
+            List.of(HalfOpened.class)),
+        row("open, input changed", open(), ask(OTHER, false, 1), "Closed 0", List.of(Reset.class)),
+        row("open, forced", open(), ask(SAME, true, 1), "Closed 0", List.of(Reset.class)),
         row(
             "closed in backoff, same input",
             closed(3),
@@ -97,7 +99,7 @@ class BreakerTransitionsTest {
             "Closed 0",
             List.of()),
         row("closed in backoff, forced", closed(3), ask(SAME, true, 0), "Closed 0", List.of()),
-        row("half open, success", halfOpen(), success(), "Closed 0", List.of(ClosedAgain.class)),
+        row("half open, success", halfOpen(), success(), "Closed 0", List.of(Reset.class)),
         row(
             "half open, transient",
             halfOpen(),
@@ -116,22 +118,22 @@ class BreakerTransitionsTest {
             halfOpen(),
             ask(OTHER, false, 31),
             "Closed 0",
-            List.of(ClosedAgain.class)));
+            List.of(Reset.class)));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   @Tag("F003")
   void goesWhereTheTableSays(
-      String name, Breaker from, Input input, String expected, List<Class<?>> events) {
-    Transition transition = input.apply(from);
+      String name, CircuitBreaker from, Input input, String expected, List<Class<?>> events) {
+    CircuitBreakerTransition transition = input.apply(from);
     assertThat(transition.events().stream().map(Object::getClass).toList())
         .describedAs(name)
         .isEqualTo(events);
     assertThat(describe(transition.next(), input)).describedAs(name).isEqualTo(expected);
   }
 
-  private static String describe(Breaker breaker, Input input) {
+  private static String describe(CircuitBreaker breaker, Input input) {
     if (input instanceof Ask ask && ask.refused().isPresent()) {
       return "Refused " + since(ask.refused().get());
     }
@@ -148,14 +150,14 @@ class BreakerTransitionsTest {
   }
 
   private static Arguments row(
-      String name, Breaker from, Input input, String expected, List<Class<?>> events) {
+      String name, CircuitBreaker from, Input input, String expected, List<Class<?>> events) {
     return arguments(name, from, input, expected, events);
   }
 
-  private static Breaker closed(int failures) {
+  private static CircuitBreaker closed(int failures) {
     return failures == 0
-        ? new Breaker(Closed.CLEAN, SAME, 0)
-        : new Breaker(
+        ? new CircuitBreaker(Closed.CLEAN, SAME, 0)
+        : new CircuitBreaker(
             Closed.after(
                 failures,
                 Optional.of(T0.plusSeconds(4)),
@@ -165,19 +167,19 @@ class BreakerTransitionsTest {
             0);
   }
 
-  private static Breaker open() {
+  private static CircuitBreaker open() {
     return closed(0).failed(PERMANENT, T0, POLICY).next();
   }
 
-  private static Breaker halfOpen() {
-    UnaryOperator<Breaker> trial =
+  private static CircuitBreaker halfOpen() {
+    UnaryOperator<CircuitBreaker> trial =
         breaker ->
             breaker.permit(SAME, Optional.empty(), T0.plus(POLICY.openFor()), POLICY).breaker();
     return trial.apply(open());
   }
 
   private static Input success() {
-    return Breaker::succeeded;
+    return CircuitBreaker::succeeded;
   }
 
   private static Input failure(Failure failure) {
@@ -202,11 +204,13 @@ class BreakerTransitionsTest {
     }
 
     @Override
-    public Transition apply(Breaker breaker) {
-      Permit permit =
+    public CircuitBreakerTransition apply(CircuitBreaker breaker) {
+      ReconcilePermit permit =
           breaker.permit(input, force ? Optional.of(FORCE) : Optional.empty(), at, POLICY);
       refused =
-          permit instanceof Permit.Refuse refuse ? Optional.of(refuse.until()) : Optional.empty();
+          permit instanceof ReconcilePermit.Deny refuse
+              ? Optional.of(refuse.until())
+              : Optional.empty();
       return permit.transition();
     }
 

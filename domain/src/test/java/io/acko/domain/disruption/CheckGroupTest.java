@@ -55,9 +55,9 @@ class CheckGroupTest {
   @Test
   void eachCheckAppliesToExactlyTheListedProfiles() {
     List<String> actual = new ArrayList<>();
-    for (GateRule check : GateRule.values()) {
+    for (SafetyCheck check : SafetyCheck.values()) {
       actual.add(
-          Arrays.stream(Occasion.values())
+          Arrays.stream(SafetyCheckProfile.values())
               .map(profile -> check.appliesTo(profile) ? "x" : ".")
               .collect(Collectors.joining(" ", check + " ", "")));
     }

@@ -1,15 +1,15 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.SmallWorld;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.Value;
-import io.acko.domain.ledger.DisruptionType;
-import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.RestartReason;
-import io.acko.domain.ledger.Undertaking;
-import io.acko.domain.observation.ServerContainer;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.RestartReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** One fact of a small world that is made negative or unknown. */
-record Worsening(String name, Consumer<SmallWorld> change) {
+record Worsening(String name, Consumer<TestCluster> change) {
 
   /** What a server's facts are when they speak against a disruption, by fact. */
   private static final Map<String, String> NEGATIVE = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   }
 
   /** Everything that speaks against a restart of any pod of a world at rest. */
-  static List<Worsening> ofRestart(SmallWorld world) {
+  static List<Worsening> ofRestart(TestCluster world) {
     List<Worsening> all = new ArrayList<>();
     for (String pod : world.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
@@ -79,7 +79,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   }
 
   /** Everything that speaks against stopping all pods of a world at rest. */
-  static List<Worsening> ofHibernation(SmallWorld world) {
+  static List<Worsening> ofHibernation(TestCluster world) {
     List<Worsening> all = new ArrayList<>(ofTime());
     for (String pod : world.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
@@ -89,7 +89,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   }
 
   /** Everything that speaks against the removal of a pod. */
-  static List<Worsening> ofRemoval(SmallWorld world, String subject) {
+  static List<Worsening> ofRemoval(TestCluster world, String subject) {
     List<Worsening> all = new ArrayList<>(ofRestart(world));
     for (String pod : world.podNames()) {
       if (!pod.equals(subject)) {
@@ -102,7 +102,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   }
 
   /** Everything that speaks against the repair of a pod whose server may run. */
-  static List<Worsening> ofRepair(SmallWorld world, String subject) {
+  static List<Worsening> ofRepair(TestCluster world, String subject) {
     List<Worsening> all = new ArrayList<>();
     for (String pod : world.podNames()) {
       if (!pod.equals(subject)) {
@@ -119,11 +119,13 @@ record Worsening(String name, Consumer<SmallWorld> change) {
                                     state.withLostNodes(
                                         Map.of(
                                             pod,
-                                            new Loss(new Uid("old"), "0LD", Clusters.NOON)))))));
+                                            new LostNode(
+                                                new Uid("old"), "0LD", Clusters.NOON)))))));
       }
     }
     all.add(
-        new Worsening(subject + " may run", at -> at.pod(subject).server(ServerContainer.UNKNOWN)));
+        new Worsening(
+            subject + " may run", at -> at.pod(subject).server(ServerContainerState.UNKNOWN)));
     all.add(new Worsening(subject + " goes", at -> at.pod(subject).terminating()));
     return all;
   }
@@ -150,7 +152,7 @@ record Worsening(String name, Consumer<SmallWorld> change) {
 
   /** A server that does not answer has no facts that could be worse. */
   private static void answer(
-      SmallWorld world, String pod, Consumer<io.acko.domain.ServerFacts> change) {
+      TestCluster world, String pod, Consumer<io.acko.domain.ServerFacts> change) {
     if (world.podNames().contains(pod) && world.pod(pod).isAnswering()) {
       change.accept(world.pod(pod).answers());
     }
@@ -158,19 +160,19 @@ record Worsening(String name, Consumer<SmallWorld> change) {
 
   private static List<Worsening> ofPod(String pod) {
     List<Worsening> all = new ArrayList<>();
-    for (ServerContainer state : ServerContainer.values()) {
-      if (state != ServerContainer.READY) {
+    for (ServerContainerState state : ServerContainerState.values()) {
+      if (state != ServerContainerState.READY) {
         all.add(
             new Worsening(pod + " is " + state, at -> ifThere(at, pod, one -> one.server(state))));
       }
     }
-    all.add(new Worsening(pod + " goes", at -> ifThere(at, pod, SmallWorld.Pod::terminating)));
-    all.add(new Worsening(pod + " is silent", at -> ifThere(at, pod, SmallWorld.Pod::silent)));
+    all.add(new Worsening(pod + " goes", at -> ifThere(at, pod, TestCluster.Pod::terminating)));
+    all.add(new Worsening(pod + " is silent", at -> ifThere(at, pod, TestCluster.Pod::silent)));
     all.add(new Worsening(pod + " is missing", at -> at.without(pod)));
     return all;
   }
 
-  private static void ifThere(SmallWorld world, String pod, Consumer<SmallWorld.Pod> change) {
+  private static void ifThere(TestCluster world, String pod, Consumer<TestCluster.Pod> change) {
     if (world.podNames().contains(pod)) {
       change.accept(world.pod(pod));
     }
@@ -179,15 +181,15 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   private static List<Worsening> ofTime() {
     return List.of(
         new Worsening("the spec is not observed", at -> at.observedGeneration(0)),
-        new Worsening("a controller is behind", SmallWorld::unsettled),
+        new Worsening("a controller is behind", TestCluster::unsettled),
         new Worsening("the cluster is paused", at -> at.wanting(with(at.spec(), "paused", true))),
-        new Worsening("a pod too many is there", at -> at.born("demo-0-7", 0, SmallWorld.KEY)),
+        new Worsening("a pod too many is there", at -> at.born("demo-0-7", 0, TestCluster.KEY)),
         new Worsening("another pod is under way", Worsening::busy));
   }
 
-  private static void busy(SmallWorld world) {
-    Undertaking other =
-        new Undertaking(
+  private static void busy(TestCluster world) {
+    PendingDisruption other =
+        new PendingDisruption(
             new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
             new TreeMap<>(Map.of("demo-0-9", new Uid("gone"))),
             true,
@@ -197,6 +199,6 @@ record Worsening(String name, Consumer<SmallWorld> change) {
   }
 
   static ClusterSpec with(ClusterSpec spec, String field, boolean value) {
-    return ClusterSpec.read(spec.document().with(field, Value.of(value)));
+    return ClusterSpec.read(spec.document().with(field, JsonValue.of(value)));
   }
 }

@@ -3,9 +3,9 @@ package io.acko.domain.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 /** The exporter beside a server. */
 class ExporterTest {
 
-  private static MapValue container(String monitoring) {
+  private static JsonObject container(String monitoring) {
     return container(Doc.of(monitoring));
   }
 
-  private static MapValue container(MapValue monitoring) {
-    return ExporterSidecar.of(ClusterSpec.read(MapValue.of("monitoring", monitoring)), 3010);
+  private static JsonObject container(JsonObject monitoring) {
+    return ExporterSidecar.of(ClusterSpec.read(JsonObject.of("monitoring", monitoring)), 3010);
   }
 
-  private static String variable(MapValue container, String name) {
+  private static String variable(JsonObject container, String name) {
     List<String> values =
         container.list("env").maps().stream()
             .filter(one -> one.text("name").orElse("").equals(name))
@@ -37,12 +37,12 @@ class ExporterTest {
   @Tag("B103")
   @Tag("B158")
   void itIsToldWhomToAskAndWhereToListen() {
-    MapValue exporter = container("{enabled: true, port: 9200}");
+    JsonObject exporter = container("{enabled: true, port: 9200}");
     assertThat(variable(exporter, "AS_PORT")).isEqualTo("3010");
     assertThat(variable(exporter, "AGENT_BIND_PORT")).isEqualTo("9200");
     assertThat(exporter.list("ports").maps().getFirst().at("containerPort"))
-        .contains(Value.of(9200));
-    assertThat(exporter.at("livenessProbe", "httpGet", "port")).contains(Value.of(9200));
+        .contains(JsonValue.of(9200));
+    assertThat(exporter.at("livenessProbe", "httpGet", "port")).contains(JsonValue.of(9200));
   }
 
   /** A server is not to leave its Service for the sake of its exporter. */
@@ -55,16 +55,16 @@ class ExporterTest {
   @Test
   @Tag("F147")
   void noLabelBreaksOutOfItsLine() {
-    MapValue labels =
-        MapValue.ofTexts(Map.of("env", "prod", "odd", "a\"b\\c$(AS_PORT)", "zone", "eu 1"));
-    MapValue exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
+    JsonObject labels =
+        JsonObject.ofTexts(Map.of("env", "prod", "odd", "a\"b\\c$(AS_PORT)", "zone", "eu 1"));
+    JsonObject exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
     assertThat(variable(exporter, "METRIC_LABELS"))
         .isEqualTo("env=\"prod\",odd=\"a\\\"b\\\\c$$(AS_PORT)\",zone=\"eu 1\"");
   }
 
   @Test
   void theUsersOwnVariablesWin() {
-    MapValue exporter =
+    JsonObject exporter =
         container(
             "{enabled: true, env: [{name: AS_PORT, value: 1}, {name: AS_AUTH_PASSWORD,"
                 + " valueFrom: {secretKeyRef: {name: s, key: password}}}]}");

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
-import io.acko.adapters.aerospike.info.InfoProtocolNodeControl;
-import io.acko.adapters.aerospike.info.InfoProtocolNodeProbe;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
+import io.acko.adapters.aerospike.info.InfoProtocolCommander;
+import io.acko.adapters.aerospike.info.InfoProtocolReader;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
 import org.junit.jupiter.api.Test;
 
 class AerospikeModuleTest {
@@ -19,7 +19,9 @@ class AerospikeModuleTest {
 
   @Test
   void bindsTheProbeAndTheControl() {
-    assertThat(injector.getInstance(NodeProbe.class)).isInstanceOf(InfoProtocolNodeProbe.class);
-    assertThat(injector.getInstance(NodeControl.class)).isInstanceOf(InfoProtocolNodeControl.class);
+    assertThat(injector.getInstance(AerospikeInfoReader.class))
+        .isInstanceOf(InfoProtocolReader.class);
+    assertThat(injector.getInstance(AerospikeCommander.class))
+        .isInstanceOf(InfoProtocolCommander.class);
   }
 }

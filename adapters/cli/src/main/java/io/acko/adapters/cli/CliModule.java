@@ -6,12 +6,12 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.OptionalBinder;
 import com.google.inject.name.Named;
 import com.google.inject.name.Names;
+import io.acko.adapters.cli.command.CliEnvironment;
 import io.acko.adapters.cli.command.ClusterConnector;
 import io.acko.adapters.cli.command.Commands;
 import io.acko.adapters.cli.command.PlanSimulator;
-import io.acko.adapters.cli.command.Surroundings;
 import io.acko.adapters.cli.install.Installer;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 
 /**
  * Provides the {@link Commands}. Requires a {@link ClusterConnector}, an {@link Installer} and a
- * {@link Timekeeper}. A {@link PlanSimulator} and the {@link #SIMULATE} command are optional.
+ * {@link TimeSource}. A {@link PlanSimulator} and the {@link #SIMULATE} command are optional.
  */
 public final class CliModule extends AbstractModule {
   /** The name under which another module can bind the {@code simulate} command. */
@@ -46,11 +46,11 @@ public final class CliModule extends AbstractModule {
   Commands commands(
       ClusterConnector connector,
       Installer installer,
-      Timekeeper time,
+      TimeSource time,
       Optional<PlanSimulator> simulator,
       @Named(SIMULATE) Optional<Callable<Integer>> simulate) {
     return Commands.create(
-        new Surroundings(environment, input, time, version, connector, simulator),
+        new CliEnvironment(environment, input, time, version, connector, simulator),
         installer,
         simulate);
   }

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.acko.adapters.crd.mapping.ClusterMapping;
-import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.Surroundings;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.config.ConfigValidator;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.revision.PodInputs;
-import io.acko.domain.server.ConfigurationRules;
-import io.acko.domain.server.ServerConfig;
-import io.acko.domain.server.conf.ConfParser;
-import io.acko.domain.server.conf.ParsedConf;
-import io.acko.domain.template.EffectiveSpec;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -75,7 +75,7 @@ class RenderedSamplesTest {
                       sample.getFileName(),
                       cluster.key().name(),
                       rack.id(),
-                      PodInputs.digest(spec, rack),
+                      PodSpecHash.digest(spec, rack),
                       ServerConfig.of(spec, rack).hash()));
         }
       }
@@ -91,13 +91,12 @@ class RenderedSamplesTest {
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
             ClusterSpec spec = whole(cluster, sample.toAbsolutePath().getParent());
-            assertThat(Finding.errors(ConfigurationRules.findings(spec, cluster.names())))
-                .isEmpty();
+            assertThat(Finding.errors(ConfigValidator.findings(spec, cluster.names()))).isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
               assertThat(ConfParser.parse(text))
                   .isInstanceOfSatisfying(
-                      ParsedConf.Read.class,
+                      ConfParseResult.Read.class,
                       read -> assertThat(read.conf().text()).isEqualTo(text));
               compare(GOLDEN.resolve(cluster.key().name() + "-" + rack.id() + ".conf"), text);
             }
@@ -108,15 +107,15 @@ class RenderedSamplesTest {
   /** The spec with the template that it names, of any file beside it, laid under. */
   private static ClusterSpec whole(ClusterResource cluster, Path folder)
       throws IOException, UnreadableTextException {
-    MapValue spec = cluster.spec().document();
+    JsonObject spec = cluster.spec().document();
     Optional<String> template = spec.text("templateRef", "name");
     if (template.isEmpty()) {
       return cluster.spec();
     }
     for (Path file : samples(folder)) {
-      for (GivenResource one : YamlText.read(file.toString(), Files.readString(file))) {
+      for (ParsedResource one : YamlCodec.read(file.toString(), Files.readString(file))) {
         if (one.kind().equals("AerospikeClusterTemplate") && one.name().equals(template.get())) {
-          MapValue laid = one.object().map("spec");
+          JsonObject laid = one.object().map("spec");
           return ClusterSpec.read(EffectiveSpec.of(spec, laid, cluster.names()));
         }
       }

@@ -2,19 +2,19 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.Surroundings;
-import io.acko.domain.admission.Admission;
-import io.acko.domain.admission.AdmissionPolicy;
+import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.Defaulting;
-import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,14 +55,14 @@ class SamplesTest {
                   "config-data-size-moved",
                   "template-resources-not-guaranteed")));
 
-  private static List<MapValue> samples() throws IOException, UnreadableTextException {
+  private static List<JsonObject> samples() throws IOException, UnreadableTextException {
     Optional<Path> directory = Surroundings.find("samples");
     Assumptions.assumeTrue(directory.isPresent(), "the samples are not here");
-    List<MapValue> samples = new ArrayList<>();
+    List<JsonObject> samples = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory.get())) {
       for (Path file : files.sorted().toList()) {
-        YamlText.read(file.toString(), Files.readString(file)).stream()
-            .map(GivenResource::object)
+        YamlCodec.read(file.toString(), Files.readString(file)).stream()
+            .map(ParsedResource::object)
             .forEach(samples::add);
       }
     }
@@ -70,22 +70,22 @@ class SamplesTest {
   }
 
   private static AdmissionRequest request(
-      MapValue sample, Map<String, ReadResult<MapValue>> templates) {
+      JsonObject sample, Map<String, ReadResult<JsonObject>> templates) {
     ResourceKind kind =
         sample.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text()))
             ? ResourceKind.TEMPLATE
             : ResourceKind.CLUSTER;
     AdmissionRequest request =
-        AdmissionRequest.of(Operation.CREATE, kind, Optional.empty(), sample)
+        AdmissionRequest.of(AdmissionOperation.CREATE, kind, Optional.empty(), sample)
             .withTemplates(templates);
-    return request.withAfter(Defaulting.complete(request));
+    return request.withAfter(SpecDefaulter.complete(request));
   }
 
   @Test
   @Tag("B122")
   void applyUnchanged() throws IOException, UnreadableTextException {
-    List<MapValue> samples = samples();
-    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
+    List<JsonObject> samples = samples();
+    Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     samples.stream()
         .filter(one -> one.text("kind").equals(Optional.of(ResourceKind.TEMPLATE.text())))
         .forEach(
@@ -93,9 +93,9 @@ class SamplesTest {
                 templates.put(
                     one.text("metadata", "name").orElseThrow(), new ReadResult.Found<>(one)));
     Map<String, List<String>> told = new TreeMap<>();
-    for (MapValue sample : samples) {
-      Admission admission = AdmissionPolicy.judge(request(sample, templates));
-      assertThat(admission).as("%s", admission).isInstanceOf(Admission.Allowed.class);
+    for (JsonObject sample : samples) {
+      AdmissionResult admission = SpecValidator.judge(request(sample, templates));
+      assertThat(admission).as("%s", admission).isInstanceOf(AdmissionResult.Allowed.class);
       told.put(
           sample.text("metadata", "name").orElseThrow(),
           admission.warnings().stream().map(Finding::rule).distinct().toList());

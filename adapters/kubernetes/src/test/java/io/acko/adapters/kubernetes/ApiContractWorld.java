@@ -5,31 +5,31 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.StatusMapping;
-import io.acko.adapters.kubernetes.client.ApiAnswer;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
-import io.acko.adapters.kubernetes.read.PodReading;
+import io.acko.adapters.kubernetes.read.PodMapper;
 import io.acko.adapters.testkit.cluster.Definitions;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.application.port.ContractWorld;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -54,7 +54,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
   private static final String NODE = "contract-node";
 
   private final KubernetesClient client;
-  private final ApiServer api;
+  private final RestClient api;
   private final ScratchNamespace namespace;
   private final AtomicInteger names = new AtomicInteger();
 
@@ -65,7 +65,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
   /** A world whose API server knows clusters already. */
   public ApiContractWorld(KubernetesClient client) {
     this.client = client;
-    api = new ApiServer(client, PATIENCE);
+    api = new RestClient(client, PATIENCE);
     namespace = ScratchNamespace.create(client, "contract");
   }
 
@@ -82,7 +82,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
     return client;
   }
 
-  public ApiServer api() {
+  public RestClient api() {
     return api;
   }
 
@@ -99,18 +99,19 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
 
   private ClusterResource createCluster(
       ClusterKey key, Map<String, String> annotations, Set<String> finalizers) {
-    MapValue metadata =
-        MapValue.build()
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", key.name())
             .put("namespace", key.namespace())
-            .put("annotations", MapValue.ofTexts(annotations))
-            .put("finalizers", ListValue.ofTexts(finalizers))
+            .put("annotations", JsonObject.ofTexts(annotations))
+            .put("finalizers", JsonArray.ofTexts(finalizers))
             .build();
-    MapValue spec = MapValue.build().put("size", 1).put("image", "aerospike:ce-8.1.2.0").build();
+    JsonObject spec =
+        JsonObject.build().put("size", 1).put("image", "aerospike:ce-8.1.2.0").build();
     post(
         key,
         ObjectKind.AEROSPIKE_CLUSTER,
-        MapValue.build()
+        JsonObject.build()
             .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
             .put("kind", ObjectKind.AEROSPIKE_CLUSTER.kind())
             .put("metadata", metadata)
@@ -126,7 +127,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
             body ->
                 client
                     .getKubernetesSerialization()
-                    .unmarshal(Json.print(body), GenericKubernetesResource.class))
+                    .unmarshal(JsonPrinter.print(body), GenericKubernetesResource.class))
         .map(ClusterMapping::read);
   }
 
@@ -137,7 +138,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
 
   @Override
   public void deleteCluster(ClusterKey key) {
-    accepted(api.delete(ApiPath.of(key), MapValue.EMPTY));
+    accepted(api.delete(ApiPath.of(key), JsonObject.EMPTY));
   }
 
   @Override
@@ -173,50 +174,51 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
 
   @Override
   public void touch(ClusterKey key, ObjectRef ref) {
-    Value now = Value.of(String.valueOf(System.nanoTime()));
+    JsonValue now = JsonValue.of(String.valueOf(System.nanoTime()));
     patch(
         ApiPath.of(key, ref),
         "metadata",
-        MapValue.EMPTY.with("annotations", MapValue.EMPTY.with(TOUCHED, now)));
+        JsonObject.EMPTY.with("annotations", JsonObject.EMPTY.with(TOUCHED, now)));
   }
 
   /** The StatefulSet's own controller makes the pod; the part of the kubelet is played here. */
   @Override
-  public Precondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner) {
+  public WritePrecondition createPod(
+      ClusterKey key, String name, ObjectRef statefulSet, Uid owner) {
     createNode();
     int ordinal = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
     int replicas =
         object(key, statefulSet)
             .flatMap(set -> set.body().at("spec", "replicas"))
-            .flatMap(Value::asInteger)
+            .flatMap(JsonValue::asInteger)
             .orElse(0);
     if (replicas <= ordinal) {
       patch(
           ApiPath.of(key, statefulSet),
           "spec",
-          MapValue.EMPTY.with("replicas", Value.of(ordinal + 1)));
+          JsonObject.EMPTY.with("replicas", JsonValue.of(ordinal + 1)));
     }
     ObjectRef pod = new ObjectRef(ObjectKind.POD, name);
     await().atMost(CONTROLLERS).until(() -> object(key, pod).isPresent());
-    MapValue target =
-        MapValue.build().put("kind", "Node").put("apiVersion", "v1").put("name", NODE).build();
+    JsonObject target =
+        JsonObject.build().put("kind", "Node").put("apiVersion", "v1").put("name", NODE).build();
     accepted(
         api.create(
             ApiPath.of(key, pod).below("binding"),
-            MapValue.build()
+            JsonObject.build()
                 .put("apiVersion", "v1")
                 .put("kind", "Binding")
-                .put("metadata", MapValue.build().put("name", name).build())
+                .put("metadata", JsonObject.build().put("name", name).build())
                 .put("target", target)
                 .build()));
-    MapValue ready = MapValue.build().put("type", "Ready").put("status", "True").build();
+    JsonObject ready = JsonObject.build().put("type", "Ready").put("status", "True").build();
     patch(
         ApiPath.of(key, pod).below("status"),
         "status",
-        MapValue.build().put("phase", "Running").put("conditions", ListValue.of(ready)).build());
+        JsonObject.build().put("phase", "Running").put("conditions", JsonArray.of(ready)).build());
     ObservedObject now = object(key, pod).orElseThrow();
     Assertions.assertThat(now.owner()).contains(owner);
-    return new Precondition(now.uid(), now.version());
+    return new WritePrecondition(now.uid(), now.version());
   }
 
   @Override
@@ -228,7 +230,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
 
   @Override
   public boolean gateHolds(ClusterKey key, String pod) {
-    return PodReading.of(client.pods().inNamespace(key.namespace()).withName(pod).require())
+    return PodMapper.of(client.pods().inNamespace(key.namespace()).withName(pod).require())
         .readiness()
         .gateSatisfied();
   }
@@ -277,8 +279,8 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
             event ->
                 new Told(
                     event.getType().equals("Normal")
-                        ? Notice.Severity.NORMAL
-                        : Notice.Severity.WARNING,
+                        ? ClusterEvent.Severity.NORMAL
+                        : ClusterEvent.Severity.WARNING,
                     event.getReason(),
                     event.getMessage()))
         .toList();
@@ -308,7 +310,7 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
         .serverSideApply();
   }
 
-  private void post(ClusterKey key, ObjectKind kind, MapValue body) {
+  private void post(ClusterKey key, ObjectKind kind, JsonObject body) {
     accepted(
         api.create(
             ApiPath.collection(key.namespace(), kind.apiVersion(), kind.plural())
@@ -316,21 +318,21 @@ public final class ApiContractWorld implements ContractWorld, AutoCloseable {
             body));
   }
 
-  private void patch(ApiPath path, String field, MapValue change) {
+  private void patch(ApiPath path, String field, JsonObject change) {
     accepted(
         api.patch(
             path.with("fieldManager", "somebody-else"),
-            ApiServer.Form.MERGE_PATCH,
-            MapValue.EMPTY.with(field, change)));
+            RestClient.ContentType.MERGE_PATCH,
+            JsonObject.EMPTY.with(field, change)));
   }
 
-  private Optional<MapValue> find(ClusterKey key, ObjectRef ref) {
-    return api.get(ApiPath.of(key, ref)) instanceof Accepted(MapValue body)
+  private Optional<JsonObject> find(ClusterKey key, ObjectRef ref) {
+    return api.get(ApiPath.of(key, ref)) instanceof Accepted(JsonObject body)
         ? Optional.of(body)
         : Optional.empty();
   }
 
-  private static void accepted(ApiAnswer answer) {
+  private static void accepted(ApiResponse answer) {
     Assertions.assertThat(answer).isInstanceOf(Accepted.class);
   }
 }

@@ -1,10 +1,10 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 
 /**
  * The kinds that the operator writes, each in a few forms that set, change and leave out fields.
@@ -36,32 +36,32 @@ enum Body {
     return ApiPath.collection(namespace, apiVersion, plural);
   }
 
-  MapValue body(Call call, String ownerUid) {
-    MapBuilder metadata = MapValue.build().put("name", call.name());
+  JsonObject body(Call call, String ownerUid) {
+    JsonObjectBuilder metadata = JsonObject.build().put("name", call.name());
     if (call.form() % 2 == 1) {
       metadata.put("labels", texts("app", "x", "form", "f" + call.form()));
       metadata.put("annotations", texts("note", "n" + call.form()));
     }
     if (call.form() == 2) {
       metadata.put("labels", texts("app", "x"));
-      metadata.put("ownerReferences", ListValue.of(owner(ownerUid)));
+      metadata.put("ownerReferences", JsonArray.of(owner(ownerUid)));
     }
     return content(call)
         .overlaidBy(
-            MapValue.build()
+            JsonObject.build()
                 .put("apiVersion", apiVersion)
                 .put("kind", kind)
                 .put("metadata", metadata.build())
                 .build());
   }
 
-  private MapValue content(Call call) {
+  private JsonObject content(Call call) {
     int form = call.form();
     return switch (this) {
       case CLUSTER -> spec(cluster(form));
       case SERVICE -> spec(service(form));
-      case CONFIG_MAP -> MapValue.EMPTY.with("data", data(form));
-      case SECRET -> MapValue.build().put("type", "Opaque").put("data", encoded(form)).build();
+      case CONFIG_MAP -> JsonObject.EMPTY.with("data", data(form));
+      case SECRET -> JsonObject.build().put("type", "Opaque").put("data", encoded(form)).build();
       case STATEFUL_SET -> spec(statefulSet(form));
       case BUDGET -> spec(budget(form));
       case POD -> spec(pod(form, call.slot()));
@@ -71,27 +71,28 @@ enum Body {
     };
   }
 
-  private static MapValue spec(MapValue spec) {
-    return MapValue.EMPTY.with("spec", spec);
+  private static JsonObject spec(JsonObject spec) {
+    return JsonObject.EMPTY.with("spec", spec);
   }
 
-  private static MapValue cluster(int form) {
-    MapBuilder spec = MapValue.build().put("size", 1 + form).put("image", "aerospike:ce-8.1.2.0");
+  private static JsonObject cluster(int form) {
+    JsonObjectBuilder spec =
+        JsonObject.build().put("size", 1 + form).put("image", "aerospike:ce-8.1.2.0");
     if (form == 3) {
       spec.put("paused", true);
     }
     return spec.build();
   }
 
-  private static MapValue service(int form) {
-    ListValue ports =
+  private static JsonObject service(int form) {
+    JsonArray ports =
         switch (form) {
-          case 0 -> ListValue.of(port("service", 3000));
-          case 1 -> ListValue.of(port("service", 3000), port("info", 3003));
-          case 2 -> ListValue.of(port("fabric", 3001));
-          default -> ListValue.of(port("info", 3003), port("fabric", 3001));
+          case 0 -> JsonArray.of(port("service", 3000));
+          case 1 -> JsonArray.of(port("service", 3000), port("info", 3003));
+          case 2 -> JsonArray.of(port("fabric", 3001));
+          default -> JsonArray.of(port("info", 3003), port("fabric", 3001));
         };
-    return MapValue.build()
+    return JsonObject.build()
         .put("clusterIP", "None")
         .put("publishNotReadyAddresses", true)
         .put("selector", form == 3 ? texts("app", "y", "rack", "1") : texts("app", "x"))
@@ -99,8 +100,8 @@ enum Body {
         .build();
   }
 
-  private static MapValue port(String name, int number) {
-    return MapValue.build()
+  private static JsonObject port(String name, int number) {
+    return JsonObject.build()
         .put("name", name)
         .put("port", number)
         .put("protocol", "TCP")
@@ -108,7 +109,7 @@ enum Body {
         .build();
   }
 
-  private static MapValue data(int form) {
+  private static JsonObject data(int form) {
     return switch (form) {
       case 0 -> texts("a", "1");
       case 1 -> texts("a", "2", "b", "1");
@@ -117,84 +118,86 @@ enum Body {
     };
   }
 
-  private static MapValue encoded(int form) {
+  private static JsonObject encoded(int form) {
     return form % 2 == 0 ? texts("a", "MQ==") : texts("a", "Mg==", "b", "MQ==");
   }
 
-  private static MapValue statefulSet(int form) {
-    MapValue labels = texts("app", "set");
-    MapValue template =
-        MapValue.build()
-            .put("metadata", MapValue.EMPTY.with("labels", labels))
-            .put("spec", MapValue.EMPTY.with("containers", containers(form)))
+  private static JsonObject statefulSet(int form) {
+    JsonObject labels = texts("app", "set");
+    JsonObject template =
+        JsonObject.build()
+            .put("metadata", JsonObject.EMPTY.with("labels", labels))
+            .put("spec", JsonObject.EMPTY.with("containers", containers(form)))
             .build();
-    return MapValue.build()
+    return JsonObject.build()
         .put("replicas", 0)
         .put("serviceName", "x")
         .put("podManagementPolicy", form == 3 ? "OrderedReady" : "Parallel")
-        .put("selector", MapValue.EMPTY.with("matchLabels", labels))
+        .put("selector", JsonObject.EMPTY.with("matchLabels", labels))
         .put("template", template)
         .build();
   }
 
-  private static ListValue containers(int form) {
-    MapBuilder server =
-        MapValue.build()
+  private static JsonArray containers(int form) {
+    JsonObjectBuilder server =
+        JsonObject.build()
             .put("name", "aerospike-server")
             .put("image", "aerospike:" + (form == 1 ? "2" : "1"));
     if (form > 0) {
-      server.put("env", ListValue.of(variable("A", "" + form), variable("B", "1")));
+      server.put("env", JsonArray.of(variable("A", "" + form), variable("B", "1")));
     }
-    MapValue sidecar = MapValue.build().put("name", "exporter").put("image", "exporter:1").build();
-    return form == 2 ? ListValue.of(server.build(), sidecar) : ListValue.of(server.build());
+    JsonObject sidecar =
+        JsonObject.build().put("name", "exporter").put("image", "exporter:1").build();
+    return form == 2 ? JsonArray.of(server.build(), sidecar) : JsonArray.of(server.build());
   }
 
-  private static MapValue variable(String name, String value) {
-    return MapValue.build().put("name", name).put("value", value).build();
+  private static JsonObject variable(String name, String value) {
+    return JsonObject.build().put("name", name).put("value", value).build();
   }
 
-  private static MapValue budget(int form) {
-    return MapValue.build()
+  private static JsonObject budget(int form) {
+    return JsonObject.build()
         .put("maxUnavailable", 1 + form % 2)
-        .put("selector", MapValue.EMPTY.with("matchLabels", texts("app", "none")))
+        .put("selector", JsonObject.EMPTY.with("matchLabels", texts("app", "none")))
         .build();
   }
 
   /** One is bound to a node, so that its deletion waits for a kubelet, the other is not. */
-  private static MapValue pod(int form, int slot) {
-    MapBuilder pod =
-        MapValue.build().put("schedulerName", "nobody").put("containers", containers(form % 2));
+  private static JsonObject pod(int form, int slot) {
+    JsonObjectBuilder pod =
+        JsonObject.build().put("schedulerName", "nobody").put("containers", containers(form % 2));
     return slot == 0 ? pod.put("nodeName", Site.NODE).build() : pod.build();
   }
 
   /** Of no class, so that nobody binds it. */
-  private static MapValue claim(int form) {
-    return MapValue.build()
-        .put("accessModes", ListValue.of(Value.of("ReadWriteOnce")))
+  private static JsonObject claim(int form) {
+    return JsonObject.build()
+        .put("accessModes", JsonArray.of(JsonValue.of("ReadWriteOnce")))
         .put("storageClassName", "")
         .put("volumeMode", "Filesystem")
-        .put("resources", MapValue.EMPTY.with("requests", texts("storage", 1 + form / 3 + "Gi")))
+        .put("resources", JsonObject.EMPTY.with("requests", texts("storage", 1 + form / 3 + "Gi")))
         .build();
   }
 
-  private static MapValue networkPolicy(int form) {
-    MapValue port = MapValue.build().put("port", 3000 + form / 2).put("protocol", "TCP").build();
-    return MapValue.build()
-        .put("podSelector", MapValue.EMPTY.with("matchLabels", texts("app", "a" + form % 2)))
-        .put("policyTypes", ListValue.of(Value.of("Ingress")))
-        .put("ingress", ListValue.of(MapValue.EMPTY.with("ports", ListValue.of(port))))
+  private static JsonObject networkPolicy(int form) {
+    JsonObject port =
+        JsonObject.build().put("port", 3000 + form / 2).put("protocol", "TCP").build();
+    return JsonObject.build()
+        .put("podSelector", JsonObject.EMPTY.with("matchLabels", texts("app", "a" + form % 2)))
+        .put("policyTypes", JsonArray.of(JsonValue.of("Ingress")))
+        .put("ingress", JsonArray.of(JsonObject.EMPTY.with("ports", JsonArray.of(port))))
         .build();
   }
 
-  private static MapValue lease(int form) {
-    return MapValue.build()
+  private static JsonObject lease(int form) {
+    return JsonObject.build()
         .put("holderIdentity", "one-" + form)
         .put("leaseDurationSeconds", 15)
         .build();
   }
 
-  private static MapValue owner(String uid) {
-    return MapValue.build()
+  private static JsonObject owner(String uid) {
+    return JsonObject.build()
         .put("apiVersion", "v1")
         .put("kind", "ConfigMap")
         .put("name", Site.OWNER)
@@ -203,10 +206,10 @@ enum Body {
         .build();
   }
 
-  private static MapValue texts(String... pairs) {
-    MapBuilder map = MapValue.build();
+  private static JsonObject texts(String... pairs) {
+    JsonObjectBuilder map = JsonObject.build();
     for (int i = 0; i < pairs.length; i += 2) {
-      map.put(pairs[i], Value.of(pairs[i + 1]));
+      map.put(pairs[i], JsonValue.of(pairs[i + 1]));
     }
     return map.build();
   }

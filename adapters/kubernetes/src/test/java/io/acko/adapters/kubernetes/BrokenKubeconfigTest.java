@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class BrokenKubeconfigTest {
     assertThatThrownBy(
             () ->
                 KubernetesClients.create(
-                    Optional.empty(), "test", Duration.ofSeconds(1), new RequestTally()))
+                    Optional.empty(), "test", Duration.ofSeconds(1), new RequestMetrics()))
         .hasMessageContaining("KUBECONFIG")
         .hasMessageNotContaining("hunter2")
         .hasNoCause();

@@ -2,11 +2,11 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.scenario.Outcome;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
-import io.acko.adapters.simulation.scenario.Stage;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiclient.Strand;
 import io.acko.adapters.testkit.apiserver.Desk;
@@ -34,7 +34,7 @@ class DepthWTest {
 
   @Test
   void theBasicCourseEndsAsAtThePorts() {
-    Outcome wire = Simulation.run(Scenario.basic().with(DepthWTest::fairly));
+    SimulationResult wire = Simulation.run(Scenario.basic().with(DepthWTest::fairly));
     assertThat(wire.findings()).as(wire.text()).isEmpty();
     assertThat(plain(wire)).isEqualTo(plain(Simulation.run(Scenario.basic())));
   }
@@ -42,34 +42,35 @@ class DepthWTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void whateverGoesWrongOnTheWireAllHolds(long seed) {
-    Outcome wire = Simulation.run(Scenario.of(seed).with(DepthWTest::roughly));
+    SimulationResult wire = Simulation.run(Scenario.of(seed).with(DepthWTest::roughly));
     assertThat(wire.findings()).as(wire.text()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void noAcknowledgedWriteIsLostThroughTheWire(long seed) {
-    Outcome wire = Simulation.run(Scenario.promise(seed).with(DepthWTest::roughly));
+    SimulationResult wire = Simulation.run(Scenario.promise(seed).with(DepthWTest::roughly));
 
     assertThat(wire.findings()).as(wire.text()).isEmpty();
   }
 
-  private static void fairly(Stage stage) {
+  private static void fairly(SimulationEnvironment stage) {
     connect(stage, streamsOf(stage), false);
   }
 
-  private static void roughly(Stage stage) {
+  private static void roughly(SimulationEnvironment stage) {
     connect(stage, streamsOf(stage), true);
   }
 
-  private static WatchStreams streamsOf(Stage stage) {
+  private static WatchStreams streamsOf(SimulationEnvironment stage) {
     return new WatchStreams(stage.world(), stage.kubernetes().store());
   }
 
-  private static void connect(Stage stage, WatchStreams streams, boolean rough) {
+  private static void connect(SimulationEnvironment stage, WatchStreams streams, boolean rough) {
     Strand strand = new Strand();
     Desk desk =
-        new Desk(stage.kubernetes().store(), Actor.OPERATOR, stage.kubernetes().front()::write);
+        new Desk(
+            stage.kubernetes().store(), StoreWriter.OPERATOR, stage.kubernetes().front()::write);
     SimulatedHttp way = new SimulatedHttp(desk, streams, strand);
     if (rough) {
       way.weather(new RoughWeather(stage.world(), streams));
@@ -79,7 +80,7 @@ class DepthWTest {
   }
 
   /** Identities are drawn anew in every world, and what is empty is not sent. */
-  private static List<String> plain(Outcome outcome) {
+  private static List<String> plain(SimulationResult outcome) {
     return outcome.picture().stream()
         .map(line -> line.replaceAll("\"uid\":\"[0-9a-f-]+\"", "\"uid\""))
         .map(line -> line.replace("\"annotations\":{},", ""))

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class KubeconfigTest {
         .isThrownBy(
             () ->
                 KubernetesClients.create(
-                    Optional.of(file), "test", Duration.ofSeconds(1), new RequestTally()))
+                    Optional.of(file), "test", Duration.ofSeconds(1), new RequestMetrics()))
         .withMessage(file + " is not a kubeconfig that can be read")
         .withNoCause();
   }

@@ -7,24 +7,24 @@ import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
+import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
-import io.acko.adapters.kubernetes.leader.LeaseCampaign;
+import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Timekeeper;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.StepOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,24 +45,26 @@ class KubernetesModuleTest {
         ApiContractWorld world = new ApiContractWorld(controlPlane)) {
       List.of(
               ClusterObserver.class,
-              ClusterWriter.class,
+              ResourceWriter.class,
               StatusWriter.class,
-              NoticeBoard.class,
+              EventRecorder.class,
               ClusterWatch.class)
           .forEach(port -> assertThat(injector.getInstance(port)).isNotNull());
-      assertThat(injector.getInstance(Leadership.class).holds()).isFalse();
-      assertThat(injector.getInstance(Leadership.class))
-          .isSameAs(injector.getInstance(LeaseCampaign.class));
+      assertThat(injector.getInstance(LeaderStatus.class).holds()).isFalse();
+      assertThat(injector.getInstance(LeaderStatus.class))
+          .isSameAs(injector.getInstance(LeaderElection.class));
 
       ClusterResource cluster = world.createCluster();
       StepOutcome outcome =
           injector
               .getInstance(ClusterAnnotator.class)
-              .annotate(cluster.key(), new RetryToken(RetryToken.ANNOTATION, "true"));
+              .annotate(
+                  cluster.key(), new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
 
       ClusterResource now = world.cluster(cluster.key()).orElseThrow();
       assertThat(outcome).isEqualTo(new StepOutcome.Done(now.version()));
-      assertThat(now.retryToken()).contains(new RetryToken(RetryToken.ANNOTATION, "true"));
+      assertThat(now.retryToken())
+          .contains(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
     }
   }
 
@@ -72,7 +74,7 @@ class KubernetesModuleTest {
     var log = controlPlane.auditLog();
     var mark = log.mark();
     try (KubernetesSession _ = injector.getInstance(KubernetesSession.class)) {
-      injector.getInstance(ApiServer.class).get(new ApiPath("/api/v1/namespaces/default"));
+      injector.getInstance(RestClient.class).get(new ApiPath("/api/v1/namespaces/default"));
     }
 
     assertThat(log.entriesAfter(mark))
@@ -91,7 +93,7 @@ class KubernetesModuleTest {
             binder().requireExplicitBindings();
             binder().disableCircularProxies();
             binder().requireExactBindingAnnotations();
-            bind(Timekeeper.class).toInstance(Instant::now);
+            bind(TimeSource.class).toInstance(Instant::now);
             bind(KubernetesSettings.class)
                 .toInstance(
                     KubernetesSettings.usual(

@@ -1,9 +1,9 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.domain.document.Json;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,38 +49,38 @@ final class Likeness {
 
   private Likeness() {}
 
-  static MapValue plain(MapValue object, String owner) {
+  static JsonObject plain(JsonObject object, String owner) {
     boolean custom = object.text("kind").orElse("").startsWith("Aerospike");
-    MapValue known = custom ? object : object.without("status");
-    MapValue metadata = known.map("metadata");
+    JsonObject known = custom ? object : object.without("status");
+    JsonObject metadata = known.map("metadata");
     for (String name : OWN) {
       metadata = metadata.without(name);
     }
     if (metadata.get("deletionTimestamp").isPresent()) {
-      metadata = metadata.with("deletionTimestamp", Value.of("some"));
+      metadata = metadata.with("deletionTimestamp", JsonValue.of("some"));
     }
     return plain(owner, known.with("metadata", metadata)).asMap();
   }
 
-  private static Value plain(String owner, Value value) {
-    if (value instanceof MapValue map) {
-      TreeMap<String, Value> entries = new TreeMap<>();
+  private static JsonValue plain(String owner, JsonValue value) {
+    if (value instanceof JsonObject map) {
+      TreeMap<String, JsonValue> entries = new TreeMap<>();
       map.entries()
           .forEach(
               (name, entry) -> {
-                Value plain = plain(owner, entry);
+                JsonValue plain = plain(owner, entry);
                 if (!FILLED_IN.contains(name) && !plain.isEmpty()) {
                   entries.put(name, plain);
                 }
               });
-      return new MapValue(entries);
+      return new JsonObject(entries);
     }
-    if (value instanceof ListValue list) {
-      List<Value> items =
+    if (value instanceof JsonArray list) {
+      List<JsonValue> items =
           new ArrayList<>(list.items().stream().map(item -> plain(owner, item)).toList());
-      items.sort(Comparator.comparing(Json::print));
-      return ListValue.of(items);
+      items.sort(Comparator.comparing(JsonPrinter::print));
+      return JsonArray.of(items);
     }
-    return value.equals(Value.of(owner)) ? Value.of("owner") : value;
+    return value.equals(JsonValue.of(owner)) ? JsonValue.of("owner") : value;
   }
 }

@@ -6,7 +6,7 @@ import io.acko.adapters.testkit.apiclient.Weather;
 import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,8 +68,8 @@ final class RoughWeather implements Weather {
       return Optional.of(new Trouble.Loss("Connection reset"));
     }
     int code = CODES.get(chance.below(CODES.size()));
-    MapValue status =
-        MapValue.build()
+    JsonObject status =
+        JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("status", "Failure")

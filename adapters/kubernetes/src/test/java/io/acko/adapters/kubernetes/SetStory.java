@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import java.util.List;
 
 /**
@@ -29,17 +29,17 @@ enum SetStory {
     return List.of(steps.split(", "));
   }
 
-  MapValue spec(MapValue template, MapValue labels) {
-    MapBuilder strategy = MapValue.build().put("type", update);
+  JsonObject spec(JsonObject template, JsonObject labels) {
+    JsonObjectBuilder strategy = JsonObject.build().put("type", update);
     if (partition > 0) {
-      strategy.put("rollingUpdate", MapValue.build().put("partition", partition).build());
+      strategy.put("rollingUpdate", JsonObject.build().put("partition", partition).build());
     }
-    return MapValue.build()
+    return JsonObject.build()
         .put("replicas", 0)
         .put("serviceName", "set")
         .put("podManagementPolicy", management)
         .put("updateStrategy", strategy.build())
-        .put("selector", MapValue.build().put("matchLabels", labels).build())
+        .put("selector", JsonObject.build().put("matchLabels", labels).build())
         .put("template", template)
         .build();
   }

@@ -1,12 +1,12 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.client.ApiAnswer;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,34 +21,34 @@ final class SetTrace {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMillis(700);
   private static final Optional<String> RUNNING = Optional.of("Running");
-  private static final MapValue AT_ONCE =
-      MapValue.build()
+  private static final JsonObject AT_ONCE =
+      JsonObject.build()
           .put("apiVersion", "v1")
           .put("kind", "DeleteOptions")
           .put("gracePeriodSeconds", 0)
           .build();
-  private static final MapValue LABELS = MapValue.ofTexts(Map.of("app", "set"));
+  private static final JsonObject LABELS = JsonObject.ofTexts(Map.of("app", "set"));
 
-  private final ApiServer api;
+  private final RestClient api;
   private final String namespace;
   private final Consumer<Duration> pass;
   private final List<String> told = new ArrayList<>();
   private final TreeSet<String> batch = new TreeSet<>();
   private final List<String> revisions = new ArrayList<>();
-  private TreeMap<String, MapValue> known = new TreeMap<>();
+  private TreeMap<String, JsonObject> known = new TreeMap<>();
 
-  SetTrace(ApiServer api, String namespace, Consumer<Duration> pass) {
+  SetTrace(RestClient api, String namespace, Consumer<Duration> pass) {
     this.api = api;
     this.namespace = namespace;
     this.pass = pass;
   }
 
   List<String> play(SetStory story) {
-    MapValue set =
-        MapValue.build()
+    JsonObject set =
+        JsonObject.build()
             .put("apiVersion", "apps/v1")
             .put("kind", "StatefulSet")
-            .put("metadata", MapValue.build().put("name", "set").build())
+            .put("metadata", JsonObject.build().put("name", "set").build())
             .put("spec", story.spec(template("1"), LABELS))
             .build();
     accepted(api.create(Body.STATEFUL_SET.collection(namespace), set));
@@ -62,26 +62,26 @@ final class SetTrace {
 
   private void begin(String deed, String what) {
     switch (deed) {
-      case "scale" -> change(MapValue.build().put("replicas", Integer.parseInt(what)).build());
-      case "image" -> change(MapValue.build().put("template", template(what)).build());
-      default -> accepted(api.delete(pod("set-" + what), MapValue.EMPTY));
+      case "scale" -> change(JsonObject.build().put("replicas", Integer.parseInt(what)).build());
+      case "image" -> change(JsonObject.build().put("template", template(what)).build());
+      default -> accepted(api.delete(pod("set-" + what), JsonObject.EMPTY));
     }
   }
 
-  private void change(MapValue spec) {
+  private void change(JsonObject spec) {
     accepted(
         api.patch(
             Body.STATEFUL_SET.collection(namespace).below("set"),
-            ApiServer.Form.MERGE_PATCH,
-            MapValue.EMPTY.with("spec", spec)));
+            RestClient.ContentType.MERGE_PATCH,
+            JsonObject.EMPTY.with("spec", spec)));
   }
 
-  private static MapValue template(String image) {
-    MapValue container =
-        MapValue.build().put("name", "aerospike-server").put("image", "a:" + image).build();
-    return MapValue.build()
-        .put("metadata", MapValue.EMPTY.with("labels", LABELS))
-        .put("spec", MapValue.EMPTY.with("containers", ListValue.of(container)))
+  private static JsonObject template(String image) {
+    JsonObject container =
+        JsonObject.build().put("name", "aerospike-server").put("image", "a:" + image).build();
+    return JsonObject.build()
+        .put("metadata", JsonObject.EMPTY.with("labels", LABELS))
+        .put("spec", JsonObject.EMPTY.with("containers", JsonArray.of(container)))
         .build();
   }
 
@@ -97,14 +97,14 @@ final class SetTrace {
   /** Whether the controller has seen what is wanted and tells of as many pods as there are. */
   private boolean isReported() {
     return api.get(Body.STATEFUL_SET.collection(namespace).below("set"))
-            instanceof Accepted(MapValue set)
+            instanceof Accepted(JsonObject set)
         && set.at("status", "observedGeneration").equals(set.at("metadata", "generation"))
-        && set.at("status", "replicas").flatMap(Value::asInteger).orElse(0) == known.size();
+        && set.at("status", "replicas").flatMap(JsonValue::asInteger).orElse(0) == known.size();
   }
 
   /** What happens between two deeds of the kubelet has no order: it is told sorted. */
   private boolean look() {
-    TreeMap<String, MapValue> now = pods();
+    TreeMap<String, JsonObject> now = pods();
     List<String> news = changes(now);
     known = now;
     if (!news.isEmpty()) {
@@ -116,10 +116,10 @@ final class SetTrace {
     return play(now);
   }
 
-  private boolean play(TreeMap<String, MapValue> now) {
-    List<MapValue> going = now.values().stream().filter(SetTrace::isGoing).toList();
+  private boolean play(TreeMap<String, JsonObject> now) {
+    List<JsonObject> going = now.values().stream().filter(SetTrace::isGoing).toList();
     going.forEach(pod -> accepted(api.delete(pod(name(pod)), AT_ONCE)));
-    List<MapValue> fresh =
+    List<JsonObject> fresh =
         now.values().stream()
             .filter(pod -> going.isEmpty() && !pod.text("status", "phase").equals(RUNNING))
             .toList();
@@ -128,7 +128,7 @@ final class SetTrace {
   }
 
   /** What differs from the last look; what came and went together has no order. */
-  private List<String> changes(TreeMap<String, MapValue> now) {
+  private List<String> changes(TreeMap<String, JsonObject> now) {
     List<String> changes = new ArrayList<>();
     known.forEach(
         (name, pod) -> {
@@ -139,7 +139,7 @@ final class SetTrace {
         });
     now.forEach(
         (name, pod) -> {
-          Optional<MapValue> before = Optional.ofNullable(known.get(name));
+          Optional<JsonObject> before = Optional.ofNullable(known.get(name));
           boolean fresh = !before.map(SetTrace::uid).equals(Optional.of(uid(pod)));
           if (fresh) {
             changes.add("made " + name + " of " + revision(pod));
@@ -151,7 +151,7 @@ final class SetTrace {
     return changes;
   }
 
-  private String revision(MapValue pod) {
+  private String revision(JsonObject pod) {
     String hash = pod.text("metadata", "labels", "controller-revision-hash").orElse("");
     if (!revisions.contains(hash)) {
       revisions.add(hash);
@@ -159,32 +159,36 @@ final class SetTrace {
     return "revision " + (revisions.indexOf(hash) + 1);
   }
 
-  private void start(MapValue pod) {
-    MapValue target =
-        MapValue.build().put("kind", "Node").put("apiVersion", "v1").put("name", Site.NODE).build();
+  private void start(JsonObject pod) {
+    JsonObject target =
+        JsonObject.build()
+            .put("kind", "Node")
+            .put("apiVersion", "v1")
+            .put("name", Site.NODE)
+            .build();
     accepted(
         api.create(
             pod(name(pod)).below("binding"),
-            MapValue.build()
+            JsonObject.build()
                 .put("apiVersion", "v1")
                 .put("kind", "Binding")
-                .put("metadata", MapValue.build().put("name", name(pod)).build())
+                .put("metadata", JsonObject.build().put("name", name(pod)).build())
                 .put("target", target)
                 .build()));
-    MapValue ready = MapValue.build().put("type", "Ready").put("status", "True").build();
-    MapValue status =
-        MapValue.build().put("phase", "Running").put("conditions", ListValue.of(ready)).build();
+    JsonObject ready = JsonObject.build().put("type", "Ready").put("status", "True").build();
+    JsonObject status =
+        JsonObject.build().put("phase", "Running").put("conditions", JsonArray.of(ready)).build();
     accepted(
         api.patch(
             pod(name(pod)).below("status"),
-            ApiServer.Form.MERGE_PATCH,
-            MapValue.EMPTY.with("status", status)));
+            RestClient.ContentType.MERGE_PATCH,
+            JsonObject.EMPTY.with("status", status)));
   }
 
-  private TreeMap<String, MapValue> pods() {
-    TreeMap<String, MapValue> pods = new TreeMap<>();
+  private TreeMap<String, JsonObject> pods() {
+    TreeMap<String, JsonObject> pods = new TreeMap<>();
     if (api.get(Body.POD.collection(namespace).with("labelSelector", "app=set"))
-        instanceof Accepted(MapValue list)) {
+        instanceof Accepted(JsonObject list)) {
       list.list("items").maps().forEach(pod -> pods.put(name(pod), pod));
     }
     return pods;
@@ -194,19 +198,19 @@ final class SetTrace {
     return Body.POD.collection(namespace).below(name);
   }
 
-  private static boolean isGoing(MapValue pod) {
+  private static boolean isGoing(JsonObject pod) {
     return pod.at("metadata", "deletionTimestamp").isPresent();
   }
 
-  private static String name(MapValue pod) {
+  private static String name(JsonObject pod) {
     return pod.text("metadata", "name").orElseThrow();
   }
 
-  private static String uid(MapValue pod) {
+  private static String uid(JsonObject pod) {
     return pod.text("metadata", "uid").orElseThrow();
   }
 
-  private static void accepted(ApiAnswer answer) {
+  private static void accepted(ApiResponse answer) {
     if (!(answer instanceof Accepted)) {
       throw new IllegalStateException(answer.toString());
     }

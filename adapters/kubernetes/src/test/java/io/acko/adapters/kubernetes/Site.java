@@ -1,16 +1,16 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.client.ApiAnswer;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Unanswered;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -22,23 +22,23 @@ import java.util.Optional;
 final class Site {
   static final String NODE = "contract-node";
   static final String OWNER = "owner";
-  private static final Value NOBODY = Value.of("00000000-0000-0000-0000-000000000000");
+  private static final JsonValue NOBODY = JsonValue.of("00000000-0000-0000-0000-000000000000");
 
-  private final ApiServer api;
+  private final RestClient api;
   private final String namespace;
   private final String owner;
-  private final Map<Body, Map<Integer, Deque<MapValue>>> seen = new EnumMap<>(Body.class);
+  private final Map<Body, Map<Integer, Deque<JsonObject>>> seen = new EnumMap<>(Body.class);
 
-  Site(ApiServer api, String namespace) {
+  Site(RestClient api, String namespace) {
     this.api = api;
     this.namespace = namespace;
-    MapValue body =
-        MapValue.build()
+    JsonObject body =
+        JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "ConfigMap")
-            .put("metadata", MapValue.EMPTY.with("name", Value.of(OWNER)))
+            .put("metadata", JsonObject.EMPTY.with("name", JsonValue.of(OWNER)))
             .build();
-    ApiAnswer made = api.create(Body.CONFIG_MAP.collection(namespace), body);
+    ApiResponse made = api.create(Body.CONFIG_MAP.collection(namespace), body);
     if (!(made instanceof Accepted)) {
       throw new IllegalStateException(made.toString());
     }
@@ -51,33 +51,33 @@ final class Site {
    * @param after the object when all had come to rest
    * @param moved whether the call gave it another version
    */
-  record Result(String answer, Optional<MapValue> after, boolean moved) {
+  record Result(String answer, Optional<JsonObject> after, boolean moved) {
     @Override
     public String toString() {
-      return answer + (moved ? ", moved, " : ", ") + after.map(Json::print).orElse("gone");
+      return answer + (moved ? ", moved, " : ", ") + after.map(JsonPrinter::print).orElse("gone");
     }
   }
 
   Result ask(Call call) {
-    Deque<MapValue> versions =
+    Deque<JsonObject> versions =
         seen.computeIfAbsent(call.kind(), _ -> new java.util.TreeMap<>())
             .computeIfAbsent(call.slot(), _ -> new ArrayDeque<>());
-    Optional<MapValue> before = find(path(call));
+    Optional<JsonObject> before = find(path(call));
     before.ifPresent(
         one -> {
           if (versions.isEmpty() || !versions.getLast().equals(one)) {
             versions.addLast(one);
           }
         });
-    ApiAnswer answer = send(call, before.orElse(MapValue.EMPTY), versions);
-    Optional<MapValue> written = find(path(call));
+    ApiResponse answer = send(call, before.orElse(JsonObject.EMPTY), versions);
+    Optional<JsonObject> written = find(path(call));
     boolean moved = !written.map(Site::version).equals(before.map(Site::version));
     return new Result(text(answer), rested(call).map(this::plain), moved);
   }
 
-  private ApiAnswer send(Call call, MapValue live, Deque<MapValue> versions) {
+  private ApiResponse send(Call call, JsonObject live, Deque<JsonObject> versions) {
     ApiPath path = path(call);
-    MapValue body = call.kind().body(call, owner);
+    JsonObject body = call.kind().body(call, owner);
     return switch (call.verb()) {
       case GET -> api.get(path);
       case LIST -> api.get(call.kind().collection(namespace).with("labelSelector", "app=x"));
@@ -85,71 +85,72 @@ final class Site {
       case APPLY ->
           api.patch(
               call.force() ? with(call, path).with("force", "true") : with(call, path),
-              ApiServer.Form.APPLY,
+              RestClient.ContentType.APPLY,
               held(call, body, live, versions));
       case MERGE ->
           api.patch(
               with(call, path),
-              ApiServer.Form.MERGE_PATCH,
+              RestClient.ContentType.MERGE_PATCH,
               held(call, body.without("kind").without("apiVersion"), live, versions));
       case TEST_AND_ADD ->
-          api.patch(with(call, path), ApiServer.Form.JSON_PATCH, steps(call, live, versions));
+          api.patch(
+              with(call, path), RestClient.ContentType.JSON_PATCH, steps(call, live, versions));
       case REPLACE ->
           api.replace(with(call, path), held(call, replaced(call, body, live), live, versions));
       case STATUS ->
           api.patch(
               with(call, path.below("status")),
-              ApiServer.Form.JSON_PATCH,
-              ListValue.of(step("add", "/status", status(call))));
+              RestClient.ContentType.JSON_PATCH,
+              JsonArray.of(step("add", "/status", status(call))));
       case FINALIZE -> finalizers(call, List.of("acko.io/test"));
       case RELEASE -> finalizers(call, List.of());
       case DELETE -> api.delete(with(call, path), options(call, live, versions));
       case DELETE_AT_ONCE ->
           api.delete(
               with(call, path),
-              options(call, live, versions).with("gracePeriodSeconds", Value.of(0)));
+              options(call, live, versions).with("gracePeriodSeconds", JsonValue.of(0)));
       case EVICT ->
           api.create(
               path.below("eviction"),
-              MapValue.build()
+              JsonObject.build()
                   .put("apiVersion", "policy/v1")
                   .put("kind", "Eviction")
-                  .put("metadata", MapValue.EMPTY.with("name", Value.of(call.name())))
+                  .put("metadata", JsonObject.EMPTY.with("name", JsonValue.of(call.name())))
                   .put("deleteOptions", options(call, live, versions))
                   .build());
     };
   }
 
-  private ApiAnswer finalizers(Call call, List<String> wanted) {
-    MapValue metadata = MapValue.EMPTY.with("finalizers", ListValue.ofTexts(wanted));
+  private ApiResponse finalizers(Call call, List<String> wanted) {
+    JsonObject metadata = JsonObject.EMPTY.with("finalizers", JsonArray.ofTexts(wanted));
     return api.patch(
         with(call, path(call)),
-        ApiServer.Form.MERGE_PATCH,
-        MapValue.EMPTY.with("metadata", metadata));
+        RestClient.ContentType.MERGE_PATCH,
+        JsonObject.EMPTY.with("metadata", metadata));
   }
 
   /** A replacement keeps what cannot be changed, as whoever edits a whole object does. */
-  private static MapValue replaced(Call call, MapValue body, MapValue live) {
+  private static JsonObject replaced(Call call, JsonObject body, JsonObject live) {
     return call.kind() == Body.SERVICE && !live.isEmpty()
         ? live.overlaidBy(body).without("status")
         : body;
   }
 
-  private static MapValue status(Call call) {
-    return MapValue.build()
+  private static JsonObject status(Call call) {
+    return JsonObject.build()
         .put("phase", "InProgress")
         .put("size", call.form())
         .put("observedGeneration", 1)
         .put("failedReconcileCount", 0)
         .put(
             "circuitBreaker",
-            MapValue.build().put("failures", 0).put("openings", 0).put("state", "Closed").build())
+            JsonObject.build().put("failures", 0).put("openings", 0).put("state", "Closed").build())
         .build();
   }
 
-  private ListValue steps(Call call, MapValue live, Deque<MapValue> versions) {
-    MapValue expected = held(call, MapValue.EMPTY, live, versions).map("metadata");
-    java.util.ArrayList<Value> steps = new java.util.ArrayList<>();
+  private JsonArray steps(Call call, JsonObject live, Deque<JsonObject> versions) {
+    JsonObject expected = held(call, JsonObject.EMPTY, live, versions).map("metadata");
+    java.util.ArrayList<JsonValue> steps = new java.util.ArrayList<>();
     expected
         .entries()
         .forEach((name, value) -> steps.add(step("test", "/metadata/" + name, value)));
@@ -157,31 +158,31 @@ final class Site {
         step(
             "add",
             "/metadata/annotations",
-            MapValue.EMPTY.with("stepped", Value.of("" + call.form()))));
-    return ListValue.of(steps);
+            JsonObject.EMPTY.with("stepped", JsonValue.of("" + call.form()))));
+    return JsonArray.of(steps);
   }
 
-  private static MapValue step(String operation, String path, Value value) {
-    return MapValue.build().put("op", operation).put("path", path).put("value", value).build();
+  private static JsonObject step(String operation, String path, JsonValue value) {
+    return JsonObject.build().put("op", operation).put("path", path).put("value", value).build();
   }
 
-  private MapValue held(Call call, MapValue body, MapValue live, Deque<MapValue> versions) {
-    MapValue metadata = body.map("metadata").overlaidBy(expectation(call, live, versions));
+  private JsonObject held(Call call, JsonObject body, JsonObject live, Deque<JsonObject> versions) {
+    JsonObject metadata = body.map("metadata").overlaidBy(expectation(call, live, versions));
     return body.with("metadata", metadata);
   }
 
-  private static MapValue options(Call call, MapValue live, Deque<MapValue> versions) {
-    MapValue expected = expectation(call, live, versions);
-    MapValue options =
-        MapValue.build().put("apiVersion", "v1").put("kind", "DeleteOptions").build();
-    MapValue rehearsed =
-        call.rehearsed() ? options.with("dryRun", ListValue.of(Value.of("All"))) : options;
+  private static JsonObject options(Call call, JsonObject live, Deque<JsonObject> versions) {
+    JsonObject expected = expectation(call, live, versions);
+    JsonObject options =
+        JsonObject.build().put("apiVersion", "v1").put("kind", "DeleteOptions").build();
+    JsonObject rehearsed =
+        call.rehearsed() ? options.with("dryRun", JsonArray.of(JsonValue.of("All"))) : options;
     return expected.isEmpty() ? rehearsed : rehearsed.with("preconditions", expected);
   }
 
-  private static MapValue expectation(Call call, MapValue live, Deque<MapValue> versions) {
-    MapBuilder expected = MapValue.build();
-    MapValue metadata = live.map("metadata");
+  private static JsonObject expectation(Call call, JsonObject live, Deque<JsonObject> versions) {
+    JsonObjectBuilder expected = JsonObject.build();
+    JsonObject metadata = live.map("metadata");
     switch (call.held()) {
       case NOTHING -> {}
       case UID -> expected.put("uid", metadata.get("uid"));
@@ -196,7 +197,7 @@ final class Site {
           expected
               .put("uid", metadata.get("uid"))
               .put("resourceVersion", metadata.get("resourceVersion"));
-      case NO_OBJECT -> expected.put("resourceVersion", Value.of("1"));
+      case NO_OBJECT -> expected.put("resourceVersion", JsonValue.of("1"));
     }
     return expected.build();
   }
@@ -211,13 +212,13 @@ final class Site {
   }
 
   /** The object once its controller, where it has one, has seen what is wanted of it. */
-  private Optional<MapValue> rested(Call call) {
+  private Optional<JsonObject> rested(Call call) {
     if (call.kind() == Body.CLAIM) {
       // A real one gives a new claim another version at its first write, though nothing differs
       // (1.35).
-      var _ = api.patch(path(call), ApiServer.Form.MERGE_PATCH, MapValue.EMPTY);
+      var _ = api.patch(path(call), RestClient.ContentType.MERGE_PATCH, JsonObject.EMPTY);
     }
-    Optional<MapValue> now = find(path(call));
+    Optional<JsonObject> now = find(path(call));
     for (int i = 0; i < 400 && now.filter(one -> isUnrested(call, one)).isPresent(); i++) {
       pause();
       now = find(path(call));
@@ -225,7 +226,7 @@ final class Site {
     return now;
   }
 
-  private static boolean isUnrested(Call call, MapValue object) {
+  private static boolean isUnrested(Call call, JsonObject object) {
     boolean controlled = call.kind() == Body.STATEFUL_SET || call.kind() == Body.BUDGET;
     return controlled
         && object.get("status").isPresent()
@@ -242,17 +243,19 @@ final class Site {
     }
   }
 
-  private Optional<MapValue> find(ApiPath path) {
-    return api.get(path) instanceof Accepted(MapValue body) ? Optional.of(body) : Optional.empty();
+  private Optional<JsonObject> find(ApiPath path) {
+    return api.get(path) instanceof Accepted(JsonObject body)
+        ? Optional.of(body)
+        : Optional.empty();
   }
 
-  private MapValue plain(MapValue object) {
+  private JsonObject plain(JsonObject object) {
     return Likeness.plain(object, owner);
   }
 
-  private String text(ApiAnswer answer) {
+  private String text(ApiResponse answer) {
     return switch (answer) {
-      case Accepted(MapValue body) ->
+      case Accepted(JsonObject body) ->
           body.text("kind").filter(kind -> kind.endsWith("List")).isPresent()
               ? "list of "
                   + body.list("items").maps().stream()
@@ -272,11 +275,11 @@ final class Site {
     };
   }
 
-  private static String uid(MapValue object) {
+  private static String uid(JsonObject object) {
     return object.text("metadata", "uid").orElseThrow();
   }
 
-  private static String version(MapValue object) {
+  private static String version(JsonObject object) {
     return object.text("metadata", "resourceVersion").orElseThrow();
   }
 }

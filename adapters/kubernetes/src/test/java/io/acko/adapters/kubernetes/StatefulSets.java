@@ -1,36 +1,36 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ObjectNames;
 
 /** The StatefulSet of a test. */
 public final class StatefulSets {
   private StatefulSets() {}
 
   public static Manifest of(ClusterResource owner) {
-    MapValue labels = MapValue.ofTexts(owner.names().selector());
-    MapValue container =
-        MapValue.build().put("name", ObjectNames.SERVER_CONTAINER).put("image", "a:1").build();
-    MapValue spec =
-        MapValue.build()
+    JsonObject labels = JsonObject.ofTexts(owner.names().selector());
+    JsonObject container =
+        JsonObject.build().put("name", ObjectNames.SERVER_CONTAINER).put("image", "a:1").build();
+    JsonObject spec =
+        JsonObject.build()
             .put("replicas", 0)
             .put("serviceName", owner.key().name())
-            .put("selector", MapValue.EMPTY.with("matchLabels", labels))
+            .put("selector", JsonObject.EMPTY.with("matchLabels", labels))
             .put(
                 "template",
-                MapValue.build()
-                    .put("metadata", MapValue.EMPTY.with("labels", labels))
-                    .put("spec", MapValue.EMPTY.with("containers", ListValue.of(container)))
+                JsonObject.build()
+                    .put("metadata", JsonObject.EMPTY.with("labels", labels))
+                    .put("spec", JsonObject.EMPTY.with("containers", JsonArray.of(container)))
                     .build())
             .build();
     return Manifest.owned(
         owner,
         owner.names().statefulSet(0),
         owner.names().labels(),
-        MapValue.EMPTY,
-        MapValue.EMPTY.with("spec", spec));
+        JsonObject.EMPTY,
+        JsonObject.EMPTY.with("spec", spec));
   }
 }

@@ -2,11 +2,11 @@ package io.acko.adapters.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiclient.Strand;
 import io.acko.adapters.testkit.apiserver.Desk;
@@ -81,11 +81,11 @@ class StoreConformanceTest {
     SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
     KubernetesClient client =
         new SimulatedHttp(
-                new Desk(kubernetes.store(), Actor.USER, Desk.Gate.OPEN),
+                new Desk(kubernetes.store(), StoreWriter.USER, Desk.Gate.OPEN),
                 new WatchStreams(world, kubernetes.store()),
                 new Strand())
             .client();
-    ApiServer api = new ApiServer(client, PATIENCE);
+    RestClient api = new RestClient(client, PATIENCE);
     return new Site(api, namespace);
   }
 }

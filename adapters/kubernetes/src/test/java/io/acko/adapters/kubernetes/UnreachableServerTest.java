@@ -4,38 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.adapters.kubernetes.client.OneShot;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.adapters.kubernetes.read.WaitingPods;
+import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
-import io.acko.adapters.kubernetes.write.EventNoticeBoard;
 import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
-import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterObserver;
 import io.acko.application.port.ContractWorld;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
-import io.acko.domain.decision.Amendment;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class UnreachableServerTest {
   private final BlockingQueue<ClusterKey> dirty = new LinkedBlockingQueue<>();
   private ApiContractWorld world;
   private KubernetesClient client;
-  private ApiServer api;
+  private RestClient api;
   private InformerClusterWatch watch;
   private ClusterObserver observer;
 
@@ -72,14 +72,16 @@ class UnreachableServerTest {
     world = new ApiContractWorld(controlPlane);
     client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestTally());
-    api = new ApiServer(client, TIMEOUT);
+            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics());
+    api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     watch =
         new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
-            watch, conversions, new WaitingPods(new OneShot(api, new KubernetesFailureMapper())));
+            watch,
+            conversions,
+            new NodeAddressReader(new SingleRequest(api, new KubernetesFailureMapper())));
   }
 
   @AfterEach
@@ -115,12 +117,14 @@ class UnreachableServerTest {
             failure(
                 new KubernetesStatusWriter(api, mapper, "acko")
                     .publish(owner, owner.version(), owner.status())))
-        .isInstanceOf(Failure.NoAnswer.class);
+        .isInstanceOf(Failure.NoResponse.class);
     assertThat(
             failure(
                 new KubernetesClusterAnnotator(api, mapper)
-                    .annotate(owner.key(), new RetryToken(RetryToken.ANNOTATION, "true"))))
-        .isInstanceOf(Failure.NoAnswer.class);
+                    .annotate(
+                        owner.key(),
+                        new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"))))
+        .isInstanceOf(Failure.NoResponse.class);
   }
 
   @Test
@@ -154,8 +158,10 @@ class UnreachableServerTest {
     ClusterResource cluster = world.createCluster();
     controlPlane.stopApiServer();
 
-    new EventNoticeBoard(api, mapper, Instant::now, "operator-1")
-        .tell(cluster, new Notice(Notice.Severity.NORMAL, "Tested", "unheard", "unheard-1"));
+    new KubernetesEventRecorder(api, mapper, Instant::now, "operator-1")
+        .tell(
+            cluster,
+            new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "unheard", "unheard-1"));
 
     controlPlane.restore();
     assertThat(world.told(cluster.key())).isEmpty();
@@ -206,13 +212,13 @@ class UnreachableServerTest {
   }
 
   private StepOutcome write(ClusterResource owner) {
-    return new KubernetesClusterWriter(api, mapper, "acko")
+    return new KubernetesResourceWriter(api, mapper, "acko")
         .write(
             owner,
-            new Step.Amend(
+            new Step.PatchMetadata(
                 owner.names().self(),
-                new Amendment.AddFinalizer("acko.io/storage-finalizer"),
-                new Precondition(owner.uid(), owner.version())));
+                new MetadataPatch.AddFinalizer("acko.io/storage-finalizer"),
+                new WritePrecondition(owner.uid(), owner.version())));
   }
 
   private static Failure failure(StepOutcome outcome) {

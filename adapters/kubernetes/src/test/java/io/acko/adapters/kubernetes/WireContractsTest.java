@@ -1,40 +1,40 @@
 package io.acko.adapters.kubernetes;
 
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.OneShot;
-import io.acko.adapters.kubernetes.read.KubernetesClusterRecords;
-import io.acko.adapters.kubernetes.read.KubernetesSurveyor;
-import io.acko.adapters.kubernetes.write.EventNoticeBoard;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.read.KubernetesClusterReader;
+import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.write.KubernetesClusterAnnotator;
 import io.acko.adapters.kubernetes.write.KubernetesClusterEditor;
-import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiclient.Strand;
 import io.acko.adapters.testkit.apiserver.Desk;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterAnnotatorContract;
-import io.acko.application.port.ClusterEditor;
-import io.acko.application.port.ClusterEditorContract;
-import io.acko.application.port.ClusterRecords;
-import io.acko.application.port.ClusterRecordsContract;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.ClusterWriterContract;
 import io.acko.application.port.ContractWorld;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.NoticeBoardContract;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.StatusWriterContract;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.SurveyorContract;
-import io.acko.domain.document.MapValue;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterEditorContract;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.ClusterReaderContract;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.EventRecorderContract;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.ResourceWriterContract;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.StatusWriterContract;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -55,7 +55,7 @@ class WireContractsTest {
     kubernetes.store().admit((_, key, next) -> oddKeyOfData(key, next));
     SimulatedHttp way =
         new SimulatedHttp(
-            new Desk(kubernetes.store(), Actor.USER, Desk.Gate.OPEN),
+            new Desk(kubernetes.store(), StoreWriter.USER, Desk.Gate.OPEN),
             new WatchStreams(world, kubernetes.store()),
             new Strand());
     way.weather(
@@ -66,20 +66,22 @@ class WireContractsTest {
     return new ApiContractWorld(way.client());
   }
 
-  private static Optional<ApiAnswer.Refused> oddKeyOfData(ObjectKey key, MapValue next) {
+  private static Optional<WriteResponse.Rejected> oddKeyOfData(ObjectKey key, JsonObject next) {
     return next.map("data").texts().keySet().stream()
         .filter(name -> !name.matches("[-._a-zA-Z0-9]+"))
         .map(
-            name -> ApiAnswer.Refused.because(422, "Invalid", key + " data[" + name + "]: Invalid"))
+            name ->
+                WriteResponse.Rejected.because(
+                    422, "Invalid", key + " data[" + name + "]: Invalid"))
         .findFirst();
   }
 
-  private static NoticeBoard noticeBoard(ApiContractWorld world) {
-    return new EventNoticeBoard(world.api(), MAPPER, Instant::now, "operator-1");
+  private static EventRecorder noticeBoard(ApiContractWorld world) {
+    return new KubernetesEventRecorder(world.api(), MAPPER, Instant::now, "operator-1");
   }
 
   @Nested
-  class Records extends ClusterRecordsContract {
+  class Records extends ClusterReaderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -88,18 +90,18 @@ class WireContractsTest {
     }
 
     @Override
-    protected ClusterRecords records() {
-      return new KubernetesClusterRecords(new OneShot(world.api(), MAPPER));
+    protected ClusterReader records() {
+      return new KubernetesClusterReader(new SingleRequest(world.api(), MAPPER));
     }
 
     @Override
-    protected NoticeBoard board() {
+    protected EventRecorder board() {
       return noticeBoard(world);
     }
   }
 
   @Nested
-  class Writer extends ClusterWriterContract {
+  class Writer extends ResourceWriterContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -108,8 +110,8 @@ class WireContractsTest {
     }
 
     @Override
-    protected ClusterWriter writer() {
-      return new KubernetesClusterWriter(world.api(), MAPPER, "acko");
+    protected ResourceWriter writer() {
+      return new KubernetesResourceWriter(world.api(), MAPPER, "acko");
     }
   }
 
@@ -159,7 +161,7 @@ class WireContractsTest {
   }
 
   @Nested
-  class Notices extends NoticeBoardContract {
+  class Notices extends EventRecorderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -168,13 +170,13 @@ class WireContractsTest {
     }
 
     @Override
-    protected NoticeBoard board() {
+    protected EventRecorder board() {
       return noticeBoard(world);
     }
   }
 
   @Nested
-  class Survey extends SurveyorContract {
+  class Survey extends UnwatchedResourceReaderContract {
     @AutoClose private final ApiContractWorld world = simulated();
 
     @Override
@@ -183,8 +185,9 @@ class WireContractsTest {
     }
 
     @Override
-    protected Surveyor surveyor() {
-      return new KubernetesSurveyor(world.api(), new OneShot(world.api(), MAPPER));
+    protected UnwatchedResourceReader surveyor() {
+      return new KubernetesUnwatchedResourceReader(
+          world.api(), new SingleRequest(world.api(), MAPPER));
     }
   }
 }

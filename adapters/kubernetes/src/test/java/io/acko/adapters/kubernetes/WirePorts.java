@@ -1,32 +1,32 @@
 package io.acko.adapters.kubernetes;
 
-import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.adapters.kubernetes.client.OneShot;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.informer.CompositeWatch;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.adapters.kubernetes.informer.InformerTemplateCatalog;
-import io.acko.adapters.kubernetes.informer.WholeWatch;
-import io.acko.adapters.kubernetes.read.KubernetesLatestVersions;
-import io.acko.adapters.kubernetes.read.KubernetesSurveyor;
-import io.acko.adapters.kubernetes.read.WaitingPods;
-import io.acko.adapters.kubernetes.write.EventNoticeBoard;
-import io.acko.adapters.kubernetes.write.KubernetesClusterWriter;
+import io.acko.adapters.kubernetes.informer.InformerTemplateRepository;
+import io.acko.adapters.kubernetes.read.KubernetesLiveVersionReader;
+import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
+import io.acko.adapters.kubernetes.read.NodeAddressReader;
+import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Set;
@@ -38,26 +38,26 @@ final class WirePorts implements KubernetesPorts {
 
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
   private final SimulatedHttp way;
-  private final Timekeeper time;
+  private final TimeSource time;
   private final KubernetesClient client;
-  private final ApiServer api;
-  private final InformerTemplateCatalog templates;
-  private final WholeWatch watch;
+  private final RestClient api;
+  private final InformerTemplateRepository templates;
+  private final CompositeWatch watch;
   private final ClusterObserver observer;
 
-  WirePorts(SimulatedHttp way, Timekeeper time, Consumer<ClusterKey> onChange) {
+  WirePorts(SimulatedHttp way, TimeSource time, Consumer<ClusterKey> onChange) {
     this.way = way;
     this.time = time;
     client = way.client();
-    api = new ApiServer(client, TIMEOUT);
+    api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     InformerClusterWatch clusters =
         new InformerClusterWatch(client, Set.of(), ClusterSelector.ALL, conversions, time);
-    templates = new InformerTemplateCatalog(client);
+    templates = new InformerTemplateRepository(client);
     observer =
         new InformerClusterObserver(
-            clusters, conversions, new WaitingPods(new OneShot(api, mapper)));
-    watch = new WholeWatch(clusters, templates);
+            clusters, conversions, new NodeAddressReader(new SingleRequest(api, mapper)));
+    watch = new CompositeWatch(clusters, templates);
     watch.start(onChange::accept);
   }
 
@@ -67,23 +67,23 @@ final class WirePorts implements KubernetesPorts {
   }
 
   @Override
-  public LatestVersions latest() {
-    return new KubernetesLatestVersions(api, mapper);
+  public LiveVersionReader latest() {
+    return new KubernetesLiveVersionReader(api, mapper);
   }
 
   @Override
-  public Surveyor surveyor() {
-    return new KubernetesSurveyor(api, new OneShot(api, mapper));
+  public UnwatchedResourceReader surveyor() {
+    return new KubernetesUnwatchedResourceReader(api, new SingleRequest(api, mapper));
   }
 
   @Override
-  public TemplateCatalog templates() {
+  public TemplateRepository templates() {
     return templates;
   }
 
   @Override
-  public ClusterWriter writer() {
-    return new KubernetesClusterWriter(api, mapper, KubernetesSettings.FIELD_MANAGER);
+  public ResourceWriter writer() {
+    return new KubernetesResourceWriter(api, mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
   @Override
@@ -92,8 +92,8 @@ final class WirePorts implements KubernetesPorts {
   }
 
   @Override
-  public NoticeBoard notices() {
-    return new EventNoticeBoard(api, mapper, time, "operator-1");
+  public EventRecorder notices() {
+    return new KubernetesEventRecorder(api, mapper, time, "operator-1");
   }
 
   @Override

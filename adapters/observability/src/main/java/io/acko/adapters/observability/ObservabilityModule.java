@@ -6,20 +6,20 @@ import com.google.inject.Singleton;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.adapters.observability.http.TelemetryEndpoint;
-import io.acko.adapters.observability.logging.LogJournal;
+import io.acko.adapters.observability.logging.LoggingListener;
 import io.acko.adapters.observability.metrics.ApiRequests;
 import io.acko.adapters.observability.metrics.CertificateGauges;
-import io.acko.adapters.observability.metrics.MetricsJournal;
-import io.acko.adapters.observability.metrics.PassQueue;
+import io.acko.adapters.observability.metrics.MetricsListener;
 import io.acko.adapters.observability.metrics.ProcessGauges;
 import io.acko.adapters.observability.metrics.RequestCounters;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.adapters.observability.metrics.WatchGauges;
-import io.acko.adapters.observability.tracing.TraceJournal;
-import io.acko.adapters.observability.tracing.TraceWish;
-import io.acko.application.port.CertificateJournal;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.PassJournal;
+import io.acko.adapters.observability.metrics.WorkQueueStats;
+import io.acko.adapters.observability.tracing.TracingConfig;
+import io.acko.adapters.observability.tracing.TracingListener;
+import io.acko.application.port.runtime.CertificateMetrics;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileListener;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.Map;
 
 /**
  * Binds the journals and the endpoint; needs a {@link HealthCheck}, {@link WatchAges}, {@link
- * ApiRequests}, {@link PassQueue} and {@link Leadership} from elsewhere.
+ * ApiRequests}, {@link WorkQueueStats} and {@link LeaderStatus} from elsewhere.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;
@@ -50,19 +50,19 @@ public final class ObservabilityModule extends AbstractModule {
 
   @Provides
   @Singleton
-  PassJournal journal(PrometheusRegistry registry) {
-    List<PassJournal> journals = new ArrayList<>();
-    journals.add(new LogJournal());
-    journals.add(new MetricsJournal(registry));
-    if (TraceWish.isIn(System.getenv())) {
-      TraceJournal.configured(version, Map.of()).ifPresent(journals::add);
+  ReconcileListener journal(PrometheusRegistry registry) {
+    List<ReconcileListener> journals = new ArrayList<>();
+    journals.add(new LoggingListener());
+    journals.add(new MetricsListener(registry));
+    if (TracingConfig.isIn(System.getenv())) {
+      TracingListener.configured(version, Map.of()).ifPresent(journals::add);
     }
-    return new SeveralJournals(journals);
+    return new CompositeListener(journals);
   }
 
   @Provides
   @Singleton
-  CertificateJournal certificates(PrometheusRegistry registry) {
+  CertificateMetrics certificates(PrometheusRegistry registry) {
     return new CertificateGauges(registry);
   }
 
@@ -73,8 +73,8 @@ public final class ObservabilityModule extends AbstractModule {
       HealthCheck health,
       WatchAges watches,
       ApiRequests requests,
-      PassQueue queue,
-      Leadership leadership) {
+      WorkQueueStats queue,
+      LeaderStatus leadership) {
     ProcessGauges.register(registry, queue, leadership, version);
     WatchGauges.register(registry, watches);
     RequestCounters.register(registry, requests);

@@ -4,20 +4,20 @@ import com.google.inject.AbstractModule;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.simulation.operator.OperatorPorts;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterEditor;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterRecords;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
 
 /** Binds the ports to simulated adapters, in place of the Kubernetes and Aerospike modules. */
 public final class SimulationModule extends AbstractModule {
@@ -37,20 +37,20 @@ public final class SimulationModule extends AbstractModule {
   protected void configure() {
     KubernetesPorts kubernetes = ports.kubernetes();
     bind(ClusterObserver.class).toInstance(kubernetes.observer());
-    bind(LatestVersions.class).toInstance(kubernetes.latest());
-    bind(Surveyor.class).toInstance(kubernetes.surveyor());
-    bind(TemplateCatalog.class).toInstance(kubernetes.templates());
-    bind(ClusterWriter.class).toInstance(kubernetes.writer());
+    bind(LiveVersionReader.class).toInstance(kubernetes.latest());
+    bind(UnwatchedResourceReader.class).toInstance(kubernetes.surveyor());
+    bind(TemplateRepository.class).toInstance(kubernetes.templates());
+    bind(ResourceWriter.class).toInstance(kubernetes.writer());
     bind(StatusWriter.class).toInstance(kubernetes.statusWriter());
-    bind(NoticeBoard.class).toInstance(kubernetes.notices());
-    bind(NodeProbe.class).toInstance(ports.probe());
-    bind(NodeControl.class).toInstance(ports.control());
-    bind(Leadership.class).toInstance(ports.leadership());
-    bind(Timekeeper.class).toInstance(ports.time());
+    bind(EventRecorder.class).toInstance(kubernetes.notices());
+    bind(AerospikeInfoReader.class).toInstance(ports.probe());
+    bind(AerospikeCommander.class).toInstance(ports.control());
+    bind(LeaderStatus.class).toInstance(ports.leadership());
+    bind(TimeSource.class).toInstance(ports.time());
     // Only the in-memory API server has the ports that the CLI uses.
     if (kubernetes instanceof OperatorProcess process) {
       bind(ClusterAnnotator.class).toInstance(process.annotator());
-      bind(ClusterRecords.class).toInstance(process.records());
+      bind(ClusterReader.class).toInstance(process.records());
       bind(ClusterEditor.class).toInstance(process.editor());
     }
   }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Stage;
-import io.acko.adapters.simulation.aerospike.AnsweringNodes;
+import io.acko.adapters.simulation.aerospike.InProcessAerospikeNodes;
 import io.acko.adapters.simulation.operator.StoreContractWorld;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
 import org.junit.jupiter.api.Test;
 
 class SimulationModuleTest {
@@ -20,8 +20,8 @@ class SimulationModuleTest {
 
   @Test
   void bindsTheProbeAndTheControlToTheSameServers() {
-    assertThat(injector.getInstance(NodeControl.class))
-        .isInstanceOf(AnsweringNodes.class)
-        .isSameAs(injector.getInstance(NodeProbe.class));
+    assertThat(injector.getInstance(AerospikeCommander.class))
+        .isInstanceOf(InProcessAerospikeNodes.class)
+        .isSameAs(injector.getInstance(AerospikeInfoReader.class));
   }
 }

@@ -3,7 +3,7 @@ package io.acko.adapters.statuspage;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.adapters.statuspage.http.ShownPage;
+import io.acko.adapters.statuspage.http.PageSource;
 import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.statuspage.page.OverviewPage;
@@ -25,7 +25,7 @@ public final class StatusPageModule extends AbstractModule {
   StatusPageServer server(Supplier<Overview> overview) {
     return new StatusPageServer(
         port,
-        new ShownPage(
+        new PageSource(
             () -> OverviewPage.render(overview.get()), OverviewPage.STYLE, OverviewPage.SCRIPT));
   }
 }

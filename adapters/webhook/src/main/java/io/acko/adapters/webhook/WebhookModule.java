@@ -4,24 +4,24 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import io.acko.adapters.webhook.certificate.CertificateIssuer;
-import io.acko.adapters.webhook.certificate.CertificateKeeper;
+import io.acko.adapters.webhook.certificate.CertificateLoadResult;
+import io.acko.adapters.webhook.certificate.CertificateReloader;
+import io.acko.adapters.webhook.certificate.CertificateRotation;
+import io.acko.adapters.webhook.certificate.CertificateSource;
 import io.acko.adapters.webhook.certificate.CertificateTimes;
-import io.acko.adapters.webhook.certificate.KeySource;
-import io.acko.adapters.webhook.certificate.MountedKeys;
-import io.acko.adapters.webhook.certificate.Offer;
-import io.acko.adapters.webhook.certificate.Rotation;
-import io.acko.adapters.webhook.certificate.ServingKeys;
-import io.acko.adapters.webhook.certificate.SharedKeys;
+import io.acko.adapters.webhook.certificate.MountedCertificates;
+import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
+import io.acko.adapters.webhook.certificate.SelfManagedCertificates;
+import io.acko.adapters.webhook.server.AdmissionHandler;
 import io.acko.adapters.webhook.server.AdmissionServer;
-import io.acko.adapters.webhook.server.NoServer;
-import io.acko.adapters.webhook.server.Reviewer;
+import io.acko.adapters.webhook.server.DisabledWebhook;
 import io.acko.adapters.webhook.server.ServerLimits;
 import io.acko.adapters.webhook.server.WebhookServer;
-import io.acko.application.admission.AdmitResource;
-import io.acko.application.port.CertificateJournal;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.Timekeeper;
-import io.acko.application.port.WebhookRegistry;
+import io.acko.application.port.kubernetes.WebhookCertificateStore;
+import io.acko.application.port.runtime.CertificateMetrics;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.AdmitResource;
 import java.util.Optional;
 
 /**
@@ -39,45 +39,50 @@ public final class WebhookModule extends AbstractModule {
   @Override
   protected void configure() {
     requireBinding(AdmitResource.class);
-    requireBinding(WebhookRegistry.class);
-    requireBinding(Leadership.class);
-    requireBinding(Timekeeper.class);
-    requireBinding(CertificateJournal.class);
+    requireBinding(WebhookCertificateStore.class);
+    requireBinding(LeaderStatus.class);
+    requireBinding(TimeSource.class);
+    requireBinding(CertificateMetrics.class);
   }
 
   @Provides
   @Singleton
-  static ServingKeys servingKeys() {
-    return new ServingKeys();
+  static ReloadableKeyStore servingKeys() {
+    return new ReloadableKeyStore();
   }
 
   @Provides
   @Singleton
-  KeySource source(WebhookRegistry registry, Leadership leadership) {
+  CertificateSource source(WebhookCertificateStore registry, LeaderStatus leadership) {
     return switch (settings.certificates()) {
-      case WebhookSettings.Off _ -> (_, _) -> Offer.nothing("the webhook is switched off");
+      case WebhookSettings.Off _ ->
+          (_, _) -> CertificateLoadResult.nothing("the webhook is switched off");
       case WebhookSettings.SelfManaged _ ->
-          new SharedKeys(
+          new SelfManagedCertificates(
               registry,
               leadership,
-              new Rotation(
+              new CertificateRotation(
                   new CertificateIssuer(CertificateTimes.USUAL.lifetime()),
                   CertificateTimes.USUAL,
                   settings.names()));
-      case WebhookSettings.Given(var directory) -> new MountedKeys(directory, registry, leadership);
+      case WebhookSettings.External(var directory) ->
+          new MountedCertificates(directory, registry, leadership);
     };
   }
 
   @Provides
   @Singleton
-  static CertificateKeeper keeper(
-      KeySource source, ServingKeys keys, CertificateJournal journal, Timekeeper time) {
-    return new CertificateKeeper(source, keys, journal, time, WebhookSettings.INTERVAL);
+  static CertificateReloader keeper(
+      CertificateSource source,
+      ReloadableKeyStore keys,
+      CertificateMetrics journal,
+      TimeSource time) {
+    return new CertificateReloader(source, keys, journal, time, WebhookSettings.INTERVAL);
   }
 
   @Provides
   @Singleton
-  static WebhookKeys keys(CertificateKeeper keeper) {
+  static WebhookKeys keys(CertificateReloader keeper) {
     return new WebhookKeys() {
       @Override
       public Optional<String> look() {
@@ -88,11 +93,12 @@ public final class WebhookModule extends AbstractModule {
 
   @Provides
   @Singleton
-  WebhookServer server(ServingKeys keys, CertificateKeeper keeper, AdmitResource admission) {
+  WebhookServer server(
+      ReloadableKeyStore keys, CertificateReloader keeper, AdmitResource admission) {
     return switch (settings.certificates()) {
-      case WebhookSettings.Off _ -> new NoServer();
-      case WebhookSettings.SelfManaged _, WebhookSettings.Given _ ->
-          new AdmissionServer(settings.port(), keys, keeper, new Reviewer(admission));
+      case WebhookSettings.Off _ -> new DisabledWebhook();
+      case WebhookSettings.SelfManaged _, WebhookSettings.External _ ->
+          new AdmissionServer(settings.port(), keys, keeper, new AdmissionHandler(admission));
     };
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.webhook;
 
-import io.acko.adapters.webhook.certificate.ServingNames;
+import io.acko.adapters.webhook.certificate.SubjectAltNames;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,10 +31,10 @@ public record WebhookSettings(
   public record SelfManaged() implements Certificates {}
 
   /** Somebody else does, and mounts them here: {@code tls.crt}, {@code tls.key}, {@code ca.crt}. */
-  public record Given(Path directory) implements Certificates {}
+  public record External(Path directory) implements Certificates {}
 
-  ServingNames names() {
-    ServingNames names = ServingNames.ofService(service, namespace);
+  SubjectAltNames names() {
+    SubjectAltNames names = SubjectAltNames.ofService(service, namespace);
     return url.map(URI::getHost).map(names::and).orElse(names);
   }
 }

@@ -1,5 +1,5 @@
 package io.acko.planted.disruptions.domain;
 
-import io.acko.domain.decision.Precondition;
+import io.acko.domain.plan.WritePrecondition;
 
-record DisruptInnocent(String pod, Precondition precondition) {}
+record DisruptInnocent(String pod, WritePrecondition precondition) {}

@@ -1,6 +1,6 @@
 package io.acko.planted.disruptions.domain;
 
-import io.acko.domain.decision.Precondition;
+import io.acko.domain.plan.WritePrecondition;
 import java.util.Optional;
 
-record DisruptMaybe(String pod, Optional<Precondition> precondition) {}
+record DisruptMaybe(String pod, Optional<WritePrecondition> precondition) {}

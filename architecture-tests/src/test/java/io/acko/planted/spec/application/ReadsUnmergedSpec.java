@@ -1,11 +1,11 @@
 package io.acko.planted.spec.application;
 
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import java.util.function.Function;
 
 final class ReadsUnmergedSpec {
-  Function<ClusterResource, MapValue> spec() {
+  Function<ClusterResource, JsonObject> spec() {
     return ClusterResource::written;
   }
 }

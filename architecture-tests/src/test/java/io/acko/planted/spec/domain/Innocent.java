@@ -1,6 +1,6 @@
 package io.acko.planted.spec.domain;
 
-import io.acko.domain.cluster.ClusterSpec;
+import io.acko.domain.spec.ClusterSpec;
 
 final class Innocent {
   boolean isPaused(ClusterSpec spec) {

@@ -1,8 +1,8 @@
 package io.acko.adapters.aerospike.info;
 
 import com.aerospike.client.cluster.Connection;
-import io.acko.domain.server.info.Answers;
-import io.acko.domain.server.info.InfoRequest;
+import io.acko.domain.aerospike.info.InfoRequest;
+import io.acko.domain.aerospike.info.InfoResponses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +23,7 @@ final class InfoConnection implements Closeable {
   }
 
   /** Sends one request, once, and reads its answers. */
-  Answers ask(InfoRequest request) throws IOException {
+  InfoResponses ask(InfoRequest request) throws IOException {
     String body = request.body();
     if (body.isEmpty()) {
       return request.read("");

@@ -2,7 +2,7 @@ package io.acko.adapters.aerospike.info;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ final class ContainerServers implements ServerTrio {
   private static final int PORT = 3000;
 
   private final Network network = Network.newNetwork();
-  private final List<NodeAddress> addresses = new ArrayList<>();
+  private final List<AerospikeEndpoint> addresses = new ArrayList<>();
   private final Map<String, GenericContainer<?>> containers = new LinkedHashMap<>();
 
   private ContainerServers() {}
@@ -55,7 +55,8 @@ final class ContainerServers implements ServerTrio {
         .withCommand("--config-file", CONF)
         .withExposedPorts(PORT)
         .start();
-    addresses.add(new NodeAddress("pod-" + id, container.getHost(), container.getMappedPort(PORT)));
+    addresses.add(
+        new AerospikeEndpoint("pod-" + id, container.getHost(), container.getMappedPort(PORT)));
   }
 
   private static String host(String id) {
@@ -63,12 +64,12 @@ final class ContainerServers implements ServerTrio {
   }
 
   @Override
-  public List<NodeAddress> addresses() {
+  public List<AerospikeEndpoint> addresses() {
     return List.copyOf(addresses);
   }
 
   @Override
-  public void mute(NodeAddress server) {
+  public void mute(AerospikeEndpoint server) {
     GenericContainer<?> container = Objects.requireNonNull(containers.get(server.pod()));
     container.getDockerClient().pauseContainerCmd(container.getContainerId()).exec();
   }

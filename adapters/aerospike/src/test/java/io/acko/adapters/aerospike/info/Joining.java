@@ -1,9 +1,9 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.Stability;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +21,11 @@ final class Joining {
    *
    * @param log what to tell if they never do
    */
-  static void await(List<NodeAddress> servers, Supplier<String> log) {
+  static void await(List<AerospikeEndpoint> servers, Supplier<String> log) {
     long end = System.nanoTime() + LONGEST.toNanos();
-    Map<String, Reading<ObservedNode>> told = Map.of();
+    Map<String, Reading<AerospikeNodeInfo>> told = Map.of();
     while (System.nanoTime() < end) {
-      told = new InfoProtocolNodeProbe().ask(servers, ONE_LOOK);
+      told = new InfoProtocolReader().ask(servers, ONE_LOOK);
       if (told.values().stream().allMatch(Joining::isStable)) {
         return;
       }
@@ -34,11 +34,11 @@ final class Joining {
     throw new IllegalStateException("the servers formed no cluster: " + told + "\n" + log.get());
   }
 
-  private static boolean isStable(Reading<ObservedNode> reading) {
+  private static boolean isStable(Reading<AerospikeNodeInfo> reading) {
     return reading
         .then(node -> node.membership().stability())
         .known()
-        .filter(Stability.Stable.class::isInstance)
+        .filter(ClusterStability.Stable.class::isInstance)
         .isPresent();
   }
 

@@ -1,6 +1,6 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -17,7 +17,7 @@ final class Loopback {
     return new InetSocketAddress("127." + BLOCK + ".1." + NEXT.getAndIncrement(), 3000);
   }
 
-  static NodeAddress nobody() {
-    return new NodeAddress("pod-nobody", "127." + BLOCK + ".9.9", 3000);
+  static AerospikeEndpoint nobody() {
+    return new AerospikeEndpoint("pod-nobody", "127." + BLOCK + ".9.9", 3000);
   }
 }

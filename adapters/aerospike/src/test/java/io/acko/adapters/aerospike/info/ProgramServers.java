@@ -2,7 +2,7 @@ package io.acko.adapters.aerospike.info;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ final class ProgramServers implements ServerTrio {
   private static final String PROGRAM = "AEROSPIKE_SERVER";
 
   private final Path directory;
-  private final List<NodeAddress> addresses = new ArrayList<>();
+  private final List<AerospikeEndpoint> addresses = new ArrayList<>();
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
   private ProgramServers(Path directory) {
@@ -51,9 +51,9 @@ final class ProgramServers implements ServerTrio {
   private void startAll(String program) throws IOException {
     for (String id : NODES) {
       InetSocketAddress address = Loopback.next();
-      addresses.add(new NodeAddress("pod-" + id, address.getHostString(), address.getPort()));
+      addresses.add(new AerospikeEndpoint("pod-" + id, address.getHostString(), address.getPort()));
     }
-    List<String> hosts = addresses.stream().map(NodeAddress::host).toList();
+    List<String> hosts = addresses.stream().map(AerospikeEndpoint::host).toList();
     for (int i = 0; i < NODES.size(); i++) {
       processes.put(addresses.get(i).pod(), process(program, NODES.get(i), hosts.get(i), hosts));
     }
@@ -81,13 +81,13 @@ final class ProgramServers implements ServerTrio {
   }
 
   @Override
-  public List<NodeAddress> addresses() {
+  public List<AerospikeEndpoint> addresses() {
     return List.copyOf(addresses);
   }
 
   /** Stops the process where it stands: the kernel goes on to accept connections for it. */
   @Override
-  public void mute(NodeAddress server) {
+  public void mute(AerospikeEndpoint server) {
     long pid = Objects.requireNonNull(processes.get(server.pod())).pid();
     try {
       new ProcessBuilder("kill", "-STOP", Long.toString(pid)).start().waitFor();

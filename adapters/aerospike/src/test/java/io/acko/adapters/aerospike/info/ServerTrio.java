@@ -1,6 +1,6 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,10 +11,10 @@ import java.util.List;
 interface ServerTrio extends AutoCloseable {
   List<String> NODES = List.of("A1", "A2", "A3");
 
-  List<NodeAddress> addresses();
+  List<AerospikeEndpoint> addresses();
 
   /** Lets one accept connections and say nothing. */
-  void mute(NodeAddress server);
+  void mute(AerospikeEndpoint server);
 
   /** How long they are to be given for an answer. */
   Duration patience();

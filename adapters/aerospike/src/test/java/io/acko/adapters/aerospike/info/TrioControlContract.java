@@ -1,15 +1,15 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeControlContract;
-import io.acko.domain.observation.NodeAddress;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeCommanderContract;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The info protocol keeps the contract of the control on some kind of servers. */
-abstract class TrioControlContract extends NodeControlContract {
+abstract class TrioControlContract extends AerospikeCommanderContract {
   private ServerTrio servers;
 
   /** Starts the servers, or skips the test where there are none of the kind. */
@@ -28,22 +28,22 @@ abstract class TrioControlContract extends NodeControlContract {
   }
 
   @Override
-  protected NodeControl control() {
-    return new InfoProtocolNodeControl();
+  protected AerospikeCommander control() {
+    return new InfoProtocolCommander();
   }
 
   @Override
-  protected List<NodeAddress> threeServers() {
+  protected List<AerospikeEndpoint> threeServers() {
     return servers.addresses();
   }
 
   @Override
-  protected void mute(NodeAddress server) {
+  protected void mute(AerospikeEndpoint server) {
     servers.mute(server);
   }
 
   @Override
-  protected NodeAddress nobody() {
+  protected AerospikeEndpoint nobody() {
     return Loopback.nobody();
   }
 

@@ -1,15 +1,15 @@
 package io.acko.adapters.aerospike.info;
 
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NodeProbeContract;
-import io.acko.domain.observation.NodeAddress;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.AerospikeInfoReaderContract;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The info protocol keeps the contract of the probe on some kind of servers. */
-abstract class TrioProbeContract extends NodeProbeContract {
+abstract class TrioProbeContract extends AerospikeInfoReaderContract {
   private ServerTrio servers;
 
   /** Starts the servers, or skips the test where there are none of the kind. */
@@ -28,22 +28,22 @@ abstract class TrioProbeContract extends NodeProbeContract {
   }
 
   @Override
-  protected NodeProbe probe() {
-    return new InfoProtocolNodeProbe();
+  protected AerospikeInfoReader probe() {
+    return new InfoProtocolReader();
   }
 
   @Override
-  protected List<NodeAddress> threeServers() {
+  protected List<AerospikeEndpoint> threeServers() {
     return servers.addresses();
   }
 
   @Override
-  protected void mute(NodeAddress server) {
+  protected void mute(AerospikeEndpoint server) {
     servers.mute(server);
   }
 
   @Override
-  protected NodeAddress nobody() {
+  protected AerospikeEndpoint nobody() {
     return Loopback.nobody();
   }
 

@@ -9,7 +9,7 @@ import io.acko.adapters.testkit.aerospike.ServerProfile;
 import io.acko.adapters.testkit.aerospike.SimulatedFabric;
 import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.acko.adapters.testkit.aerospike.Traffic;
-import io.acko.domain.observation.NodeAddress;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -32,7 +32,7 @@ final class WireServers implements ServerTrio {
       new SimulatedFabric(FabricTiming.immediate(), InstantSource.system(), 1);
   private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
   private final Map<String, InfoAnswers> answers = new LinkedHashMap<>();
-  private final List<NodeAddress> addresses = new ArrayList<>();
+  private final List<AerospikeEndpoint> addresses = new ArrayList<>();
 
   /** Three of them. */
   static WireServers three() {
@@ -56,13 +56,14 @@ final class WireServers implements ServerTrio {
     answers.put(nodeId, new ServerAnswers(fabric.join(profile), traffic));
     servers.put(nodeId, SimulatedServer.start(address, answers.get(nodeId), traffic));
     addresses.add(
-        new NodeAddress("pod-" + nodeId, address.getAddress().getHostAddress(), address.getPort()));
+        new AerospikeEndpoint(
+            "pod-" + nodeId, address.getAddress().getHostAddress(), address.getPort()));
   }
 
-  NodeAddress startOther(String name, InfoAnswers given) throws IOException {
+  AerospikeEndpoint startOther(String name, InfoAnswers given) throws IOException {
     InetSocketAddress address = Loopback.next();
     servers.put(name, SimulatedServer.start(address, given));
-    return new NodeAddress(name, address.getAddress().getHostAddress(), address.getPort());
+    return new AerospikeEndpoint(name, address.getAddress().getHostAddress(), address.getPort());
   }
 
   InfoAnswers answers(String nodeId) {
@@ -74,12 +75,12 @@ final class WireServers implements ServerTrio {
   }
 
   @Override
-  public List<NodeAddress> addresses() {
+  public List<AerospikeEndpoint> addresses() {
     return List.copyOf(addresses);
   }
 
   @Override
-  public void mute(NodeAddress server) {
+  public void mute(AerospikeEndpoint server) {
     try {
       behave(server.pod().substring("pod-".length()), new ServerBehaviour.Mute());
     } catch (IOException broken) {

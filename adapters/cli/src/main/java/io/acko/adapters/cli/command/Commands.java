@@ -5,7 +5,7 @@ import io.acko.adapters.cli.install.ChartCommand;
 import io.acko.adapters.cli.install.CrdsCommand;
 import io.acko.adapters.cli.install.DashboardCommand;
 import io.acko.adapters.cli.install.Installer;
-import io.acko.adapters.cli.install.RoleCommand;
+import io.acko.adapters.cli.install.RbacCommand;
 import io.acko.adapters.cli.install.WebhookCommand;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +23,11 @@ public record Commands(List<Callable<Integer>> all) {
    * @param simulate the simulation adapter's command; empty if this distribution has none
    */
   public static Commands create(
-      Surroundings around, Installer installer, Optional<Callable<Integer>> simulate) {
+      CliEnvironment around, Installer installer, Optional<Callable<Integer>> simulate) {
     return new Commands(
         List.of(
             new CrdsCommand(),
-            new RoleCommand(installer),
+            new RbacCommand(installer),
             new AlertsCommand(installer),
             new DashboardCommand(installer),
             new ChartCommand(installer),
@@ -38,7 +38,7 @@ public record Commands(List<Callable<Integer>> all) {
             new PlanCommand(around),
             new ExplainCommand(around),
             new StatusCommand(around),
-            new ReportCommand(around),
+            new SupportBundleCommand(around),
             new PauseCommand(around),
             new ResumeCommand(around),
             new RestartCommand(around),

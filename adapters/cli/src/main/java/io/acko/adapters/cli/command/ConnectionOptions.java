@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -21,21 +21,21 @@ final class ConnectionOptions {
   private String kubeconfig = "";
 
   /** Connects; close what comes back. */
-  ClusterTool open(Surroundings around) {
+  CliServices open(CliEnvironment around) {
     return around.connector().connect(kubeconfig());
   }
 
   /** Whether anything says which API server is meant, be it wrong. */
-  boolean leadSomewhere(Surroundings around) {
+  boolean leadSomewhere(CliEnvironment around) {
     return around.connector().isConfigured(kubeconfig());
   }
 
   /** The cluster of this name in the namespace that is meant. */
-  ClusterKey key(ClusterTool tool, String name) {
+  ClusterKey key(CliServices tool, String name) {
     return new ClusterKey(namespace(tool), name);
   }
 
-  String namespace(ClusterTool tool) {
+  String namespace(CliServices tool) {
     return namespace.isEmpty() ? tool.namespace() : namespace;
   }
 

@@ -1,8 +1,8 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.explain.Explanation;
-import io.acko.adapters.ui.file.WrongInput;
-import io.acko.adapters.ui.text.Paper;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,27 +20,27 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class ExplainCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "FIELD", description = "A path, the end of one, or the id of a rule.")
   private String field = "";
 
-  public ExplainCommand(Surroundings around) {
+  public ExplainCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
     Explanation explanation = new Explanation(field);
-    Paper paper = new Paper(spec.commandLine().getOut(), around.columns());
+    TextWriter paper = new TextWriter(spec.commandLine().getOut(), around.columns());
     if (explanation.print(paper)) {
       paper.flush();
       return 0;
     }
     List<String> similar = explanation.similar();
-    throw new WrongInput(
+    throw new UsageException(
         "nothing is called "
             + field
             + (similar.isEmpty()

@@ -1,7 +1,7 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.crd.yaml.GivenResource;
-import io.acko.adapters.ui.file.GivenFiles;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.InputFiles;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -15,12 +15,12 @@ final class FileOptions {
       description = "Files of one or more YAML or JSON documents; - is the standard input.")
   private List<String> names = List.of();
 
-  List<GivenResource> read(Surroundings around) {
-    return GivenFiles.read(names, around.input());
+  List<ParsedResource> read(CliEnvironment around) {
+    return InputFiles.read(names, around.input());
   }
 
-  GivenFiles look(Surroundings around) {
-    return GivenFiles.look(names, around.input());
+  InputFiles look(CliEnvironment around) {
+    return InputFiles.look(names, around.input());
   }
 
   String text() {

@@ -1,7 +1,7 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     description = "Try a cluster now; closes its circuit breaker if that is open.",
     mixinStandardHelpOptions = true)
 public final class ForceReconcileCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -24,13 +24,13 @@ public final class ForceReconcileCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public ForceReconcileCommand(Surroundings around) {
+  public ForceReconcileCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
-    try (ClusterTool tool = connection.open(around)) {
+    try (CliServices tool = connection.open(around)) {
       ClusterKey key = connection.key(tool, name);
       return report(key, tool.force().force(key));
     }
@@ -42,8 +42,8 @@ public final class ForceReconcileCommand implements Callable<Integer> {
         spec.commandLine().getOut().println(key + " will be tried once now");
         yield 0;
       }
-      case StepOutcome.Superseded(String why) -> failed(key, why);
-      case StepOutcome.Postponed(String why, var _) -> failed(key, why);
+      case StepOutcome.Conflict(String why) -> failed(key, why);
+      case StepOutcome.Deferred(String why, var _) -> failed(key, why);
       case StepOutcome.Failed(var failure) -> failed(key, failure.message());
     };
   }

@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.application.request.Pause;
+import io.acko.application.usecase.PauseEdit;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         "Change nothing of a cluster until it is resumed; pods and data stay as they are.",
     mixinStandardHelpOptions = true)
 public final class PauseCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -24,12 +24,12 @@ public final class PauseCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public PauseCommand(Surroundings around) {
+  public PauseCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
-    return new Asking(around, connection, spec.commandLine()).ask(name, new Pause());
+    return new EditRunner(around, connection, spec.commandLine()).ask(name, new PauseEdit());
   }
 }

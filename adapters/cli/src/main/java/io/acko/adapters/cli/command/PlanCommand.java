@@ -1,19 +1,19 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.command.PlanSimulator.SimulatedCluster;
-import io.acko.adapters.cli.output.JudgedPage;
-import io.acko.adapters.cli.output.PlanPage;
-import io.acko.adapters.cli.output.RehearsalLines;
-import io.acko.adapters.ui.file.GivenCluster;
-import io.acko.adapters.ui.file.GivenFiles;
-import io.acko.adapters.ui.file.Judged;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.plan.Outlook;
-import io.acko.application.plan.Preview;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.cli.output.PlanPrinter;
+import io.acko.adapters.cli.output.SimulatedChangePrinter;
+import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.adapters.ui.file.InputFiles;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.PreviewResult;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "2:a file or option cannot be used"
     })
 public final class PlanCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
@@ -60,7 +60,7 @@ public final class PlanCommand implements Callable<Integer> {
       description = "Leave out what happens to a simulated copy after the next passes.")
   private boolean noRehearsal;
 
-  public PlanCommand(Surroundings around) {
+  public PlanCommand(CliEnvironment around) {
     this.around = around;
   }
 
@@ -76,22 +76,23 @@ public final class PlanCommand implements Callable<Integer> {
 
   private int running() {
     boolean all = true;
-    try (ClusterTool tool = connection.open(around)) {
-      List<GivenCluster> clusters =
-          GivenCluster.all(files.read(around), connection.namespace(tool), files.text());
-      for (GivenCluster cluster : clusters) {
+    try (CliServices tool = connection.open(around)) {
+      List<InputCluster> clusters =
+          InputCluster.all(files.read(around), connection.namespace(tool), files.text());
+      for (InputCluster cluster : clusters) {
         all &=
             switch (tool.records().stored(cluster.key())) {
-              case ReadResult.Unknown<MapValue>(String why) -> unseen(cluster.key(), why);
-              case ReadResult.NotFound<MapValue> _ -> running(tool, cluster, Optional.empty());
-              case ReadResult.Found(MapValue stored) -> running(tool, cluster, Optional.of(stored));
+              case ReadResult.Unknown<JsonObject>(String why) -> unseen(cluster.key(), why);
+              case ReadResult.NotFound<JsonObject> _ -> running(tool, cluster, Optional.empty());
+              case ReadResult.Found(JsonObject stored) ->
+                  running(tool, cluster, Optional.of(stored));
             };
       }
     }
     return all ? 0 : 1;
   }
 
-  private boolean running(ClusterTool tool, GivenCluster cluster, Optional<MapValue> stored) {
+  private boolean running(CliServices tool, InputCluster cluster, Optional<JsonObject> stored) {
     ClusterSpec wanted = cluster.spec(stored);
     return isAllowed(cluster, stored)
         && tell(
@@ -116,24 +117,24 @@ public final class PlanCommand implements Callable<Integer> {
       return MissingSimulatorCommand.EXIT_CODE;
     }
     String namespace = connection.namespaceOr("default");
-    List<GivenCluster> given = GivenCluster.all(files.read(around), namespace, files.text());
-    Versions versions =
+    List<InputCluster> given = InputCluster.all(files.read(around), namespace, files.text());
+    PlannedSpecs versions =
         from.map(
                 name ->
-                    Versions.from(
-                        GivenCluster.all(
-                            GivenFiles.read(List.of(name), around.input()), namespace, name),
+                    PlannedSpecs.from(
+                        InputCluster.all(
+                            InputFiles.read(List.of(name), around.input()), namespace, name),
                         given))
-            .orElseGet(() -> Versions.among(given));
+            .orElseGet(() -> PlannedSpecs.among(given));
     boolean all = true;
-    for (Versions.Version version : versions.all()) {
+    for (PlannedSpecs.Version version : versions.all()) {
       all &= simulated(around.simulator().get(), version, how);
     }
     return all ? 0 : 1;
   }
 
-  private boolean simulated(PlanSimulator simulator, Versions.Version version, String how) {
-    Optional<MapValue> before = version.before().map(old -> old.completed(Optional.empty()));
+  private boolean simulated(PlanSimulator simulator, PlannedSpecs.Version version, String how) {
+    Optional<JsonObject> before = version.before().map(old -> old.completed(Optional.empty()));
     ClusterSpec wanted = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
       return false;
@@ -145,21 +146,21 @@ public final class PlanCommand implements Callable<Integer> {
     return tell(stage.plan(wanted), how, key, () -> Optional.of(stage), wanted);
   }
 
-  private static ClusterSpec spec(MapValue object) {
+  private static ClusterSpec spec(JsonObject object) {
     return ClusterSpec.read(object.map("spec"));
   }
 
   private boolean tell(
-      Outlook outlook,
+      PreviewResult outlook,
       String how,
       ClusterKey key,
       Supplier<Optional<SimulatedCluster>> stage,
       ClusterSpec wanted) {
     return switch (outlook) {
-      case Outlook.Unseen(String why) -> unseen(key, why);
-      case Outlook.Foreseen(Preview preview) -> {
-        Paper paper = paper();
-        new PlanPage(preview, how).print(paper);
+      case PreviewResult.Unavailable(String why) -> unseen(key, why);
+      case PreviewResult.Available(ChangePreview preview) -> {
+        TextWriter paper = paper();
+        new PlanPrinter(preview, how).print(paper);
         paper.flush();
         if (!noRehearsal) {
           stage
@@ -182,36 +183,37 @@ public final class PlanCommand implements Callable<Integer> {
     cluster
         .problem()
         .ifPresentOrElse(
-            this::skipRehearsal, () -> new RehearsalLines(cluster.apply(wanted)).print(paper()));
+            this::skipRehearsal,
+            () -> new SimulatedChangePrinter(cluster.apply(wanted)).print(paper()));
   }
 
   private void skipRehearsal(String reason) {
-    Paper paper = paper();
+    TextWriter paper = paper();
     paper.blank();
     paper.text("", "no rehearsal: " + reason);
     paper.flush();
   }
 
-  private boolean isAllowed(GivenCluster cluster, Optional<MapValue> before) {
-    Judged judged = cluster.judged(before);
+  private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
+    ValidationResult judged = cluster.judged(before);
     boolean refused = judged.errors() > 0;
     if (!judged.remarks().isEmpty()) {
-      Paper paper = refused ? errors() : paper();
+      TextWriter paper = refused ? errors() : paper();
       if (refused) {
         paper.line(cluster.key() + " would be refused:");
       }
-      new JudgedPage(List.of(judged), List.of()).print(paper);
+      new ValidationPrinter(List.of(judged), List.of()).print(paper);
       paper.blank();
       paper.flush();
     }
     return !refused;
   }
 
-  private Paper paper() {
-    return new Paper(spec.commandLine().getOut(), around.columns());
+  private TextWriter paper() {
+    return new TextWriter(spec.commandLine().getOut(), around.columns());
   }
 
-  private Paper errors() {
-    return new Paper(spec.commandLine().getErr(), around.columns());
+  private TextWriter errors() {
+    return new TextWriter(spec.commandLine().getErr(), around.columns());
   }
 }

@@ -1,10 +1,10 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.SimulatedChange;
-import io.acko.application.plan.Outlook;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.document.MapValue;
+import io.acko.application.plan.PreviewResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public interface PlanSimulator {
    * @param current the spec before the change; empty if the cluster does not exist yet
    */
   SimulatedCluster start(
-      ClusterKey key, Map<String, MapValue> templates, Optional<ClusterSpec> current);
+      ClusterKey key, Map<String, JsonObject> templates, Optional<ClusterSpec> current);
 
   /** A simulated cluster on which one spec change can be tried. */
   interface SimulatedCluster {
@@ -25,7 +25,7 @@ public interface PlanSimulator {
     Optional<String> problem();
 
     /** Previews the next reconcile for a spec and changes nothing. */
-    Outlook plan(ClusterSpec desired);
+    PreviewResult plan(ClusterSpec desired);
 
     /** Applies a spec and runs the operator until it finishes or makes no more progress. */
     SimulatedChange apply(ClusterSpec desired);

@@ -1,17 +1,17 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.output.JudgedPage;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.ui.file.GivenCluster;
-import io.acko.adapters.ui.file.Judged;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.plan.Blueprint;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.decision.Manifest;
+import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.RenderedManifests;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class RenderCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
@@ -46,26 +46,26 @@ public final class RenderCommand implements Callable<Integer> {
       defaultValue = "default")
   private String namespace = "default";
 
-  public RenderCommand(Surroundings around) {
+  public RenderCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
     boolean all = true;
-    for (GivenCluster cluster : GivenCluster.all(files.read(around), namespace, files.text())) {
+    for (InputCluster cluster : InputCluster.all(files.read(around), namespace, files.text())) {
       all &= render(cluster);
     }
     spec.commandLine().getOut().flush();
     return all ? 0 : 1;
   }
 
-  private boolean render(GivenCluster cluster) {
+  private boolean render(InputCluster cluster) {
     PrintWriter out = spec.commandLine().getOut();
     ClusterSpec wanted = cluster.spec(Optional.empty());
-    Blueprint blueprint =
-        Blueprint.of(
-            new Reconciliation(around.version(), BreakerPolicy.DEFAULT),
+    RenderedManifests blueprint =
+        RenderedManifests.of(
+            new Reconciler(around.version(), CircuitBreakerConfig.DEFAULT),
             cluster.key(),
             wanted,
             cluster.judging()::template,
@@ -87,7 +87,7 @@ public final class RenderCommand implements Callable<Integer> {
     }
     for (Manifest manifest : blueprint.objects()) {
       if (!confOnly) {
-        out.print(YamlText.write(manifest.body()));
+        out.print(YamlCodec.write(manifest.body()));
       } else if (manifest.ref().kind() == ObjectKind.CONFIG_MAP) {
         out.println("# " + manifest.ref().name());
         out.print(manifest.body().text("data", "aerospike.conf").orElse(""));
@@ -96,20 +96,20 @@ public final class RenderCommand implements Callable<Integer> {
     return true;
   }
 
-  private boolean waits(GivenCluster cluster, Blueprint blueprint) {
-    Paper paper = new Paper(spec.commandLine().getErr(), around.columns());
+  private boolean waits(InputCluster cluster, RenderedManifests blueprint) {
+    TextWriter paper = new TextWriter(spec.commandLine().getErr(), around.columns());
     paper.line(cluster.key() + ": nothing is applied yet");
     blueprint.awaited().forEach(one -> paper.text("  ", "waits: " + one.message()));
     paper.flush();
     return false;
   }
 
-  private boolean refused(GivenCluster cluster, Failure rejection) {
-    Paper paper = new Paper(spec.commandLine().getErr(), around.columns());
+  private boolean refused(InputCluster cluster, Failure rejection) {
+    TextWriter paper = new TextWriter(spec.commandLine().getErr(), around.columns());
     paper.line(cluster.key() + ": nothing would be applied");
-    Judged judged = cluster.judged(Optional.empty());
+    ValidationResult judged = cluster.judged(Optional.empty());
     if (judged.errors() > 0) {
-      new JudgedPage(List.of(judged), List.of()).print(paper);
+      new ValidationPrinter(List.of(judged), List.of()).print(paper);
     } else {
       paper.text("  ", rejection.message());
     }

@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.application.request.Restart;
+import io.acko.application.usecase.RestartEdit;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class RestartCommand implements Callable<Integer> {
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -40,13 +40,14 @@ public final class RestartCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public RestartCommand(Surroundings around) {
+  public RestartCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(around.time().now());
-    return new Asking(around, connection, spec.commandLine()).ask(name, new Restart(id, pods));
+    return new EditRunner(around, connection, spec.commandLine())
+        .ask(name, new RestartEdit(id, pods));
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.application.request.Resume;
+import io.acko.application.usecase.ResumeEdit;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     description = "Work on a paused cluster again.",
     mixinStandardHelpOptions = true)
 public final class ResumeCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -23,12 +23,12 @@ public final class ResumeCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public ResumeCommand(Surroundings around) {
+  public ResumeCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
-    return new Asking(around, connection, spec.commandLine()).ask(name, new Resume());
+    return new EditRunner(around, connection, spec.commandLine()).ask(name, new ResumeEdit());
   }
 }

@@ -2,11 +2,11 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
-import io.acko.adapters.crd.yaml.JsonText;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.port.ClusterRecords.Told;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     description = "Show on one page how a cluster stands: only what its status says.",
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -32,7 +32,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOption output = new OutputOption();
 
-  public StatusCommand(Surroundings around) {
+  public StatusCommand(CliEnvironment around) {
     this.around = around;
   }
 
@@ -42,14 +42,14 @@ public final class StatusCommand implements Callable<Integer> {
         .read(name, (tool, key, object) -> print(object, tool.records().events(key)));
   }
 
-  private int print(MapValue object, Reading<List<Told>> events) {
+  private int print(JsonObject object, Reading<List<Event>> events) {
     PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
-      out.println(JsonText.write(StatusDocument.of(object, events)));
+      out.println(PrettyJson.write(StatusDocument.of(object, events)));
       out.flush();
     } else {
       new StatusPrinter(object, events, around.time().now())
-          .print(new Paper(out, around.columns()));
+          .print(new TextWriter(out, around.columns()));
     }
     return 0;
   }

@@ -1,15 +1,15 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.output.JudgedPage;
-import io.acko.adapters.crd.yaml.GivenResource;
-import io.acko.adapters.crd.yaml.JsonText;
-import io.acko.adapters.ui.file.GivenFiles;
-import io.acko.adapters.ui.file.Judged;
-import io.acko.adapters.ui.file.Judging;
-import io.acko.adapters.ui.file.WrongInput;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.crd.yaml.PrettyJson;
+import io.acko.adapters.ui.file.InputFiles;
+import io.acko.adapters.ui.file.OfflineValidator;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:fine", "1:there are findings", "2:a file or option cannot be used"})
 public final class ValidateCommand implements Callable<Integer> {
-  private final Surroundings around;
+  private final CliEnvironment around;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
@@ -47,52 +47,53 @@ public final class ValidateCommand implements Callable<Integer> {
       description = "What is stored now; objects that are in it too are judged as updates of it.")
   private Optional<String> from = Optional.empty();
 
-  public ValidateCommand(Surroundings around) {
+  public ValidateCommand(CliEnvironment around) {
     this.around = around;
   }
 
   @Override
   public Integer call() {
-    GivenFiles all = files.look(around);
-    List<GivenResource> given = all.objects();
-    Judging judging = new Judging(given);
-    List<GivenResource> stored =
-        from.map(name -> GivenFiles.read(List.of(name), around.input())).orElse(List.of());
+    InputFiles all = files.look(around);
+    List<ParsedResource> given = all.objects();
+    OfflineValidator judging = new OfflineValidator(given);
+    List<ParsedResource> stored =
+        from.map(name -> InputFiles.read(List.of(name), around.input())).orElse(List.of());
     if (all.unusable().isEmpty()) {
       requireOneOf(given, stored);
     }
-    List<Judged> judged = new ArrayList<>();
+    List<ValidationResult> judged = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (GivenResource one : given) {
-      Optional<ResourceKind> kind = Judging.kind(one);
+    for (ParsedResource one : given) {
+      Optional<ResourceKind> kind = OfflineValidator.kind(one);
       kind.ifPresentOrElse(
           ours -> judged.add(judging.judge(one, ours, before(judging, stored, one, ours))),
           () -> others.add(one.kind() + "/" + one.name()));
     }
     if (judged.isEmpty()) {
       all.requireUsable();
-      throw new WrongInput(
+      throw new UsageException(
           "no AerospikeCluster or AerospikeClusterTemplate of acko.io in "
               + files.text()
               + "; "
-              + GivenFiles.told(given));
+              + InputFiles.told(given));
     }
-    print(new JudgedPage(judged, others));
+    print(new ValidationPrinter(judged, others));
     all.requireUsable();
     boolean bad =
         judged.stream().anyMatch(one -> strict ? !one.remarks().isEmpty() : one.errors() > 0);
     return bad ? 1 : 0;
   }
 
-  private void requireOneOf(List<GivenResource> given, List<GivenResource> stored) {
+  private void requireOneOf(List<ParsedResource> given, List<ParsedResource> stored) {
     if (from.isPresent() && given.stream().noneMatch(one -> stored(one, stored).isPresent())) {
-      throw new WrongInput(
+      throw new UsageException(
           "--from has none of the objects of -f by kind, name and namespace; "
-              + GivenFiles.told(stored));
+              + InputFiles.told(stored));
     }
   }
 
-  private static Optional<GivenResource> stored(GivenResource after, List<GivenResource> stored) {
+  private static Optional<ParsedResource> stored(
+      ParsedResource after, List<ParsedResource> stored) {
     return stored.stream()
         .filter(old -> old.kind().equals(after.kind()))
         .filter(old -> old.name().equals(after.name()))
@@ -100,20 +101,23 @@ public final class ValidateCommand implements Callable<Integer> {
         .findFirst();
   }
 
-  private static Optional<MapValue> before(
-      Judging judging, List<GivenResource> stored, GivenResource after, ResourceKind kind) {
+  private static Optional<JsonObject> before(
+      OfflineValidator judging,
+      List<ParsedResource> stored,
+      ParsedResource after,
+      ResourceKind kind) {
     return stored(after, stored)
-        .filter(old -> Judging.kind(old).equals(Optional.of(kind)))
+        .filter(old -> OfflineValidator.kind(old).equals(Optional.of(kind)))
         .map(old -> judging.completed(old, kind, Optional.empty()));
   }
 
-  private void print(JudgedPage page) {
+  private void print(ValidationPrinter page) {
     PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
-      out.println(JsonText.write(page.document()));
+      out.println(PrettyJson.write(page.document()));
       out.flush();
     } else {
-      page.print(new Paper(out, around.columns()));
+      page.print(new TextWriter(out, around.columns()));
     }
   }
 }

@@ -2,10 +2,10 @@ package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.Fields;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.server.parameter.Obsolete;
-import io.acko.domain.server.parameter.Section;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ import java.util.SortedSet;
 public final class Explanation {
   private static final String CONFIG = "aerospikeConfig.";
 
-  private final Fields clusters = Fields.of(CustomResourceDefinitions.CLUSTERS);
-  private final Fields templates = Fields.of(CustomResourceDefinitions.TEMPLATES);
+  private final SchemaFieldList clusters = SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
+  private final SchemaFieldList templates = SchemaFieldList.of(CustomResourceDefinitions.TEMPLATES);
   private final ServerNames names = new ServerNames();
   private final String name;
 
@@ -32,7 +32,7 @@ public final class Explanation {
   }
 
   /** Prints what is known, and says whether anything is. */
-  public boolean print(Paper paper) {
+  public boolean print(TextWriter paper) {
     return printFields(paper, name)
         || printParameters(paper)
         || RulePage.print(name, paper)
@@ -40,7 +40,7 @@ public final class Explanation {
         || printFields(paper, "spec." + name);
   }
 
-  private boolean printFields(Paper paper, String path) {
+  private boolean printFields(TextWriter paper, String path) {
     Optional<Field> ofCluster = clusters.find(path);
     Optional<Field> ofTemplate = templates.find(path);
     ofCluster.ifPresent(field -> new FieldPage("AerospikeCluster", clusters, field).print(paper));
@@ -69,11 +69,11 @@ public final class Explanation {
     return one.filter(field -> field.description().equals(other.description())).isPresent();
   }
 
-  private boolean printParameters(Paper paper) {
+  private boolean printParameters(TextWriter paper) {
     List<String> written = written();
     SortedSet<String> places = names.matching(written);
-    List<Section> sections = names.sections(written);
-    List<Obsolete> removed = places.isEmpty() ? names.removed(written) : List.of();
+    List<ConfigSection> sections = names.sections(written);
+    List<RemovedParameter> removed = places.isEmpty() ? names.removed(written) : List.of();
     List<Runnable> pages = new ArrayList<>();
     sections.forEach(one -> pages.add(() -> new SectionPage(names, one).print(paper)));
     places.forEach(place -> pages.add(() -> new ParameterPage(names, place).print(paper)));
@@ -87,7 +87,7 @@ public final class Explanation {
     return !pages.isEmpty();
   }
 
-  private void printRemoved(Paper paper, Obsolete one) {
+  private void printRemoved(TextWriter paper, RemovedParameter one) {
     paper.line(String.join(".", names.written(one.context(), one.name())));
     paper.text("  ", "servers refuse it: it is gone");
     paper.text("  ", "→ " + one.hint());

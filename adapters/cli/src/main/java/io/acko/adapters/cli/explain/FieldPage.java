@@ -1,8 +1,8 @@
 package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.Fields;
-import io.acko.adapters.ui.text.Paper;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
 /** What is known of one field of a resource. */
@@ -10,16 +10,16 @@ final class FieldPage {
   private static final int COLUMN = 9;
 
   private final String kind;
-  private final Fields fields;
+  private final SchemaFieldList fields;
   private final Field field;
 
-  FieldPage(String kind, Fields fields, Field field) {
+  FieldPage(String kind, SchemaFieldList fields, Field field) {
     this.kind = kind;
     this.fields = fields;
     this.field = field;
   }
 
-  void print(Paper paper) {
+  void print(TextWriter paper) {
     paper.line(field.path());
     paper.line("  a field of " + kind);
     paper.blank();

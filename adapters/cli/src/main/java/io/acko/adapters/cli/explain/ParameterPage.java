@@ -1,13 +1,13 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.server.change.ChangeClass;
-import io.acko.domain.server.parameter.Fallback;
-import io.acko.domain.server.parameter.Parameter;
-import io.acko.domain.server.parameter.ServerVersion;
-import io.acko.domain.server.parameter.SetConfig;
-import io.acko.domain.server.parameter.Trait;
-import io.acko.domain.server.parameter.ValueForm;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ParameterDefault;
+import io.acko.domain.aerospike.parameter.ParameterFlag;
+import io.acko.domain.aerospike.parameter.ParameterMutability;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.parameter.ValueType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ParameterPage {
     this.name = place.substring(slash + 1);
   }
 
-  void print(Paper paper) {
+  void print(TextWriter paper) {
     paper.line(String.join(".", names.written(context, name)));
     paper.line("  a parameter of the server, in " + (context.isEmpty() ? "no section" : context));
     byFacts()
@@ -46,8 +46,8 @@ final class ParameterPage {
             });
   }
 
-  private Map<Optional<Parameter>, List<ServerVersion>> byFacts() {
-    Map<Optional<Parameter>, List<ServerVersion>> byFacts = new LinkedHashMap<>();
+  private Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts() {
+    Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts = new LinkedHashMap<>();
     for (ServerVersion version : names.versions()) {
       byFacts
           .computeIfAbsent(names.at(version, context, name), _ -> new ArrayList<>())
@@ -63,9 +63,9 @@ final class ParameterPage {
     return String.join(", ", texts) + (newest ? " and later" : "");
   }
 
-  private static void print(Paper paper, Parameter parameter) {
+  private static void print(TextWriter paper, ConfigParameter parameter) {
     String value = parameter.form().advice().replaceFirst("^write ", "");
-    String unit = parameter.form() instanceof ValueForm.Seconds ? "" : unit(parameter.unit());
+    String unit = parameter.form() instanceof ValueType.Seconds ? "" : unit(parameter.unit());
     paper.entry("  ", "value", COLUMN, value + unit);
     paper.entry("  ", "default", COLUMN, fallback(parameter));
     paper.entry("  ", "a change", COLUMN, change(parameter));
@@ -85,16 +85,17 @@ final class ParameterPage {
     };
   }
 
-  private static String fallback(Parameter parameter) {
+  private static String fallback(ConfigParameter parameter) {
     return switch (parameter.fallback()) {
-      case Fallback.Literal(String text) -> text;
-      case Fallback.Computed(String description) -> "computed by the server: " + description;
-      case Fallback.Nothing _ -> "none";
+      case ParameterDefault.Literal(String text) -> text;
+      case ParameterDefault.Computed(String description) ->
+          "computed by the server: " + description;
+      case ParameterDefault.Nothing _ -> "none";
     };
   }
 
-  static String change(Parameter parameter) {
-    return switch (ChangeClass.of(parameter, true)) {
+  static String change(ConfigParameter parameter) {
+    return switch (ChangeImpact.of(parameter, true)) {
       case NONE -> "means nothing to a server that runs";
       case LIVE -> live(parameter);
       case RESTART -> "restart: servers read it at start only, so the pods restart one by one";
@@ -103,33 +104,33 @@ final class ParameterPage {
     };
   }
 
-  private static String live(Parameter parameter) {
+  private static String live(ConfigParameter parameter) {
     String how =
-        parameter.setConfig() == SetConfig.LIVE_WITH_BACKING
+        parameter.setConfig() == ParameterMutability.LIVE_WITH_BACKING
             ? "live where the namespace is backed by files or devices, else restart"
             : "live: running servers take it by set-config";
     return how
-        + (parameter.is(Trait.TOGETHER)
+        + (parameter.is(ParameterFlag.TOGETHER)
             ? ", all of them before any other step, since unequal values freeze the cluster"
             : "")
         + "; needs spec.enableDynamicConfigUpdate: true, else the pods restart one by one";
   }
 
-  private static List<String> remarks(Parameter parameter) {
+  private static List<String> remarks(ConfigParameter parameter) {
     List<String> remarks = new ArrayList<>();
     if (parameter.isEnterpriseOnly()) {
       remarks.add("Enterprise-only: a Community server with it refuses to start");
     }
-    if (parameter.is(Trait.REQUIRED)) {
+    if (parameter.is(ParameterFlag.REQUIRED)) {
       remarks.add("a server does not start without it");
     }
-    if (parameter.is(Trait.DEPRECATED)) {
+    if (parameter.is(ParameterFlag.DEPRECATED)) {
       remarks.add("the server advises against it");
     }
-    if (parameter.is(Trait.NOT_ANY)) {
+    if (parameter.is(ParameterFlag.NOT_ANY)) {
       remarks.add("'any' is no value of it");
     }
-    if (parameter.setConfig() == SetConfig.LIVE_UNCHECKED) {
+    if (parameter.setConfig() == ParameterMutability.LIVE_UNCHECKED) {
       remarks.add("a running server does not check the range; the operator does");
     }
     if (parameter.isRepeatable()) {

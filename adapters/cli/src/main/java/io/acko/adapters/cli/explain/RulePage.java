@@ -1,9 +1,9 @@
 package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.Nearest;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Rule;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.ValidationRule;
+import io.acko.domain.admission.rules.RuleCatalog;
 import java.util.List;
 
 /** What is known of a rule of admission, by the id that a finding bears. */
@@ -13,8 +13,9 @@ final class RulePage {
   private RulePage() {}
 
   /** Prints the rule of that id, and says whether there is one; an id may be of several rules. */
-  static boolean print(String id, Paper paper) {
-    List<Rule> found = Rules.ALL.stream().filter(rule -> rule.id().equals(id)).toList();
+  static boolean print(String id, TextWriter paper) {
+    List<ValidationRule> found =
+        RuleCatalog.ALL.stream().filter(rule -> rule.id().equals(id)).toList();
     for (int i = 0; i < found.size(); i++) {
       if (i > 0) {
         paper.blank();
@@ -25,10 +26,11 @@ final class RulePage {
   }
 
   static List<String> similar(String id) {
-    return Nearest.to(id, Rules.ALL.stream().map(Rule::id).toList()).stream().toList();
+    return Nearest.to(id, RuleCatalog.ALL.stream().map(ValidationRule::id).toList()).stream()
+        .toList();
   }
 
-  private static void print(Rule rule, Paper paper) {
+  private static void print(ValidationRule rule, TextWriter paper) {
     paper.line(rule.id());
     paper.line("  a rule of admission");
     paper.blank();

@@ -1,20 +1,20 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.server.parameter.Section;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
 import java.util.List;
 
 /** What is in one section of the server's configuration. */
 final class SectionPage {
   private final ServerNames names;
-  private final Section section;
+  private final ConfigSection section;
 
-  SectionPage(ServerNames names, Section section) {
+  SectionPage(ServerNames names, ConfigSection section) {
     this.names = names;
     this.section = section;
   }
 
-  void print(Paper paper) {
+  void print(TextWriter paper) {
     paper.line(
         String.join(".", names.written(section.context(), section.name()))
             + section.plural().map(plural -> " (listed as " + plural + ")").orElse(""));
@@ -24,24 +24,24 @@ final class SectionPage {
       return;
     }
     switch (section.kind()) {
-      case Section.Typed(List<String> types) ->
+      case ConfigSection.Typed(List<String> types) ->
           types.forEach(type -> inside(paper, type, section.inside(type)));
-      case Section.Plain _, Section.Named _, Section.Ignored _ ->
+      case ConfigSection.Plain _, ConfigSection.Named _, ConfigSection.Ignored _ ->
           inside(paper, "inside", section.inside());
     }
   }
 
   private String kind() {
     return switch (section.kind()) {
-      case Section.Plain _ -> "";
-      case Section.Named(int shortest, int longest) ->
+      case ConfigSection.Plain _ -> "";
+      case ConfigSection.Named(int shortest, int longest) ->
           ", with a name of " + shortest + " to " + longest + " characters";
-      case Section.Typed(List<String> types) -> ", of a type: " + String.join(", ", types);
-      case Section.Ignored _ -> ", which servers read over";
+      case ConfigSection.Typed(List<String> types) -> ", of a type: " + String.join(", ", types);
+      case ConfigSection.Ignored _ -> ", which servers read over";
     };
   }
 
-  private void inside(Paper paper, String title, String context) {
+  private void inside(TextWriter paper, String title, String context) {
     List<String> inside = names.inside(context);
     if (!inside.isEmpty()) {
       paper.blank();

@@ -1,11 +1,11 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.domain.server.parameter.Nearness;
-import io.acko.domain.server.parameter.Obsolete;
-import io.acko.domain.server.parameter.Parameter;
-import io.acko.domain.server.parameter.ParameterTable;
-import io.acko.domain.server.parameter.Section;
-import io.acko.domain.server.parameter.ServerVersion;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class ServerNames {
   }
 
   /** What a version's table has at a place. */
-  Optional<Parameter> at(ServerVersion version, String context, String name) {
+  Optional<ConfigParameter> at(ServerVersion version, String context, String name) {
     return Optional.ofNullable(tables.get(version))
         .flatMap(table -> table.parameter(context, name));
   }
@@ -40,7 +40,7 @@ final class ServerNames {
   SortedSet<String> matching(List<String> written) {
     SortedSet<String> found = new TreeSet<>();
     for (ParameterTable table : tables.values()) {
-      for (Parameter one : table.parameters()) {
+      for (ConfigParameter one : table.parameters()) {
         if (endsAs(path(one.context(), one.name()), written, table)) {
           found.add(one.context() + "/" + one.name());
         }
@@ -50,7 +50,7 @@ final class ServerNames {
   }
 
   /** Sections of the newest servers whose path ends as written, also by their plural. */
-  List<Section> sections(List<String> written) {
+  List<ConfigSection> sections(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     String last = written.getLast();
     return newest.sections().stream()
@@ -86,7 +86,7 @@ final class ServerNames {
   }
 
   /** Removed names that end as written. */
-  List<Obsolete> removed(List<String> written) {
+  List<RemovedParameter> removed(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     return newest.obsolete().stream()
         .filter(one -> endsAs(path(one.context(), one.name()), written, newest))
@@ -97,7 +97,7 @@ final class ServerNames {
   List<String> similar(String name) {
     SortedSet<String> names = new TreeSet<>();
     tables.values().forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
-    return Nearness.nearest(name, names);
+    return NameSuggestions.nearest(name, names);
   }
 
   /** The path in a configuration, with the plural under which a section is listed. */

@@ -1,7 +1,7 @@
 package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.Nearest;
-import io.acko.adapters.ui.text.Paper;
+import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
 /** What a word of a cluster's status means: a condition, or the reason of one. */
@@ -11,7 +11,7 @@ final class StatusPage {
   private StatusPage() {}
 
   /** Prints what a word means, and says whether it is one. */
-  static boolean print(String word, Paper paper) {
+  static boolean print(String word, TextWriter paper) {
     StatusWords words = new StatusWords();
     String kind = words.kinds().getOrDefault(word, "");
     if (kind.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.acko.adapters.cli.explain;
 
 import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.GateRule;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +24,7 @@ final class StatusWords {
     read("reasons.properties", "why a condition is as it is");
     read("failures.properties", "why a pass failed");
     read("phases.properties", "a phase");
-    Arrays.stream(GateRule.values())
+    Arrays.stream(SafetyCheck.values())
         .forEach(rule -> kinds.put(rule.reason(), "why a pod is not taken"));
     Arrays.stream(OpenCause.values())
         .forEach(cause -> kinds.put(cause.text(), "why the operator stopped trying"));

@@ -47,8 +47,8 @@ public final class Chart {
   /** Every file by its path in the chart. */
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
-    OWN.forEach(file -> files.put(file, Manifest.text(PLACE + file)));
-    SHARED.forEach(file -> files.put("manifest/" + file, Manifest.text(file)));
+    OWN.forEach(file -> files.put(file, InstallManifest.text(PLACE + file)));
+    SHARED.forEach(file -> files.put("manifest/" + file, InstallManifest.text(file)));
     files.put("manifest/alerts.yaml", installer.alerts("{{name}}", "{{namespace}}"));
     files.put("manifest/dashboard.json", installer.dashboard());
     for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {

@@ -30,7 +30,7 @@ public final class WebhookCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String manifests = new Manifest(installer.webhookSettings(spec)).webhook();
+    String manifests = new InstallManifest(installer.webhookSettings(spec)).webhook();
     PrintWriter out = spec.commandLine().getOut();
     if (!install) {
       out.print(manifests);

@@ -1,13 +1,13 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.plan.ConfigurationOutlook;
-import io.acko.application.plan.PodOutlook;
-import io.acko.application.plan.Preview;
-import io.acko.domain.server.change.Change;
-import io.acko.domain.server.change.ChangeClass;
-import io.acko.domain.server.change.ConfigurationChange;
-import io.acko.domain.server.change.LiveCommand;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ConfigChangeImpact;
+import io.acko.application.plan.PodImpact;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,17 +15,17 @@ import java.util.Map;
 
 /** What becomes of the pods in the end, and of the configuration of those that run. */
 final class PlanPods {
-  private final Preview preview;
+  private final ChangePreview preview;
 
-  PlanPods(Preview preview) {
+  PlanPods(ChangePreview preview) {
     this.preview = preview;
   }
 
-  void print(Paper paper) {
+  void print(TextWriter paper) {
     paper.blank();
     paper.line("the pods in the end");
     Map<List<String>, List<String>> groups = new LinkedHashMap<>();
-    for (PodOutlook pod : preview.pods()) {
+    for (PodImpact pod : preview.pods()) {
       List<String> what = new ArrayList<>(List.of(word(pod.fate())));
       what.addAll(pod.why());
       groups.computeIfAbsent(what, _ -> new ArrayList<>()).add(pod.pod());
@@ -42,7 +42,7 @@ final class PlanPods {
     preview.configuration().forEach(one -> configuration(paper, one));
   }
 
-  private void configuration(Paper paper, ConfigurationOutlook outlook) {
+  private void configuration(TextWriter paper, ConfigChangeImpact outlook) {
     paper.blank();
     paper.line(
         "the configuration of rack "
@@ -61,37 +61,39 @@ final class PlanPods {
                         + " what differs cannot be told"));
   }
 
-  private void change(Paper paper, ConfigurationChange change) {
-    for (Change one : change.changes()) {
+  private void change(TextWriter paper, ConfigChangeSet change) {
+    for (ParameterChange one : change.changes()) {
       paper.item(
           "  ", one.where() + ": " + difference(one) + ", " + word(one.kind()) + ": " + one.why());
     }
     if (change.changes().isEmpty()) {
       paper.line("  servers behave the same");
     }
-    boolean sent = change.kind() == ChangeClass.LIVE && preview.isDynamic();
+    boolean sent = change.kind() == ChangeImpact.LIVE && preview.isDynamic();
     if (!change.commands().isEmpty()) {
       paper.line(
           sent
               ? "  sent to each running server, in this order"
-              : change.kind() == ChangeClass.LIVE
+              : change.kind() == ChangeImpact.LIVE
                   ? "  could be sent instead of restarts, with spec.enableDynamicConfigUpdate: true"
                   : "  alone these could be sent live; the rest needs more");
-      change.commands().stream().map(LiveCommand::text).forEach(text -> paper.line("    " + text));
+      change.commands().stream()
+          .map(SetConfigCommand::text)
+          .forEach(text -> paper.line("    " + text));
       change.afterwards().forEach(last -> paper.line("    and then once: " + last.text()));
     }
   }
 
-  private static String difference(Change change) {
+  private static String difference(ParameterChange change) {
     String before = change.before().orElse("(default)");
     String after = change.after().orElse("(default)");
-    if (before.equals(Change.SECTION)) {
+    if (before.equals(ParameterChange.SECTION)) {
       return "removed";
     }
-    return after.equals(Change.SECTION) ? "added" : before + " → " + after;
+    return after.equals(ParameterChange.SECTION) ? "added" : before + " → " + after;
   }
 
-  private static String word(ChangeClass kind) {
+  private static String word(ChangeImpact kind) {
     return switch (kind) {
       case NONE -> "no effect";
       case LIVE -> "live";
@@ -101,7 +103,7 @@ final class PlanPods {
     };
   }
 
-  private static String word(PodOutlook.Fate fate) {
+  private static String word(PodImpact.Action fate) {
     return switch (fate) {
       case STAYS -> "stay";
       case MADE -> "made";

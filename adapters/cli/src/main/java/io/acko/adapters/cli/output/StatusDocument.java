@@ -1,20 +1,20 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.application.port.ClusterRecords.Told;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.observation.Reading;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.ClusterEvent;
 import java.util.List;
 
 /** The same as {@link StatusPrinter} for a program: the stored status with its events. */
 public final class StatusDocument {
   private StatusDocument() {}
 
-  public static MapValue of(MapValue object, Reading<List<Told>> events) {
-    MapValue metadata = object.map("metadata");
-    return MapValue.build()
+  public static JsonObject of(JsonObject object, Reading<List<Event>> events) {
+    JsonObject metadata = object.map("metadata");
+    return JsonObject.build()
         .put("namespace", metadata.get("namespace"))
         .put("name", metadata.get("name"))
         .put("generation", metadata.get("generation"))
@@ -23,18 +23,18 @@ public final class StatusDocument {
         .build();
   }
 
-  private static ListValue events(List<Told> all) {
-    return ListValue.of(
+  private static JsonArray events(List<Event> all) {
+    return JsonArray.of(
         all.stream()
             .map(
                 told ->
-                    MapValue.build()
+                    JsonObject.build()
                         .put(
                             "type",
-                            told.severity() == Notice.Severity.WARNING ? "Warning" : "Normal")
+                            told.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
                         .put("reason", told.reason())
                         .put("message", told.message())
-                        .put("at", told.at().map(at -> Value.of(at.toString())))
+                        .put("at", told.at().map(at -> JsonValue.of(at.toString())))
                         .build())
             .toList());
   }

@@ -1,24 +1,24 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.crd.mapping.StatusMapping;
-import io.acko.adapters.ui.text.Ago;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.port.ClusterRecords.Told;
-import io.acko.domain.breaker.Breaker;
+import io.acko.adapters.ui.text.RelativeTime;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.Open;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
-import io.acko.domain.template.TemplateSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,17 +36,17 @@ public final class StatusPrinter {
   private static final int MAX_EVENTS = 8;
   private static final int HASH_LENGTH = 8;
 
-  private final MapValue metadata;
-  private final MapValue stored;
+  private final JsonObject metadata;
+  private final JsonObject stored;
   private final ClusterStatus status;
-  private final Reading<List<Told>> events;
+  private final Reading<List<Event>> events;
   private final Instant now;
 
   /**
    * @param object the whole AerospikeCluster resource
    * @param now the time that ages are relative to
    */
-  public StatusPrinter(MapValue object, Reading<List<Told>> events, Instant now) {
+  public StatusPrinter(JsonObject object, Reading<List<Event>> events, Instant now) {
     this.metadata = object.map("metadata");
     this.stored = object.map("status");
     this.status = StatusMapping.read(stored);
@@ -55,12 +55,12 @@ public final class StatusPrinter {
   }
 
   /** Prints the status and flushes the output. */
-  public void print(Paper out) {
+  public void print(TextWriter out) {
     header(out);
     breaker(out);
     status
         .condition(ConditionType.RECONCILING)
-        .filter(condition -> condition.truth() == Truth.TRUE)
+        .filter(condition -> condition.truth() == Status.TRUE)
         .ifPresent(c -> entry(out, "under way", c.message() + " (since " + age(c.since()) + ")"));
     if (!stored.isEmpty()) {
       entry(out, "servers", nodes() + status.migration().map(this::migration).orElse(""));
@@ -75,7 +75,7 @@ public final class StatusPrinter {
     out.flush();
   }
 
-  private void header(Paper out) {
+  private void header(TextWriter out) {
     String phase = stored.text("phase").orElse("no phase yet");
     String health = status.health().isEmpty() ? "" : status.health() + " pods ready";
     out.line(namespace() + "/" + name() + "  " + phase + "  " + health);
@@ -98,8 +98,8 @@ public final class StatusPrinter {
     }
   }
 
-  private void breaker(Paper out) {
-    if (status.breaker().equals(Breaker.NEW)) {
+  private void breaker(TextWriter out) {
+    if (status.breaker().equals(CircuitBreaker.NEW)) {
       return; // The status has no breaker, for example because ACKO wrote it.
     }
     switch (status.breaker().state()) {
@@ -114,7 +114,7 @@ public final class StatusPrinter {
     }
   }
 
-  private void openBreaker(Paper out, Open open, String state, String advice) {
+  private void openBreaker(TextWriter out, Open open, String state, String advice) {
     entry(
         out,
         "breaker",
@@ -146,15 +146,15 @@ public final class StatusPrinter {
     return snapshot.name() + ", copied " + snapshot.taken() + (snapshot.synced() ? "" : outdated);
   }
 
-  private static String operation(OperationRun run) {
+  private static String operation(OperationState run) {
     return "%s %s: %s, done on ".formatted(run.kind().text(), run.id(), run.stage().text())
-        + JudgedPage.counted(run.completed().size(), "pod")
+        + ValidationPrinter.counted(run.completed().size(), "pod")
         + list(", to go: ", run.due().keySet())
         + list(", failed on ", run.failed())
         + (run.message().isEmpty() ? "" : "; " + run.message());
   }
 
-  private void pods(Paper out) {
+  private void pods(TextWriter out) {
     List<List<String>> rows = new ArrayList<>();
     status.pods().forEach((name, pod) -> rows.add(podRow(name, pod)));
     table(
@@ -177,7 +177,7 @@ public final class StatusPrinter {
         pod.lastRestart().map(last -> age(last.at()) + ": " + last.reason().text()).orElse("-"));
   }
 
-  private void restarts(Paper out) {
+  private void restarts(TextWriter out) {
     List<List<String>> rows = new ArrayList<>();
     for (PodRestart restart : status.restarts()) {
       rows.add(List.of(age(restart.at()), orDash(restart.pod()), orDash(restart.cause())));
@@ -187,27 +187,30 @@ public final class StatusPrinter {
     }
   }
 
-  private void conditions(Paper out) {
+  private void conditions(TextWriter out) {
     List<List<String>> rows = new ArrayList<>();
-    for (MapValue condition : stored.list("conditions").maps()) {
+    for (JsonObject condition : stored.list("conditions").maps()) {
       rows.add(
           List.of(
               condition.text("type").orElse(""),
               condition.text("status").orElse(""),
-              condition.text("lastTransitionTime").map(time -> Ago.of(time, now)).orElse(""),
+              condition
+                  .text("lastTransitionTime")
+                  .map(time -> RelativeTime.of(time, now))
+                  .orElse(""),
               condition.text("reason").orElse("") + ": " + condition.text("message").orElse("")));
     }
     table(
         out, List.of("condition", "is", "since", "reason"), rows, "conditions  none in the status");
   }
 
-  private void events(Paper out) {
+  private void events(TextWriter out) {
     switch (events) {
-      case Reading.Unknown<List<Told>>(String why) -> {
+      case Reading.Unknown<List<Event>>(String why) -> {
         out.blank();
         out.item("events  ", "unknown: " + why);
       }
-      case Reading.Known<List<Told>>(List<Told> all) ->
+      case Reading.Known<List<Event>>(List<Event> all) ->
           table(
               out,
               List.of("event", "kind", "what"),
@@ -216,22 +219,22 @@ public final class StatusPrinter {
     }
   }
 
-  private List<String> eventRow(Told event) {
+  private List<String> eventRow(Event event) {
     return List.of(
         event.at().map(this::age).orElse("-"),
-        event.severity() == Notice.Severity.WARNING ? "warning" : "normal",
+        event.severity() == ClusterEvent.Severity.WARNING ? "warning" : "normal",
         event.reason() + ": " + event.message());
   }
 
   /** Prints a labeled line, unless the text is empty. */
-  private static void entry(Paper out, String label, String text) {
+  private static void entry(TextWriter out, String label, String text) {
     if (!text.isEmpty()) {
       out.entry("  ", label, LABEL_WIDTH, text);
     }
   }
 
   private static void table(
-      Paper out, List<String> header, List<List<String>> rows, String ifEmpty) {
+      TextWriter out, List<String> header, List<List<String>> rows, String ifEmpty) {
     out.blank();
     if (rows.isEmpty()) {
       out.line(ifEmpty);
@@ -253,7 +256,7 @@ public final class StatusPrinter {
   }
 
   private String age(Instant time) {
-    return Ago.of(time, now);
+    return RelativeTime.of(time, now);
   }
 
   private static String abbreviate(String hash) {

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.Field;
-import io.acko.adapters.crd.schema.Fields;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.domain.admission.check.Rules;
-import io.acko.domain.admission.rule.Rule;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.ValidationRule;
+import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.disruption.GateRule;
-import io.acko.domain.server.parameter.Obsolete;
-import io.acko.domain.server.parameter.Parameter;
-import io.acko.domain.server.parameter.ParameterTable;
-import io.acko.domain.server.parameter.Section;
-import io.acko.domain.server.parameter.ServerVersion;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.status.ConditionType;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyReasonOfTheGateIsExplained(GateRule rule) {
+  void everyReasonOfTheGateIsExplained(SafetyCheck rule) {
     explains(rule.reason());
   }
 
@@ -75,23 +75,23 @@ class ExplanationTest {
   @ParameterizedTest
   @EnumSource
   void everyFieldIsExplained(CustomResourceDefinitions definition) {
-    for (Field field : Fields.of(definition).all()) {
+    for (Field field : SchemaFieldList.of(definition).all()) {
       assertThat(told(field.path())).as(field.path()).startsWith(field.path() + "\n");
     }
   }
 
   @Test
   void everyParameterSectionAndRemovedNameIsExplainedByItsWholePath() {
-    for (Parameter one : NEWEST.parameters()) {
+    for (ConfigParameter one : NEWEST.parameters()) {
       assertThat(told(one.context() + "/" + one.name()))
           .as("%s/%s", one.context(), one.name())
           .contains(one.name())
           .contains("a change");
     }
-    for (Section one : NEWEST.sections()) {
+    for (ConfigSection one : NEWEST.sections()) {
       assertThat(told(one.inside())).as(one.inside()).contains(one.name());
     }
-    for (Obsolete one : NEWEST.obsolete()) {
+    for (RemovedParameter one : NEWEST.obsolete()) {
       assertThat(told(one.context() + "/" + one.name()))
           .as("%s/%s", one.context(), one.name())
           .contains("it is gone");
@@ -129,7 +129,7 @@ class ExplanationTest {
 
   @Test
   void everyRuleIsExplainedByItsId() {
-    for (Rule rule : Rules.ALL) {
+    for (ValidationRule rule : RuleCatalog.ALL) {
       assertThat(told(rule.id()))
           .startsWith(rule.id() + "\n  a rule of admission\n")
           .contains("judges", "says", "fix", "follows")
@@ -152,14 +152,18 @@ class ExplanationTest {
     "config-admin-enforcd, config-admin-enforced"
   })
   void whatWasProbablyMeantIsSuggested(String written, String meant) {
-    assertThat(new Explanation(written).print(new Paper(new PrintWriter(new StringWriter()), 100)))
+    assertThat(
+            new Explanation(written)
+                .print(new TextWriter(new PrintWriter(new StringWriter()), 100)))
         .isFalse();
     assertThat(new Explanation(written).similar()).contains(meant);
   }
 
   private static String told(String name) {
     StringWriter out = new StringWriter();
-    assertThat(new Explanation(name).print(new Paper(new PrintWriter(out), 100))).as(name).isTrue();
+    assertThat(new Explanation(name).print(new TextWriter(new PrintWriter(out), 100)))
+        .as(name)
+        .isTrue();
     return out.toString();
   }
 }

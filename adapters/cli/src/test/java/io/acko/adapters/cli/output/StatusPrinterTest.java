@@ -2,14 +2,14 @@ package io.acko.adapters.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.crd.yaml.JsonText;
+import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.ui.text.Paper;
-import io.acko.application.port.ClusterRecords.Told;
-import io.acko.domain.decision.Notice.Severity;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.Reading;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent.Severity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,15 +27,15 @@ class StatusPrinterTest {
   private static final Path RESOURCES = Path.of("src/test/resources/io/acko/adapters/cli/output");
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
-  private static final Reading<List<Told>> EVENTS =
+  private static final Reading<List<Event>> EVENTS =
       new Reading.Known<>(
           List.of(
-              new Told(
+              new Event(
                   Severity.NORMAL,
                   "StatefulSetCreated",
                   "demo-0 with 3 replicas",
                   Optional.of(NOON.minusSeconds(7200))),
-              new Told(
+              new Event(
                   Severity.WARNING,
                   "PermanentError",
                   "automatic retries have stopped",
@@ -45,7 +45,7 @@ class StatusPrinterTest {
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
   void saysWhatTheStatusSays(String name) throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
-    new StatusPrinter(given(name), EVENTS, NOON).print(new Paper(new PrintWriter(out), 100));
+    new StatusPrinter(given(name), EVENTS, NOON).print(new TextWriter(new PrintWriter(out), 100));
 
     Path golden = RESOURCES.resolve("golden/" + name + ".txt");
     if (Boolean.getBoolean("pages.write")) {
@@ -58,7 +58,7 @@ class StatusPrinterTest {
   void eventsThatCannotBeReadAreUnknownAndNotNone() throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
     new StatusPrinter(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
-        .print(new Paper(new PrintWriter(out), 100));
+        .print(new TextWriter(new PrintWriter(out), 100));
 
     assertThat(out.toString()).contains("events  unknown: events is forbidden");
   }
@@ -72,26 +72,26 @@ class StatusPrinterTest {
           conditions: [{type: FutureCondition, status: "True", reason: Why, message: text}]
         """;
     StringWriter out = new StringWriter();
-    new StatusPrinter(YamlText.read("acko", yaml).getFirst().object(), EVENTS, NOON)
-        .print(new Paper(new PrintWriter(out), 100));
+    new StatusPrinter(YamlCodec.read("acko", yaml).getFirst().object(), EVENTS, NOON)
+        .print(new TextWriter(new PrintWriter(out), 100));
 
     assertThat(out.toString()).contains("FuturePhase", "FutureCondition").doesNotContain("breaker");
   }
 
   @Test
   void theDocumentHasTheWholeStatus() throws IOException, UnreadableTextException {
-    MapValue object = given("status-open");
+    JsonObject object = given("status-open");
 
-    MapValue document = StatusDocument.of(object, EVENTS);
+    JsonObject document = StatusDocument.of(object, EVENTS);
 
     assertThat(document.map("status")).isEqualTo(object.map("status"));
     assertThat(document.list("events").maps()).hasSize(2);
-    assertThat(YamlText.read("json", JsonText.write(document)).getFirst().object())
+    assertThat(YamlCodec.read("json", PrettyJson.write(document)).getFirst().object())
         .isEqualTo(document);
   }
 
-  private static MapValue given(String name) throws IOException, UnreadableTextException {
+  private static JsonObject given(String name) throws IOException, UnreadableTextException {
     Path file = RESOURCES.resolve("given/" + name + ".yaml");
-    return YamlText.read(name, Files.readString(file)).getFirst().object();
+    return YamlCodec.read(name, Files.readString(file)).getFirst().object();
   }
 }

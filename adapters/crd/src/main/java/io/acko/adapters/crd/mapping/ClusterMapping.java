@@ -1,11 +1,11 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
@@ -24,8 +24,8 @@ public final class ClusterMapping {
 
   /** Returns the metadata, spec and status of an AerospikeCluster. */
   public static ClusterResource read(GenericKubernetesResource cluster) {
-    MapValue spec = JsonConverter.read(cluster.getAdditionalProperties().get("spec")).asMap();
-    MapValue status = JsonConverter.read(cluster.getAdditionalProperties().get("status")).asMap();
+    JsonObject spec = JsonConverter.read(cluster.getAdditionalProperties().get("spec")).asMap();
+    JsonObject status = JsonConverter.read(cluster.getAdditionalProperties().get("status")).asMap();
     ObjectMeta stored = cluster.getMetadata();
     ObjectMeta meta = stored == null ? new ObjectMeta() : stored;
     TreeMap<String, String> annotations = new TreeMap<>();

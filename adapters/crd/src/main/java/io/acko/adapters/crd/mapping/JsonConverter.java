@@ -1,12 +1,12 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.document.BooleanValue;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -35,98 +35,98 @@ public final class JsonConverter {
   private JsonConverter() {}
 
   /** Parses a JSON object. Returns the empty object for anything else, such as an HTML page. */
-  public static MapValue parseObject(@Nullable String json) {
+  public static JsonObject parseObject(@Nullable String json) {
     try {
-      return json == null ? MapValue.EMPTY : read(JSON.readTree(json)).asMap();
+      return json == null ? JsonObject.EMPTY : read(JSON.readTree(json)).asMap();
     } catch (JacksonException _) {
-      return MapValue.EMPTY;
+      return JsonObject.EMPTY;
     }
   }
 
   /** Converts a Jackson tree, or maps, lists and scalars. Any other object becomes a string. */
-  public static Value read(@Nullable Object tree) {
+  public static JsonValue read(@Nullable Object tree) {
     return switch (tree) {
-      case null -> NullValue.NULL;
+      case null -> JsonNull.NULL;
       case JsonNode node -> readNode(node);
       case Map<?, ?> map -> readObject(map.entrySet());
       case Iterable<?> items -> readArray(items);
-      case Boolean flag -> new BooleanValue(flag);
+      case Boolean flag -> new JsonBoolean(flag);
       case Number number -> readNumber(number);
-      default -> new TextValue(tree.toString());
+      default -> new JsonString(tree.toString());
     };
   }
 
   /** Converts a fabric8 model or a CRD record to its JSON form; null becomes the empty object. */
-  public static MapValue fromModel(@Nullable Object model) {
+  public static JsonObject fromModel(@Nullable Object model) {
     return model == null
-        ? MapValue.EMPTY
+        ? JsonObject.EMPTY
         : read(MODELS.convertValue(model, JsonNode.class)).asMap();
   }
 
   /** Converts a JSON object to a fabric8 model or a CRD record; throws if it does not fit. */
-  public static <T> T toModel(MapValue object, Class<T> type) {
+  public static <T> T toModel(JsonObject object, Class<T> type) {
     return MODELS.convertValue(toTree(object), type);
   }
 
   /** Converts a value to a Jackson tree with sorted keys. */
-  public static JsonNode toTree(Value value) {
+  public static JsonNode toTree(JsonValue value) {
     return JSON.valueToTree(toJava(value));
   }
 
   /** Converts a value to mutable maps, lists and scalars. */
-  public static @Nullable Object toJava(Value value) {
+  public static @Nullable Object toJava(JsonValue value) {
     return switch (value) {
-      case MapValue map -> toJava(map);
-      case ListValue list -> {
+      case JsonObject map -> toJava(map);
+      case JsonArray list -> {
         List<@Nullable Object> items = new ArrayList<>();
         list.items().forEach(item -> items.add(toJava(item)));
         yield items;
       }
-      case TextValue(String text) -> text;
-      case NumberValue(BigDecimal number) -> narrow(number);
-      case BooleanValue(boolean flag) -> flag;
-      case NullValue _ -> null;
+      case JsonString(String text) -> text;
+      case JsonNumber(BigDecimal number) -> narrow(number);
+      case JsonBoolean(boolean flag) -> flag;
+      case JsonNull _ -> null;
     };
   }
 
   /** Converts an object to a mutable map with sorted keys. */
-  public static Map<String, @Nullable Object> toJava(MapValue object) {
+  public static Map<String, @Nullable Object> toJava(JsonObject object) {
     Map<String, @Nullable Object> entries = new LinkedHashMap<>();
     object.entries().forEach((name, value) -> entries.put(name, toJava(value)));
     return entries;
   }
 
-  private static Value readNode(JsonNode node) {
+  private static JsonValue readNode(JsonNode node) {
     return switch (node.getNodeType()) {
       case OBJECT, POJO -> readObject(node.properties());
       case ARRAY -> readArray(node);
-      case STRING, BINARY -> new TextValue(node.asString());
+      case STRING, BINARY -> new JsonString(node.asString());
       case NUMBER -> readNumber(node.numberValue());
-      case BOOLEAN -> new BooleanValue(node.booleanValue());
-      case NULL, MISSING -> NullValue.NULL;
+      case BOOLEAN -> new JsonBoolean(node.booleanValue());
+      case NULL, MISSING -> JsonNull.NULL;
     };
   }
 
-  private static MapValue readObject(Iterable<? extends Map.Entry<?, ?>> fields) {
-    TreeMap<String, Value> entries = new TreeMap<>();
+  private static JsonObject readObject(Iterable<? extends Map.Entry<?, ?>> fields) {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
     fields.forEach(field -> entries.put(String.valueOf(field.getKey()), read(field.getValue())));
-    return new MapValue(entries);
+    return new JsonObject(entries);
   }
 
-  private static ListValue readArray(Iterable<?> elements) {
-    List<Value> items = new ArrayList<>();
+  private static JsonArray readArray(Iterable<?> elements) {
+    List<JsonValue> items = new ArrayList<>();
     elements.forEach(element -> items.add(read(element)));
-    return new ListValue(items);
+    return new JsonArray(items);
   }
 
-  private static Value readNumber(Number number) {
+  private static JsonValue readNumber(Number number) {
     try {
       BigDecimal exact = new BigDecimal(number.toString());
       return Math.abs((long) exact.scale()) + exact.precision() > MAX_DIGITS
-          ? new TextValue(number.toString())
-          : new NumberValue(exact);
+          ? new JsonString(number.toString())
+          : new JsonNumber(exact);
     } catch (NumberFormatException _) { // NaN or an infinity
-      return new TextValue(number.toString());
+      return new JsonString(number.toString());
     }
   }
 

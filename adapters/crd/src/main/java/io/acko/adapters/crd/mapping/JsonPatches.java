@@ -1,9 +1,9 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.fabric8.zjsonpatch.CompatibilityFlags;
 import io.fabric8.zjsonpatch.DiffFlags;
 import io.fabric8.zjsonpatch.JsonDiff;
@@ -17,7 +17,7 @@ public final class JsonPatches {
   private JsonPatches() {}
 
   /** Returns the add, remove and replace operations that turn one object into the other. */
-  public static ListValue diff(MapValue before, MapValue after) {
+  public static JsonArray diff(JsonObject before, JsonObject after) {
     return diff(before, after, DiffFlags.OMIT_VALUE_ON_REMOVE);
   }
 
@@ -25,11 +25,11 @@ public final class JsonPatches {
    * Like {@link #diff}, with the old value: in {@code value} of a remove, in {@code fromValue} of a
    * replace.
    */
-  public static ListValue diffWithOldValues(MapValue before, MapValue after) {
+  public static JsonArray diffWithOldValues(JsonObject before, JsonObject after) {
     return diff(before, after, DiffFlags.ADD_ORIGINAL_VALUE_ON_REPLACE);
   }
 
-  private static ListValue diff(MapValue before, MapValue after, DiffFlags flag) {
+  private static JsonArray diff(JsonObject before, JsonObject after, DiffFlags flag) {
     EnumSet<DiffFlags> flags =
         EnumSet.of(DiffFlags.OMIT_MOVE_OPERATION, DiffFlags.OMIT_COPY_OPERATION, flag);
     return JsonConverter.read(
@@ -42,7 +42,7 @@ public final class JsonPatches {
    *
    * @throws IllegalArgumentException if a test fails, a path is missing or the patch is malformed
    */
-  public static MapValue apply(MapValue object, ListValue operations) {
+  public static JsonObject apply(JsonObject object, JsonArray operations) {
     try {
       return JsonConverter.read(
               JsonPatch.apply(
@@ -56,19 +56,19 @@ public final class JsonPatches {
   }
 
   /** Applies a JSON Merge Patch: null removes a key, objects merge, all else replaces. */
-  public static MapValue merge(MapValue object, MapValue patch) {
-    TreeMap<String, Value> merged = new TreeMap<>(object.entries());
+  public static JsonObject merge(JsonObject object, JsonObject patch) {
+    TreeMap<String, JsonValue> merged = new TreeMap<>(object.entries());
     patch
         .entries()
         .forEach(
             (name, value) -> {
-              if (value instanceof NullValue) {
+              if (value instanceof JsonNull) {
                 merged.remove(name);
               } else {
                 merged.put(
-                    name, value instanceof MapValue map ? merge(object.map(name), map) : value);
+                    name, value instanceof JsonObject map ? merge(object.map(name), map) : value);
               }
             });
-    return new MapValue(merged);
+    return new JsonObject(merged);
   }
 }

@@ -1,8 +1,8 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -44,7 +44,7 @@ final class LenientReader {
 
   private LenientReader() {}
 
-  static <T> T read(Class<T> record, MapValue json) {
+  static <T> T read(Class<T> record, JsonObject json) {
     RecordComponent[] components = record.getRecordComponents();
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -52,7 +52,7 @@ final class LenientReader {
         Arrays.stream(components)
             .map(
                 field ->
-                    field(field.getGenericType(), json.get(field.getName()).orElse(NullValue.NULL)))
+                    field(field.getGenericType(), json.get(field.getName()).orElse(JsonNull.NULL)))
             .toArray();
     try {
       Constructor<T> constructor = record.getDeclaredConstructor(types);
@@ -63,7 +63,7 @@ final class LenientReader {
     }
   }
 
-  private static Object field(Type type, Value json) {
+  private static Object field(Type type, JsonValue json) {
     if (type instanceof ParameterizedType generic) {
       return container(generic, json);
     }
@@ -73,7 +73,7 @@ final class LenientReader {
             .orElseGet(() -> Objects.requireNonNull(DEFAULTS.get(type), type::getTypeName));
   }
 
-  private static Object container(ParameterizedType type, Value json) {
+  private static Object container(ParameterizedType type, JsonValue json) {
     Type element = List.of(type.getActualTypeArguments()).getLast();
     if (type.getRawType().equals(Optional.class)) {
       return parse(element, json);
@@ -92,12 +92,14 @@ final class LenientReader {
     return entries;
   }
 
-  private static Optional<Object> parse(Type type, Value json) {
-    if (type.equals(MapValue.class)) {
-      return json instanceof MapValue ? Optional.of(json) : Optional.empty();
+  private static Optional<Object> parse(Type type, JsonValue json) {
+    if (type.equals(JsonObject.class)) {
+      return json instanceof JsonObject ? Optional.of(json) : Optional.empty();
     }
     if (type instanceof Class<?> record && record.isRecord()) {
-      return json instanceof MapValue object ? Optional.of(read(record, object)) : Optional.empty();
+      return json instanceof JsonObject object
+          ? Optional.of(read(record, object))
+          : Optional.empty();
     }
     return json.asText().flatMap(text -> scalar(type, text));
   }

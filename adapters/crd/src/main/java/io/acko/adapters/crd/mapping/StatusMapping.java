@@ -2,7 +2,7 @@ package io.acko.adapters.crd.mapping;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.acko.adapters.crd.model.status.AerospikeClusterStatus;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterStatus;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
@@ -16,25 +16,25 @@ public final class StatusMapping {
       JsonMapper.builder()
           .changeDefaultPropertyInclusion(
               include -> include.withValueInclusion(JsonInclude.Include.NON_EMPTY))
-          .addModule(new SimpleModule().addSerializer(MapValue.class, new MapValueSerializer()))
+          .addModule(new SimpleModule().addSerializer(JsonObject.class, new MapValueSerializer()))
           .build();
 
   private StatusMapping() {}
 
   /** Returns the JSON to store. Absent values and empty strings and collections are left out. */
-  public static MapValue write(ClusterStatus status) {
+  public static JsonObject write(ClusterStatus status) {
     return JsonConverter.read(JSON.convertValue(AerospikeClusterStatus.of(status), Object.class))
         .asMap();
   }
 
   /** Reads a stored status. Never fails, even if it is malformed or from another operator. */
-  public static ClusterStatus read(MapValue status) {
+  public static ClusterStatus read(JsonObject status) {
     return LenientReader.read(AerospikeClusterStatus.class, status).toDomain();
   }
 
-  private static final class MapValueSerializer extends ValueSerializer<MapValue> {
+  private static final class MapValueSerializer extends ValueSerializer<JsonObject> {
     @Override
-    public void serialize(MapValue value, JsonGenerator out, SerializationContext context) {
+    public void serialize(JsonObject value, JsonGenerator out, SerializationContext context) {
       context.writeValue(out, JsonConverter.toJava(value));
     }
   }

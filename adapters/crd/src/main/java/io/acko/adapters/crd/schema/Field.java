@@ -22,7 +22,7 @@ public record Field(
     boolean required,
     boolean open,
     String description,
-    Effect effect) {
+    ChangeEffect effect) {
   public Field {
     choices = List.copyOf(choices);
   }

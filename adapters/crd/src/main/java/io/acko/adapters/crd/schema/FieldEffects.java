@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.schema;
 
-import io.acko.domain.revision.PodInputs;
+import io.acko.domain.state.topology.PodSpecHash;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The effect of changing each field. {@link PodInputs} lists the fields that restart pods, and a
+ * The effect of changing each field. {@link PodSpecHash} lists the fields that restart pods, and a
  * properties file has the other effects, each row for a field and its children.
  */
 final class FieldEffects {
@@ -20,12 +20,12 @@ final class FieldEffects {
   private FieldEffects() {}
 
   /** The effect of a field by its path without list marks, such as {@code cluster.spec.size}. */
-  static Effect of(String kind, String path) {
+  static ChangeEffect of(String kind, String path) {
     String there = kind + "." + path.replace("[]", "").replace("{}", "");
     if (!ROWS.containsKey(there)
         && there.startsWith(CLUSTER_SPEC)
-        && PodInputs.restartsPods(there.substring(CLUSTER_SPEC.length()))) {
-      return Effect.RESTART;
+        && PodSpecHash.restartsPods(there.substring(CLUSTER_SPEC.length()))) {
+      return ChangeEffect.RESTART;
     }
     while (!ROWS.containsKey(there)) {
       int end = there.lastIndexOf('.');
@@ -43,8 +43,8 @@ final class FieldEffects {
     return new TreeSet<>(ROWS.keySet());
   }
 
-  private static Optional<Effect> effect(String word) {
-    return Arrays.stream(Effect.values())
+  private static Optional<ChangeEffect> effect(String word) {
+    return Arrays.stream(ChangeEffect.values())
         .filter(effect -> effect.word().equals(word.strip()))
         .findFirst();
   }

@@ -1,12 +1,12 @@
 package io.acko.adapters.crd.schema;
 
-import io.acko.domain.document.BooleanValue;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,14 +18,14 @@ final class ScalarCheck {
   private ScalarCheck() {}
 
   /** What is wrong with a value; nothing if it fits. */
-  static Optional<String> fault(Schema schema, Value value) {
+  static Optional<String> fault(Schema schema, JsonValue value) {
     if (!isOfType(schema.type(), value)) {
       return Optional.of("is " + shown(value) + ", which is " + form(value));
     }
     return switch (value) {
-      case NumberValue number -> number(schema, number);
-      case TextValue(String text) -> text(schema, text);
-      case BooleanValue _, MapValue _, ListValue _, NullValue _ -> Optional.empty();
+      case JsonNumber number -> number(schema, number);
+      case JsonString(String text) -> text(schema, text);
+      case JsonBoolean _, JsonObject _, JsonArray _, JsonNull _ -> Optional.empty();
     };
   }
 
@@ -39,24 +39,24 @@ final class ScalarCheck {
     return "write " + article(schema.type()) + limits.map(text -> ", " + text).orElse("");
   }
 
-  private static boolean isOfType(String type, Value value) {
+  private static boolean isOfType(String type, JsonValue value) {
     return switch (type) {
-      case "object" -> value instanceof MapValue;
-      case "array" -> value instanceof ListValue;
-      case "string" -> value instanceof TextValue;
-      case "boolean" -> value instanceof BooleanValue;
+      case "object" -> value instanceof JsonObject;
+      case "array" -> value instanceof JsonArray;
+      case "string" -> value instanceof JsonString;
+      case "boolean" -> value instanceof JsonBoolean;
       case "integer" -> isWhole(value);
-      case "number" -> value instanceof NumberValue;
-      case "int-or-string" -> isWhole(value) || value instanceof TextValue;
+      case "number" -> value instanceof JsonNumber;
+      case "int-or-string" -> isWhole(value) || value instanceof JsonString;
       default -> true;
     };
   }
 
-  private static boolean isWhole(Value value) {
-    return value instanceof NumberValue(var number) && number.stripTrailingZeros().scale() <= 0;
+  private static boolean isWhole(JsonValue value) {
+    return value instanceof JsonNumber(var number) && number.stripTrailingZeros().scale() <= 0;
   }
 
-  private static Optional<String> number(Schema schema, NumberValue number) {
+  private static Optional<String> number(Schema schema, JsonNumber number) {
     String told = "is " + number.plain();
     double value = number.number().doubleValue();
     return schema.number("minimum").filter(least -> value < least).isPresent()
@@ -66,7 +66,7 @@ final class ScalarCheck {
   }
 
   private static Optional<String> text(Schema schema, String text) {
-    String told = "is " + shown(new TextValue(text));
+    String told = "is " + shown(new JsonString(text));
     int length = text.codePointCount(0, text.length());
     boolean misfits =
         schema.number("minLength").filter(least -> length < least).isPresent()
@@ -81,22 +81,22 @@ final class ScalarCheck {
     return Pattern.compile(pattern).matcher(text).find();
   }
 
-  private static String shown(Value value) {
+  private static String shown(JsonValue value) {
     return value
         .asText()
-        .map(text -> value instanceof TextValue ? "'" + text + "'" : text)
+        .map(text -> value instanceof JsonString ? "'" + text + "'" : text)
         .map(text -> text.length() > LONGEST_SHOWN ? text.substring(0, LONGEST_SHOWN) + "…" : text)
         .orElse("there");
   }
 
-  private static String form(Value value) {
+  private static String form(JsonValue value) {
     return switch (value) {
-      case MapValue _ -> "a map";
-      case ListValue _ -> "a list";
-      case TextValue _ -> "a text";
-      case NumberValue _ -> "a number";
-      case BooleanValue _ -> "true or false";
-      case NullValue _ -> "nothing";
+      case JsonObject _ -> "a map";
+      case JsonArray _ -> "a list";
+      case JsonString _ -> "a text";
+      case JsonNumber _ -> "a number";
+      case JsonBoolean _ -> "true or false";
+      case JsonNull _ -> "nothing";
     };
   }
 

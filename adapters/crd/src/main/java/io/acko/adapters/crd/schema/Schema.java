@@ -2,9 +2,9 @@ package io.acko.adapters.crd.schema;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The schema of one field, as the definition has it. */
-record Schema(MapValue node) {
+record Schema(JsonObject node) {
 
   /** Read once: a file may hold thousands of objects. */
   private static final Map<CustomResourceDefinitions, Schema> WHOLE =
@@ -50,13 +50,13 @@ record Schema(MapValue node) {
   }
 
   private static Schema parse(CustomResourceDefinitions definition) {
-    MapValue version = parsed(definition.text()).map("spec").list("versions").maps().getFirst();
+    JsonObject version = parsed(definition.text()).map("spec").list("versions").maps().getFirst();
     return new Schema(version.map("schema").map("openAPIV3Schema"));
   }
 
-  private static MapValue parsed(String text) {
+  private static JsonObject parsed(String text) {
     try {
-      return YamlText.read("definition", text).getFirst().object();
+      return YamlCodec.read("definition", text).getFirst().object();
     } catch (UnreadableTextException broken) {
       throw new IllegalStateException("the definition was built wrong: " + broken.getMessage());
     }
@@ -67,7 +67,7 @@ record Schema(MapValue node) {
     return isTrue("x-kubernetes-int-or-string") ? "int-or-string" : node.text("type").orElse("any");
   }
 
-  MapValue properties() {
+  JsonObject properties() {
     return node.map("properties");
   }
 
@@ -98,7 +98,7 @@ record Schema(MapValue node) {
     return isTrue("x-kubernetes-preserve-unknown-fields");
   }
 
-  Optional<Value> fallback() {
+  Optional<JsonValue> fallback() {
     return node.get("default");
   }
 
@@ -114,7 +114,7 @@ record Schema(MapValue node) {
     return node.text(flag).equals(Optional.of("true"));
   }
 
-  private static Schema read(Value value) {
+  private static Schema read(JsonValue value) {
     return new Schema(value.asMap());
   }
 }

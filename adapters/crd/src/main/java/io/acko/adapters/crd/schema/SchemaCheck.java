@@ -1,14 +1,14 @@
 package io.acko.adapters.crd.schema;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.domain.document.BooleanValue;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.server.parameter.Nearness;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +27,16 @@ public final class SchemaCheck {
   private static final Set<String> EVERY_OBJECT = Set.of("apiVersion", "kind", METADATA);
 
   private final Schema root;
-  private final List<Misfit> found = new ArrayList<>();
+  private final List<SchemaViolation> found = new ArrayList<>();
 
   private SchemaCheck(Schema root) {
     this.root = root;
   }
 
   /** Everything in which an object does not fit, in the order of its fields. */
-  public static List<Misfit> of(CustomResourceDefinitions definition, MapValue object) {
+  public static List<SchemaViolation> of(CustomResourceDefinitions definition, JsonObject object) {
     SchemaCheck check = new SchemaCheck(Schema.of(definition));
-    MapValue own = object;
+    JsonObject own = object;
     for (String name : EVERY_OBJECT) {
       own = own.without(name);
     }
@@ -45,8 +45,8 @@ public final class SchemaCheck {
     return List.copyOf(check.found);
   }
 
-  private void value(String path, Schema schema, Value value) {
-    if (value instanceof NullValue) {
+  private void value(String path, Schema schema, JsonValue value) {
+    if (value instanceof JsonNull) {
       return; // stands for nothing: clients drop it
     }
     Optional<String> fault = ScalarCheck.fault(schema, value);
@@ -55,13 +55,13 @@ public final class SchemaCheck {
       return;
     }
     switch (value) {
-      case MapValue map -> map(path, schema, map);
-      case ListValue list -> list(path, schema, list);
-      case TextValue _, NumberValue _, BooleanValue _, NullValue _ -> {}
+      case JsonObject map -> map(path, schema, map);
+      case JsonArray list -> list(path, schema, list);
+      case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ -> {}
     }
   }
 
-  private void map(String path, Schema schema, MapValue map) {
+  private void map(String path, Schema schema, JsonObject map) {
     map.entries()
         .forEach(
             (name, value) ->
@@ -72,13 +72,13 @@ public final class SchemaCheck {
                         inner -> value(below(path, name), inner, value),
                         () -> unknown(path, schema, name, value)));
     for (String name : schema.required()) {
-      if (map.get(name).filter(value -> !(value instanceof NullValue)).isEmpty()) {
-        found.add(new Misfit(below(path, name), "", "is missing", "add it"));
+      if (map.get(name).filter(value -> !(value instanceof JsonNull)).isEmpty()) {
+        found.add(new SchemaViolation(below(path, name), "", "is missing", "add it"));
       }
     }
   }
 
-  private void unknown(String path, Schema schema, String name, Value value) {
+  private void unknown(String path, Schema schema, String name, JsonValue value) {
     if (!schema.isOpen()) {
       List<String> known = List.copyOf(schema.properties().entries().keySet());
       add(
@@ -87,16 +87,18 @@ public final class SchemaCheck {
           "is no field of " + (path.isEmpty() ? "this kind" : path),
           name.equals("<<")
               ? "write the values out: merge keys are not part of YAML 1.2"
-              : Places.of(root, name, value)
+              : FieldLocator.of(root, name, value)
                   .map(places -> "move it to " + places)
                   .or(
                       () ->
-                          Nearness.nearest(name, known).stream().findFirst().map("write "::concat))
+                          NameSuggestions.nearest(name, known).stream()
+                              .findFirst()
+                              .map("write "::concat))
                   .orElse("remove it"));
     }
   }
 
-  private void list(String path, Schema schema, ListValue list) {
+  private void list(String path, Schema schema, JsonArray list) {
     int size = list.items().size();
     schema
         .number("minItems")
@@ -107,14 +109,14 @@ public final class SchemaCheck {
         .filter(most -> size > most)
         .ifPresent(most -> add(path, list, "has " + size + " items", "write at most " + most));
     for (int i = 0; i < size; i++) {
-      Value item = list.items().get(i);
+      JsonValue item = list.items().get(i);
       String here = path + "[" + i + "]";
       schema.items().ifPresent(inner -> value(here, inner, item));
     }
   }
 
-  private void add(String path, Value value, String message, String fix) {
-    found.add(new Misfit(path, value.asText().orElse(""), message, fix));
+  private void add(String path, JsonValue value, String message, String fix) {
+    found.add(new SchemaViolation(path, value.asText().orElse(""), message, fix));
   }
 
   private static String below(String path, String name) {

@@ -1,42 +1,42 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.breaker.BreakerState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.InputFingerprint;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
-import io.acko.domain.cluster.OperationKind;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.ledger.Calm;
-import io.acko.domain.ledger.Departure;
-import io.acko.domain.ledger.DisruptionState;
-import io.acko.domain.ledger.DisruptionType;
-import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.LiveTrial;
-import io.acko.domain.ledger.Loss;
-import io.acko.domain.ledger.OperationRun;
-import io.acko.domain.ledger.PutBack;
-import io.acko.domain.ledger.RestartReason;
-import io.acko.domain.ledger.Sleep;
-import io.acko.domain.ledger.Undertaking;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.DynamicConfigStatus;
+import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.LastRestart;
-import io.acko.domain.status.LiveChange;
+import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.Phase;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
-import io.acko.domain.template.TemplateSnapshot;
+import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.ScaleDownProgress;
+import io.acko.domain.status.ScaleDownRollback;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class Chance {
 
   ClusterStatus status() {
     return new ClusterStatus(
-        maybe(() -> one(Phase.values())),
+        maybe(() -> one(ClusterPhase.values())),
         text(),
         count(),
         text(),
@@ -77,7 +77,7 @@ final class Chance {
         maybe(() -> new MigrationStatus(random.nextBoolean(), count(), time())),
         count(),
         text(),
-        new Breaker(state(), new InputFingerprint(text()), count()),
+        new CircuitBreaker(state(), new InputFingerprint(text()), count()),
         some(this::text).toList(),
         ledger(),
         maybe(this::copy),
@@ -92,41 +92,49 @@ final class Chance {
         text(),
         time(),
         random.nextBoolean(),
-        MapValue.build().put("size", count()).put("image", text()).build());
+        JsonObject.build().put("size", count()).put("image", text()).build());
   }
 
-  private Ledger ledger() {
-    TreeMap<String, Loss> lost = new TreeMap<>();
-    some(this::text).forEach(name -> lost.put(name, new Loss(new Uid(text()), text(), time())));
-    return new Ledger(
+  private OperatorState ledger() {
+    TreeMap<String, LostNode> lost = new TreeMap<>();
+    some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
+    return new OperatorState(
         new DisruptionState(
-            maybe(() -> new Calm(text(), uids(), time())),
+            maybe(() -> new StableClusterSnapshot(text(), uids(), time())),
             lost,
             maybe(this::undertaking),
-            maybe(() -> new Departure(removal(), uids(), random.nextBoolean(), text(), time())),
-            maybe(() -> new PutBack(text(), count(), text(), random.nextLong(1_000_000_000_000L))),
+            maybe(
+                () ->
+                    new ScaleDownProgress(removal(), uids(), random.nextBoolean(), text(), time())),
+            maybe(
+                () ->
+                    new ScaleDownRollback(
+                        text(), count(), text(), random.nextLong(1_000_000_000_000L))),
             some(this::undertaking).toList()),
         maybe(this::trial),
         maybe(this::operation),
-        maybe(() -> new Sleep(new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
+        maybe(
+            () ->
+                new HibernationState(
+                    new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
   }
 
-  private Undertaking undertaking() {
-    return new Undertaking(purpose(), uids(), random.nextBoolean(), text(), time());
+  private PendingDisruption undertaking() {
+    return new PendingDisruption(purpose(), uids(), random.nextBoolean(), text(), time());
   }
 
-  private OperationRun operation() {
-    return new OperationRun(
+  private OperationState operation() {
+    return new OperationState(
         "run-" + count(),
         one(OperationKind.values()),
-        one(OperationRun.Stage.values()),
+        one(OperationState.Stage.values()),
         uids(),
         new TreeSet<>(some(this::text).toList()),
         new TreeSet<>(some(this::text).toList()),
         text());
   }
 
-  private LiveTrial trial() {
+  private DynamicConfigRollout trial() {
     TreeMap<String, SortedMap<String, String>> before = new TreeMap<>();
     some(this::text)
         .forEach(
@@ -134,8 +142,15 @@ final class Chance {
                 before.put(
                     "demo-0-" + count(),
                     new TreeMap<>(Map.of("set-config:context=service;" + count() + "=", text()))));
-    return new LiveTrial(
-        text(), one(LiveTrial.Stage.values()), count(), uids(), texts(), before, texts(), time());
+    return new DynamicConfigRollout(
+        text(),
+        one(DynamicConfigRollout.Stage.values()),
+        count(),
+        uids(),
+        texts(),
+        before,
+        texts(),
+        time());
   }
 
   private DisruptionType purpose() {
@@ -165,44 +180,45 @@ final class Chance {
   }
 
   /** Any tree at all. */
-  Value value(int depth) {
+  JsonValue value(int depth) {
     return switch (random.nextInt(depth > 0 ? 8 : 6)) {
-      case 0 -> NullValue.NULL;
-      case 1 -> Value.of(random.nextBoolean());
-      case 2 -> Value.of(text());
+      case 0 -> JsonNull.NULL;
+      case 1 -> JsonValue.of(random.nextBoolean());
+      case 2 -> JsonValue.of(text());
       case 3 -> number();
-      case 4 -> Value.of(one("true", "-1", "99999999999999999999", "2026-02-31T00:00:00Z", "Open"));
-      case 5 -> one(MapValue.EMPTY, ListValue.EMPTY);
+      case 4 ->
+          JsonValue.of(one("true", "-1", "99999999999999999999", "2026-02-31T00:00:00Z", "Open"));
+      case 5 -> one(JsonObject.EMPTY, JsonArray.EMPTY);
       case 6 -> map(depth - 1);
-      default -> ListValue.of(some(() -> value(depth - 1)).toList());
+      default -> JsonArray.of(some(() -> value(depth - 1)).toList());
     };
   }
 
-  MapValue map(int depth) {
-    TreeMap<String, Value> entries = new TreeMap<>();
+  JsonObject map(int depth) {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
     some(this::text).forEach(name -> entries.put(name, value(depth)));
-    return new MapValue(entries);
+    return new JsonObject(entries);
   }
 
   /** A tree with the given names at every level and any tree in their places. */
-  MapValue mapOf(List<String> names, int depth) {
-    TreeMap<String, Value> entries = new TreeMap<>();
+  JsonObject mapOf(List<String> names, int depth) {
+    TreeMap<String, JsonValue> entries = new TreeMap<>();
     for (String name : names) {
       if (random.nextInt(names.size()) < 12) {
         entries.put(
             name,
             switch (random.nextInt(depth > 0 ? 4 : 1)) {
               case 1 -> mapOf(names, depth - 1);
-              case 2 -> ListValue.of(mapOf(names, depth - 1), value(1));
+              case 2 -> JsonArray.of(mapOf(names, depth - 1), value(1));
               default -> value(1);
             });
       }
     }
-    return new MapValue(entries);
+    return new JsonObject(entries);
   }
 
-  private NumberValue number() {
-    return new NumberValue(
+  private JsonNumber number() {
+    return new JsonNumber(
         switch (random.nextInt(4)) {
           case 0 -> BigDecimal.valueOf(random.nextInt());
           case 1 -> BigDecimal.valueOf(random.nextLong());
@@ -211,7 +227,7 @@ final class Chance {
         });
   }
 
-  private BreakerState state() {
+  private CircuitBreakerState state() {
     Open open =
         new Open(
             one(OpenCause.values()),
@@ -239,7 +255,7 @@ final class Chance {
     TreeMap<ConditionType, Condition> conditions = new TreeMap<>();
     for (ConditionType type : ConditionType.values()) {
       if (random.nextBoolean()) {
-        Condition.Truth truth = one(Condition.Truth.values());
+        Condition.Status truth = one(Condition.Status.values());
         String reason = one("AllPodsReady", "A", "Waiting_for:x", "UserRequested");
         conditions.put(type, new Condition(type, truth, reason, text(), count(), time()));
       }
@@ -264,7 +280,7 @@ final class Chance {
         random.nextBoolean(),
         text(),
         text(),
-        maybe(() -> one(LiveChange.values())),
+        maybe(() -> one(DynamicConfigStatus.values())),
         random.nextBoolean(),
         maybe(this::time),
         maybe(() -> new LastRestart(one(RestartReason.values()), time())),

@@ -3,10 +3,10 @@ package io.acko.adapters.crd.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.SchemaFields;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -77,11 +77,11 @@ class ClusterMappingTest {
 
   @Test
   void keepsWhatItCannotJudge() {
-    MapValue spec =
+    JsonObject spec =
         ClusterMapping.read(YAML.unmarshal(FULL, GenericKubernetesResource.class))
             .spec()
             .document();
-    MapValue sidecar = spec.map("podSpec").list("sidecars").maps().getFirst();
+    JsonObject sidecar = spec.map("podSpec").list("sidecars").maps().getFirst();
     assertThat(sidecar.at("fieldOfTheFuture", "deep")).isPresent();
     assertThat(sidecar.text("resources", "limits", "cpu")).contains("notaquantity");
     assertThat(spec.text("maxUnavailable")).contains("25%");
@@ -89,7 +89,7 @@ class ClusterMappingTest {
     assertThat(spec.map("storage").list("volumes").maps().getFirst().text("initMethod"))
         .contains("methodOfTheFuture");
     assertThat(spec.map("aerospikeConfig").list("namespaces").maps().getFirst().get("data-size"))
-        .contains(Value.of(1_500_000_000L));
+        .contains(JsonValue.of(1_500_000_000L));
   }
 
   @Test
@@ -113,7 +113,7 @@ class ClusterMappingTest {
             .toList();
     for (int seed = 0; seed < 300; seed++) {
       GenericKubernetesResource resource = new GenericKubernetesResource();
-      MapValue spec = new Chance(seed).mapOf(names, 2);
+      JsonObject spec = new Chance(seed).mapOf(names, 2);
       resource.setAdditionalProperty("spec", JsonConverter.toJava(spec));
       resource.setAdditionalProperty("status", JsonConverter.toJava(new Chance(seed).value(3)));
       assertThat(ClusterMapping.read(resource).spec().document())

@@ -2,9 +2,9 @@ package io.acko.adapters.crd.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -20,7 +20,7 @@ class JsonConverterTest {
   @Test
   void everyDocumentComesBackAsItWas() {
     for (int seed = 0; seed < 2000; seed++) {
-      Value document = new Chance(seed).value(4);
+      JsonValue document = new Chance(seed).value(4);
       assertThat(JsonConverter.read(JsonConverter.toTree(document)))
           .as("seed %d", seed)
           .isEqualTo(document);
@@ -34,27 +34,27 @@ class JsonConverterTest {
   @ValueSource(strings = {"1e6", "1000000", "1000000.0", "1.0E+6"})
   void oneNumberIsOneNumberHoweverItIsWritten(String text) {
     JsonNode node = JSON.unmarshal("{\"n\": " + text + "}", JsonNode.class);
-    Value number = JsonConverter.read(node).asMap().get("n").orElseThrow();
-    assertThat(number).isEqualTo(Value.of(1_000_000));
+    JsonValue number = JsonConverter.read(node).asMap().get("n").orElseThrow();
+    assertThat(number).isEqualTo(JsonValue.of(1_000_000));
     assertThat(JsonConverter.toTree(number).toString()).isEqualTo("1000000");
   }
 
   @Test
   void wholeNumbersStayWholeWhateverTheirSize() {
-    assertThat(JsonConverter.toJava(Value.of(3))).isEqualTo(3);
-    assertThat(JsonConverter.toJava(Value.of(4_294_967_296L))).isEqualTo(4_294_967_296L);
+    assertThat(JsonConverter.toJava(JsonValue.of(3))).isEqualTo(3);
+    assertThat(JsonConverter.toJava(JsonValue.of(4_294_967_296L))).isEqualTo(4_294_967_296L);
     BigInteger big = new BigInteger("12345678901234567890123");
-    assertThat(JsonConverter.toJava(new NumberValue(new BigDecimal(big)))).isEqualTo(big);
-    assertThat(JsonConverter.toJava(Value.of(Long.MIN_VALUE)))
+    assertThat(JsonConverter.toJava(new JsonNumber(new BigDecimal(big)))).isEqualTo(big);
+    assertThat(JsonConverter.toJava(JsonValue.of(Long.MIN_VALUE)))
         .isEqualTo(BigInteger.valueOf(Long.MIN_VALUE));
   }
 
   @Test
   void aNumberOfAGigabyteOfDigitsStaysAText() {
     BigDecimal monster = new BigDecimal("1e999999999");
-    assertThat(JsonConverter.read(monster)).isEqualTo(new TextValue("1E+999999999"));
+    assertThat(JsonConverter.read(monster)).isEqualTo(new JsonString("1E+999999999"));
     assertThat(JsonConverter.read(JsonNodeFactory.instance.numberNode(monster)))
-        .isEqualTo(new TextValue("1E+999999999"));
-    assertThat(JsonConverter.read(Double.NaN)).isEqualTo(new TextValue("NaN"));
+        .isEqualTo(new JsonString("1E+999999999"));
+    assertThat(JsonConverter.read(Double.NaN)).isEqualTo(new JsonString("NaN"));
   }
 }

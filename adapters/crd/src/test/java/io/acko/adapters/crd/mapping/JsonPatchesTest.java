@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.acko.domain.Doc;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.RandomDocuments;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.RandomDocuments;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,10 +37,10 @@ class JsonPatchesTest {
   void applyingTheDiffYieldsTheTarget() {
     RandomDocuments documents = new RandomDocuments(new Random(SEED));
     for (int i = 0; i < 5000; i++) {
-      MapValue before = documents.map(4);
-      MapValue after = documents.mutated(documents.mutated(before)).asMap();
+      JsonObject before = documents.map(4);
+      JsonObject after = documents.mutated(documents.mutated(before)).asMap();
 
-      ListValue patch = JsonPatches.diff(before, after);
+      JsonArray patch = JsonPatches.diff(before, after);
 
       assertThat(JsonPatches.apply(before, patch))
           .as("-Dpatch.seed=%d, document %d: %s", SEED, i, patch)
@@ -72,7 +72,7 @@ class JsonPatchesTest {
         .isEqualTo(Doc.of("{b: {c: 2, d: 1}, e: [3], f: {}}"));
   }
 
-  private static ListValue operations(String patch) {
+  private static JsonArray operations(String patch) {
     return Doc.of("{patch: " + patch + "}").list("patch");
   }
 }

@@ -3,17 +3,17 @@ package io.acko.adapters.crd.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.SchemaFields;
-import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.Open;
-import io.acko.domain.cluster.OperationKind;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.ledger.DisruptionState;
-import io.acko.domain.ledger.OperationRun;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.OperationState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ class StatusMappingTest {
   @Test
   void writesNothingTheSchemaWouldPruneOrRefuse() {
     for (int seed = 0; seed < 2000; seed++) {
-      MapValue written = StatusMapping.write(new Chance(seed).status());
+      JsonObject written = StatusMapping.write(new Chance(seed).status());
       written.entries().forEach((name, value) -> assertFits(name, value));
     }
   }
@@ -60,22 +60,22 @@ class StatusMappingTest {
 
   @Test
   void nothingStoredIsTheStatusOfANewCluster() {
-    assertThat(StatusMapping.read(MapValue.EMPTY)).isEqualTo(ClusterStatus.NONE);
+    assertThat(StatusMapping.read(JsonObject.EMPTY)).isEqualTo(ClusterStatus.NONE);
   }
 
   /** Written as the peer writes it, which names a pod that failed again and again. */
   @Test
   void anOperationThatThePeerLeftHalfDoneIsUnderWayWithWhatItHasDone() {
-    MapValue stored =
-        MapValue.build()
+    JsonObject stored =
+        JsonObject.build()
             .put("id", "one")
             .put("kind", "WarmRestart")
             .put("phase", "InProgress")
-            .put("completedPods", ListValue.ofTexts(List.of("demo-0-0")))
-            .put("failedPods", ListValue.ofTexts(List.of("demo-0-1", "demo-0-1")))
+            .put("completedPods", JsonArray.ofTexts(List.of("demo-0-0")))
+            .put("failedPods", JsonArray.ofTexts(List.of("demo-0-1", "demo-0-1")))
             .build();
-    MapValue status = MapValue.EMPTY.with("operationStatus", stored);
-    OperationRun run = StatusMapping.read(status).ledger().operation().orElseThrow();
+    JsonObject status = JsonObject.EMPTY.with("operationStatus", stored);
+    OperationState run = StatusMapping.read(status).ledger().operation().orElseThrow();
 
     assertThat(run.isUnderWay()).isTrue();
     assertThat(run.kind()).isEqualTo(OperationKind.WARM_RESTART);
@@ -86,13 +86,14 @@ class StatusMappingTest {
 
   @Test
   void anOpenBreakerWithoutReadableTimesIsDueAtOnce() {
-    MapValue stored =
-        MapValue.build()
+    JsonObject stored =
+        JsonObject.build()
             .put("state", "Open")
             .put("nextTrial", "tomorrow")
             .put("failures", -7)
             .build();
-    Breaker breaker = StatusMapping.read(MapValue.EMPTY.with("circuitBreaker", stored)).breaker();
+    CircuitBreaker breaker =
+        StatusMapping.read(JsonObject.EMPTY.with("circuitBreaker", stored)).breaker();
     assertThat(breaker.state())
         .isInstanceOfSatisfying(
             Open.class,
@@ -107,7 +108,7 @@ class StatusMappingTest {
     Condition condition =
         new Condition(
             ConditionType.READY,
-            Condition.Truth.FALSE,
+            Condition.Status.FALSE,
             "not a reason!",
             "x".repeat(40_000),
             1,
@@ -116,21 +117,22 @@ class StatusMappingTest {
         ClusterStatus.builder()
             .conditions(new TreeMap<>(Map.of(condition.type(), condition)))
             .build();
-    MapValue written = StatusMapping.write(status).list("conditions").maps().getFirst();
+    JsonObject written = StatusMapping.write(status).list("conditions").maps().getFirst();
     assertThat(written.text("reason")).contains("Unspecified");
     assertThat(written.text("message").orElseThrow()).hasSizeLessThanOrEqualTo(32768);
   }
 
   @Test
   void timesOfOtherZonesAndWithoutSecondsFractionsAreRead() {
-    MapValue stored = MapValue.ofTexts(Map.of("lastReconcileTime", "2026-01-02T03:04:05+09:00"));
+    JsonObject stored =
+        JsonObject.ofTexts(Map.of("lastReconcileTime", "2026-01-02T03:04:05+09:00"));
     assertThat(StatusMapping.read(stored).lastReconcileTime())
         .contains(Instant.parse("2026-01-01T18:04:05Z"));
   }
 
   @Test
   void malformedDisruptionIsDroppedButMalformedLostNodeIsKept() {
-    MapValue stored =
+    JsonObject stored =
         JsonConverter.parseObject(
             """
         {"disruption": {"calm": 7, "lost": {"demo-0-1": "?"}, "withdrawn": [1],
@@ -156,7 +158,7 @@ class StatusMappingTest {
         """));
   }
 
-  private static void assertFits(String path, Value value) {
+  private static void assertFits(String path, JsonValue value) {
     SortedMap<String, String> facts = TABLE.getOrDefault(path, new TreeMap<>());
     assertThat(facts).as(path).isNotEmpty();
     if (facts.containsKey("enum")) {
@@ -165,10 +167,10 @@ class StatusMappingTest {
     if (facts.containsKey("preserve")) {
       return;
     }
-    if (value instanceof ListValue list) {
+    if (value instanceof JsonArray list) {
       list.items().forEach(item -> assertFits(path + "[]", item));
     }
-    if (value instanceof MapValue map) {
+    if (value instanceof JsonObject map) {
       String below = TABLE.containsKey(path + "{}") ? "{}" : "";
       map.entries()
           .forEach(

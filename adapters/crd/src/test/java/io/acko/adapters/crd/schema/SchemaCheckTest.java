@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,7 @@ class SchemaCheckTest {
           """)
   void findsWhatTheApiServerWouldRefuse(String yaml, String path) throws UnreadableTextException {
     assertThat(misfits(yaml))
-        .extracting(Misfit::path)
+        .extracting(SchemaViolation::path)
         .isEqualTo(path == null ? List.of() : List.of(path));
   }
 
@@ -61,7 +61,7 @@ class SchemaCheckTest {
         .contains("write one of")
         .contains("blkdiscard");
     assertThat(misfits("spec: {size: 9}").getFirst())
-        .isEqualTo(new Misfit("spec.size", "9", "is 9", "write a whole number, 0 to 8"));
+        .isEqualTo(new SchemaViolation("spec.size", "9", "is 9", "write a whole number, 0 to 8"));
   }
 
   @ParameterizedTest
@@ -90,7 +90,7 @@ class SchemaCheckTest {
   @Test
   void whatEveryObjectHasIsCheckedToo() throws UnreadableTextException {
     assertThat(misfits("spec: {}\nmetadata: {name: a, labels: {a: 1}, lables: {a: b}}"))
-        .extracting(Misfit::path)
+        .extracting(SchemaViolation::path)
         .containsExactly("metadata.labels.a", "metadata.lables");
   }
 
@@ -103,16 +103,16 @@ class SchemaCheckTest {
     assertThat(completed("spec: {size: 1}").at("spec", "aerospikeNetworkPolicy")).isEmpty();
   }
 
-  private static List<Misfit> misfits(String yaml) throws UnreadableTextException {
+  private static List<SchemaViolation> misfits(String yaml) throws UnreadableTextException {
     return SchemaCheck.of(CustomResourceDefinitions.CLUSTERS, object(yaml));
   }
 
-  private static MapValue completed(String yaml) throws UnreadableTextException {
+  private static JsonObject completed(String yaml) throws UnreadableTextException {
     return SchemaDefaults.complete(CustomResourceDefinitions.CLUSTERS, object(yaml));
   }
 
-  private static MapValue object(String yaml) throws UnreadableTextException {
+  private static JsonObject object(String yaml) throws UnreadableTextException {
     String header = "kind: AerospikeCluster\n";
-    return YamlText.read("f", yaml.equals("{}") ? header : header + yaml).getFirst().object();
+    return YamlCodec.read("f", yaml.equals("{}") ? header : header + yaml).getFirst().object();
   }
 }

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.Doc;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.Rack;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PodTemplate;
-import io.acko.domain.revision.PodInputs;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ class SpecFieldsTest {
       """;
 
   /** Enables every optional section, so that the fields inside have an effect. */
-  private static final MapValue BASE =
+  private static final JsonObject BASE =
       Doc.of(
           """
           {size: 2, image: server, aerospikeConfig: {network: {service: {}}},
@@ -59,7 +59,8 @@ class SpecFieldsTest {
               .replace('\n', ' '));
 
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
-  private static final Fields FIELDS = Fields.of(CustomResourceDefinitions.CLUSTERS);
+  private static final SchemaFieldList FIELDS =
+      SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
 
   /** The template merge turns {@code spec.overrides} into other fields before the parser runs. */
   private static final List<Field> LEAVES =
@@ -80,7 +81,7 @@ class SpecFieldsTest {
     assertThat(
             paths(
                 field ->
-                    field.effect() != Effect.NOTHING
+                    field.effect() != ChangeEffect.NOTHING
                         && CHANGED_COMPONENTS.getOrDefault(field, Set.of()).isEmpty()))
         .as(
             "CRD fields that are not parsed. Add each to its record in %s (PodSettings for"
@@ -106,7 +107,7 @@ class SpecFieldsTest {
     assertThat(paths(field -> restartsPods(field) && !changes(field, SpecFieldsTest::podTemplate)))
         .as("Fields that restart pods without changing them. Add each to PodTemplate")
         .isEmpty();
-    assertThat(paths(field -> restartsPods(field) && !changes(field, PodInputs::digest)))
+    assertThat(paths(field -> restartsPods(field) && !changes(field, PodSpecHash::digest)))
         .as("Fields that PodInputs lists but does not hash. Add each to the value of its input")
         .isEmpty();
   }
@@ -117,9 +118,9 @@ class SpecFieldsTest {
         paths(
             field ->
                 !restartsPods(field)
-                    && field.effect() != Effect.CREATION
+                    && field.effect() != ChangeEffect.CREATION
                     && (changes(field, SpecFieldsTest::podTemplate)
-                        || changes(field, PodInputs::digest)));
+                        || changes(field, PodSpecHash::digest)));
     assertThat(unlisted)
         .as("Fields that change the pods but are not declared to restart them. Add to PodInputs")
         // A new id is a new rack, and the block list restarts only the pods on a blocked node.
@@ -128,7 +129,7 @@ class SpecFieldsTest {
 
   @Test
   void parserAcceptsValuesOfAnyTypeInEveryField() {
-    List<Value> malformed =
+    List<JsonValue> malformed =
         Doc.of("{all: [null, true, -1, 99999999999, \"\", text, [], [null, 1, []], {}, {a: []}]}")
             .list("all")
             .items();
@@ -146,7 +147,7 @@ class SpecFieldsTest {
   }
 
   private static boolean restartsPods(Field field) {
-    return PodInputs.restartsPods(field.plainPath().substring("spec.".length()));
+    return PodSpecHash.restartsPods(field.plainPath().substring("spec.".length()));
   }
 
   private static boolean changes(Field field, BiFunction<ClusterSpec, Rack, Object> result) {
@@ -158,10 +159,10 @@ class SpecFieldsTest {
   }
 
   /** The pod template without the hashes, which would change even if nothing else did. */
-  private static MapValue podTemplate(ClusterSpec spec, Rack rack) {
-    MapValue template = new PodTemplate(NAMES, spec, rack, Optional.empty()).build();
-    MapValue metadata = template.map("metadata");
-    MapValue annotations =
+  private static JsonObject podTemplate(ClusterSpec spec, Rack rack) {
+    JsonObject template = new PodTemplate(NAMES, spec, rack, Optional.empty()).build();
+    JsonObject metadata = template.map("metadata");
+    JsonObject annotations =
         metadata
             .map("annotations")
             .without(ObjectNames.POD_SPEC_HASH)
@@ -193,7 +194,7 @@ class SpecFieldsTest {
     switch (value) {
       case Optional<?> optional when optional.isPresent() -> collect(name, optional.get(), values);
       case List<?> list when !list.isEmpty() -> list.forEach(item -> collect(name, item, values));
-      case Record parsed when !(parsed instanceof Value) -> {
+      case Record parsed when !(parsed instanceof JsonValue) -> {
         for (RecordComponent component : parsed.getClass().getRecordComponents()) {
           if (!component.getName().equals("document")) {
             String inner = parsed.getClass().getSimpleName() + "." + component.getName();
@@ -228,23 +229,24 @@ class SpecFieldsTest {
         .map(value -> specWith(field, value));
   }
 
-  private static ClusterSpec specWith(Field field, Value value) {
+  private static ClusterSpec specWith(Field field, JsonValue value) {
     List<String> path = List.of(field.path().substring("spec.".length()).split("\\."));
     return ClusterSpec.read(put(BASE, path, value).asMap());
   }
 
   /** Sets a value; where the path goes through a list, in every item. */
-  private static Value put(Value parent, List<String> path, Value value) {
+  private static JsonValue put(JsonValue parent, List<String> path, JsonValue value) {
     if (path.isEmpty()) {
       return value;
     }
-    MapValue map = parent.asMap();
+    JsonObject map = parent.asMap();
     String name = path.getFirst().replace("[]", "");
     List<String> rest = path.subList(1, path.size());
     if (!path.getFirst().endsWith("[]")) {
       return map.with(name, put(map.map(name), rest, value));
     }
-    List<Value> items = map.list(name).isEmpty() ? List.of(MapValue.EMPTY) : map.list(name).items();
-    return map.with(name, ListValue.of(items.stream().map(one -> put(one, rest, value)).toList()));
+    List<JsonValue> items =
+        map.list(name).isEmpty() ? List.of(JsonObject.EMPTY) : map.list(name).items();
+    return map.with(name, JsonArray.of(items.stream().map(one -> put(one, rest, value)).toList()));
   }
 }

@@ -1,9 +1,9 @@
 package io.acko.adapters.kubernetes.client;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

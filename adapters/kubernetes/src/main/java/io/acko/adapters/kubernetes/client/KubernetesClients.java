@@ -18,7 +18,7 @@ public final class KubernetesClients {
 
   /** With every request counted. */
   public static KubernetesClient create(
-      Optional<Path> kubeconfig, String version, Duration timeout, RequestTally tally) {
+      Optional<Path> kubeconfig, String version, Duration timeout, RequestMetrics tally) {
     int millis = Math.toIntExact(timeout.toMillis());
     // Without a file: KUBECONFIG or ~/.kube/config where there is one, else the pod's account.
     Config found = kubeconfig.map(KubernetesClients::read).orElseGet(() -> inhabited(lookedFor()));

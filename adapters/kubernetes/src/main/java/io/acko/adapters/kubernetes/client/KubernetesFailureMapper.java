@@ -1,10 +1,10 @@
 package io.acko.adapters.kubernetes.client;
 
-import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ResourceVersion;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -45,16 +45,16 @@ public final class KubernetesFailureMapper {
   private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
 
   /** Sends a write request and maps its response to an outcome. Never throws. */
-  public StepOutcome write(Supplier<ApiAnswer> request) {
+  public StepOutcome write(Supplier<ApiResponse> request) {
     try {
       return switch (request.get()) {
-        case ApiAnswer.Accepted done ->
+        case ApiResponse.Accepted done ->
             new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
         case Rejected no -> outcome(no);
-        case ApiAnswer.Unanswered none -> outcome(none);
+        case ApiResponse.Unanswered none -> outcome(none);
       };
     } catch (RuntimeException e) {
-      return outcome(new ApiAnswer.Unanswered(e));
+      return outcome(new ApiResponse.Unanswered(e));
     }
   }
 
@@ -67,7 +67,7 @@ public final class KubernetesFailureMapper {
       case 401 -> refused(FailureReason.UNAUTHORIZED, no);
       case 403 -> forbidden(no);
       case 404 -> refused(FailureReason.NOT_FOUND, no);
-      case 408, 504 -> failed(new Failure.NoAnswer(FailureReason.TIMEOUT, cut(no.message())));
+      case 408, 504 -> failed(new Failure.NoResponse(FailureReason.TIMEOUT, cut(no.message())));
       case 409 -> conflict(no);
       case 422 -> invalid(no);
       case 429 -> tooMany(no);
@@ -75,7 +75,7 @@ public final class KubernetesFailureMapper {
     };
   }
 
-  public StepOutcome outcome(ApiAnswer.Unanswered none) {
+  public StepOutcome outcome(ApiResponse.Unanswered none) {
     return failed(failure(none.cause()));
   }
 
@@ -84,10 +84,10 @@ public final class KubernetesFailureMapper {
     Throwable cause = thrown;
     for (int depth = 0; depth < 10; depth++) {
       if (cause instanceof TimeoutException || cause instanceof InterruptedIOException) {
-        return new Failure.NoAnswer(FailureReason.TIMEOUT, text(cause));
+        return new Failure.NoResponse(FailureReason.TIMEOUT, text(cause));
       }
       if (cause instanceof IOException) {
-        return new Failure.NoAnswer(FailureReason.UNREACHABLE, text(cause));
+        return new Failure.NoResponse(FailureReason.UNREACHABLE, text(cause));
       }
       Throwable deeper = cause.getCause();
       if (deeper == null) {
@@ -100,7 +100,7 @@ public final class KubernetesFailureMapper {
 
   /** Another owner or field manager has what was to be written. */
   public static StepOutcome conflictingOwner(String message) {
-    return failed(new Failure.Refused(FailureReason.CONFLICTING_OWNER, cut(message)));
+    return failed(new Failure.Rejected(FailureReason.CONFLICTING_OWNER, cut(message)));
   }
 
   private static StepOutcome badRequest(Rejected no) {
@@ -110,7 +110,7 @@ public final class KubernetesFailureMapper {
 
   private static StepOutcome forbidden(Rejected no) {
     if (no.hasCause("NamespaceTerminating")) {
-      return new StepOutcome.Superseded(cut(no.message()));
+      return new StepOutcome.Conflict(cut(no.message()));
     }
     if (no.message().contains(NOT_RESIZABLE)) {
       return refused(FailureReason.REFUSED_BY_API_SERVER, no);
@@ -123,7 +123,7 @@ public final class KubernetesFailureMapper {
   private static StepOutcome conflict(Rejected no) {
     return no.hasCause("FieldManagerConflict")
         ? conflictingOwner(no.message())
-        : new StepOutcome.Superseded(cut(no.message()));
+        : new StepOutcome.Conflict(cut(no.message()));
   }
 
   /**
@@ -142,16 +142,16 @@ public final class KubernetesFailureMapper {
                         && cause.text("message").orElse("").contains("immutable"));
     boolean failedTest = no.causes().isEmpty() && no.status().text("details", "name").isEmpty();
     return otherUid || failedTest
-        ? new StepOutcome.Superseded(cut(no.message()))
+        ? new StepOutcome.Conflict(cut(no.message()))
         : failed(
-            new Failure.Refused(
+            new Failure.Rejected(
                 FailureReason.REFUSED_BY_API_SERVER,
                 cut(no.causes().isEmpty() ? no.message() : causes(no).strip())));
   }
 
   private static StepOutcome tooMany(Rejected no) {
     return no.hasCause("DisruptionBudget")
-        ? new StepOutcome.Postponed(cut(no.message() + causes(no)), BUDGET_PAUSE)
+        ? new StepOutcome.Deferred(cut(no.message() + causes(no)), BUDGET_PAUSE)
         : failed(new Failure.Throttled(cut(no.message()), no.retryAfter()));
   }
 
@@ -173,7 +173,7 @@ public final class KubernetesFailureMapper {
   }
 
   private static StepOutcome refused(FailureReason reason, Rejected no) {
-    return failed(new Failure.Refused(reason, cut(no.message())));
+    return failed(new Failure.Rejected(reason, cut(no.message())));
   }
 
   private static StepOutcome failed(Failure failure) {

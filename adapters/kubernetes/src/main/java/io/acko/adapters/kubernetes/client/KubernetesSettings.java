@@ -1,6 +1,6 @@
 package io.acko.adapters.kubernetes.client;
 
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.domain.spec.ClusterSelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.domain.cluster.ClusterKey;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.SortedMap;
 public interface ClusterWatch extends AutoCloseable {
 
   /** Starts to follow the API server and returns at once, even while it is down. */
-  void start(DirtyListener listener);
+  void start(ChangeListener listener);
 
   /**
    * Whether every cache has shown the API server's state at least once. A forbidden namespace is

@@ -3,14 +3,14 @@ package io.acko.adapters.kubernetes.informer;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
-import io.acko.adapters.kubernetes.read.PodReading;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
+import io.acko.adapters.kubernetes.read.PodMapper;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -36,7 +36,7 @@ public final class ConversionCache {
   }
 
   public ObservedPod pod(Pod pod) {
-    return once(pod, ObservedPod.class, () -> PodReading.of(pod));
+    return once(pod, ObservedPod.class, () -> PodMapper.of(pod));
   }
 
   private <T> T once(HasMetadata object, Class<T> type, Supplier<T> conversion) {

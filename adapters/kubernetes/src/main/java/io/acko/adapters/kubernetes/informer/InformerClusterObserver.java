@@ -1,17 +1,17 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.adapters.kubernetes.read.WaitingPods;
-import io.acko.application.port.ClusterObserver;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
+import io.acko.adapters.kubernetes.read.NodeAddressReader;
+import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collections;
@@ -30,10 +30,10 @@ import java.util.TreeMap;
 public final class InformerClusterObserver implements ClusterObserver {
   private final InformerClusterWatch watch;
   private final ConversionCache conversions;
-  private final WaitingPods waiting;
+  private final NodeAddressReader waiting;
 
   public InformerClusterObserver(
-      InformerClusterWatch watch, ConversionCache conversions, WaitingPods waiting) {
+      InformerClusterWatch watch, ConversionCache conversions, NodeAddressReader waiting) {
     this.watch = watch;
     this.conversions = conversions;
     this.waiting = waiting;
@@ -53,7 +53,7 @@ public final class InformerClusterObserver implements ClusterObserver {
     }
   }
 
-  private ReadResult<ObservedCluster> observe(ClusterKey key, Caches caches) {
+  private ReadResult<ObservedCluster> observe(ClusterKey key, NamespaceInformers caches) {
     Optional<ObjectKind> unsynced = caches.unsynced();
     if (unsynced.isPresent()) {
       return new ReadResult.Unknown<>(
@@ -67,7 +67,7 @@ public final class InformerClusterObserver implements ClusterObserver {
 
   /** A cluster with its pods alone. */
   static ObservedCluster glance(
-      GenericKubernetesResource cluster, Caches caches, ConversionCache conversions) {
+      GenericKubernetesResource cluster, NamespaceInformers caches, ConversionCache conversions) {
     ClusterResource resource = conversions.cluster(cluster);
     return ObservedCluster.of(
         resource,
@@ -77,14 +77,17 @@ public final class InformerClusterObserver implements ClusterObserver {
   }
 
   private ObservedCluster view(
-      ClusterResource resource, Caches caches, Map<ObjectKind, ResourceVersion> seenUpTo) {
+      ClusterResource resource,
+      NamespaceInformers caches,
+      Map<ObjectKind, ResourceVersion> seenUpTo) {
     List<ObservedPod> pods = pods(resource.uid(), caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
         .withUnserved(caches.unserved())
         .withHosts(waiting.hosts(pods));
   }
 
-  private SortedMap<ObjectRef, ObservedObject> objects(ClusterResource cluster, Caches caches) {
+  private SortedMap<ObjectRef, ObservedObject> objects(
+      ClusterResource cluster, NamespaceInformers caches) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     for (ObjectKind kind : ObjectKind.followed()) {
       for (HasMetadata object : caches.ownedBy(cluster.uid(), kind)) {
@@ -99,7 +102,8 @@ public final class InformerClusterObserver implements ClusterObserver {
     return objects;
   }
 
-  private static List<ObservedPod> pods(Uid cluster, Caches caches, ConversionCache conversions) {
+  private static List<ObservedPod> pods(
+      Uid cluster, NamespaceInformers caches, ConversionCache conversions) {
     return caches
         .podsOf(cluster)
         .map(conversions::pod)

@@ -1,9 +1,9 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.application.port.Timekeeper;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,18 +22,18 @@ import java.util.stream.Collectors;
 public final class InformerClusterWatch implements ClusterWatch {
   private static final String EVERYWHERE = "";
 
-  private final Map<String, Caches> scopes = new TreeMap<>();
+  private final Map<String, NamespaceInformers> scopes = new TreeMap<>();
   private final ClusterSelector selector;
   private final ConversionCache conversions;
-  private final Timekeeper time;
-  private final WatchPatrol patrol;
+  private final TimeSource time;
+  private final WatchHealthChecker patrol;
 
   public InformerClusterWatch(
       KubernetesClient client,
       Set<String> namespaces,
       ClusterSelector selector,
       ConversionCache conversions,
-      Timekeeper time) {
+      TimeSource time) {
     this.selector = selector;
     this.conversions = conversions;
     this.time = time;
@@ -43,30 +43,35 @@ public final class InformerClusterWatch implements ClusterWatch {
     for (String namespace : namespaces) {
       scopes.put(namespace, caches(client, Optional.of(namespace)));
     }
-    patrol = new WatchPatrol(all(), time);
+    patrol = new WatchHealthChecker(all(), time);
   }
 
-  private Caches caches(KubernetesClient client, Optional<String> namespace) {
-    return new Caches(new InformerSource(client, namespace), time.now());
+  private NamespaceInformers caches(KubernetesClient client, Optional<String> namespace) {
+    return new NamespaceInformers(new InformerFactory(client, namespace), time.now());
   }
 
   @Override
-  public void start(DirtyListener listener) {
-    Map<Caches, DirtyMarker> markers = new HashMap<>();
-    all().forEach(caches -> markers.put(caches, new DirtyMarker(caches, conversions, listener)));
-    markers.forEach(Caches::start);
-    patrol.start(() -> markers.forEach(Caches::invite), this::sweep);
+  public void start(ChangeListener listener) {
+    Map<NamespaceInformers, EnqueueOwnerHandler> markers = new HashMap<>();
+    all()
+        .forEach(
+            caches -> markers.put(caches, new EnqueueOwnerHandler(caches, conversions, listener)));
+    markers.forEach(NamespaceInformers::start);
+    patrol.start(() -> markers.forEach(NamespaceInformers::invite), this::sweep);
   }
 
   /** A pass that holds an object may convert it after its deletion was heard of. */
   void sweep() {
-    conversions.keepOnly(all().stream().flatMap(Caches::uids).collect(Collectors.toSet()));
+    conversions.keepOnly(
+        all().stream().flatMap(NamespaceInformers::uids).collect(Collectors.toSet()));
   }
 
   @Override
   public boolean synced() {
-    List<Caches> lacking = all().stream().filter(caches -> caches.unsynced().isPresent()).toList();
-    return lacking.size() < all().size() && lacking.stream().allMatch(Caches::wasForbidden);
+    List<NamespaceInformers> lacking =
+        all().stream().filter(caches -> caches.unsynced().isPresent()).toList();
+    return lacking.size() < all().size()
+        && lacking.stream().allMatch(NamespaceInformers::wasForbidden);
   }
 
   @Override
@@ -78,7 +83,7 @@ public final class InformerClusterWatch implements ClusterWatch {
   public SortedMap<String, Duration> ages() {
     TreeMap<String, Duration> oldest = new TreeMap<>();
     Instant now = time.now();
-    for (Caches caches : all()) {
+    for (NamespaceInformers caches : all()) {
       caches
           .ages(now)
           .forEach(
@@ -119,11 +124,11 @@ public final class InformerClusterWatch implements ClusterWatch {
   @Override
   public void close() {
     patrol.close();
-    all().forEach(Caches::stop);
+    all().forEach(NamespaceInformers::stop);
   }
 
   /** The caches that a cluster is in; absent when its namespace is not watched. */
-  public Optional<Caches> of(ClusterKey key) {
+  public Optional<NamespaceInformers> of(ClusterKey key) {
     return Optional.ofNullable(scopes.get(key.namespace()))
         .or(() -> Optional.ofNullable(scopes.get(EVERYWHERE)));
   }
@@ -133,7 +138,7 @@ public final class InformerClusterWatch implements ClusterWatch {
     return all().stream().flatMap(caches -> caches.referringTo(template)).toList();
   }
 
-  private Collection<Caches> all() {
+  private Collection<NamespaceInformers> all() {
     return scopes.values();
   }
 }

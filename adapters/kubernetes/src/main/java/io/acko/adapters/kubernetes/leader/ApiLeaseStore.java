@@ -1,13 +1,13 @@
 package io.acko.adapters.kubernetes.leader;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.adapters.kubernetes.client.ApiAnswer;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Unanswered;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class ApiLeaseStore implements LeaseStore {
   private static final String API_VERSION = "coordination.k8s.io/v1";
 
-  private final ApiServer api;
+  private final RestClient api;
   private final String namespace;
   private final String name;
 
-  public ApiLeaseStore(ApiServer api, String namespace, String name) {
+  public ApiLeaseStore(RestClient api, String namespace, String name) {
     this.api = api;
     this.namespace = namespace;
     this.name = name;
@@ -41,9 +41,9 @@ public final class ApiLeaseStore implements LeaseStore {
     return answer(api.replace(leases().below(name), body(lease, lease.version().text())));
   }
 
-  private static Answer answer(ApiAnswer answer) {
+  private static Answer answer(ApiResponse answer) {
     return switch (answer) {
-      case Accepted(MapValue body) -> new Present(Lease.read(body));
+      case Accepted(JsonObject body) -> new Present(Lease.read(body));
       case Rejected no when no.code() == 404 -> new Absent();
       case Rejected no when no.code() == 409 -> new Raced();
       case Rejected no -> new Unknown(no.message());
@@ -55,7 +55,7 @@ public final class ApiLeaseStore implements LeaseStore {
     return ApiPath.collection(namespace, API_VERSION, "leases");
   }
 
-  private MapValue body(Lease lease, @Nullable String resourceVersion) {
+  private JsonObject body(Lease lease, @Nullable String resourceVersion) {
     return JsonConverter.fromModel(
         new LeaseBuilder()
             .withNewMetadata()

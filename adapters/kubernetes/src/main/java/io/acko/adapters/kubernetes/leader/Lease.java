@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes.leader;
 
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ResourceVersion;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpecBuilder;
 import java.time.Duration;
@@ -28,8 +28,8 @@ record Lease(
   private static final DateTimeFormatter MICROS =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-  static Lease read(MapValue body) {
-    MapValue spec = body.map("spec");
+  static Lease read(JsonObject body) {
+    JsonObject spec = body.map("spec");
     return new Lease(
         new ResourceVersion(body.text("metadata", "resourceVersion").orElse("")),
         spec.text("holderIdentity").orElse(""),
@@ -77,7 +77,7 @@ record Lease(
         .build();
   }
 
-  private static int number(MapValue spec, String name) {
+  private static int number(JsonObject spec, String name) {
     return spec.get(name).flatMap(value -> value.asInteger()).orElse(0);
   }
 }

@@ -6,8 +6,8 @@ import io.acko.adapters.kubernetes.leader.LeaseStore.Answer;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Present;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Raced;
 import io.acko.adapters.kubernetes.leader.LeaseStore.Unknown;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
  * <p>A tenure that ran out may go on if the lease was nobody else's meanwhile, which the version in
  * the renewal proves; one that another took is over for good.
  */
-public final class LeaseElector implements Leadership {
+public final class LeaseElector implements LeaderStatus {
   private final LeaseStore store;
   private final LeaseSettings settings;
   private final LongSupplier nanos;
-  private final Timekeeper time;
+  private final TimeSource time;
 
-  private volatile @Nullable Tenure tenure;
+  private volatile @Nullable HeldLease tenure;
   private volatile boolean over;
   private @Nullable Sighting rival;
 
   public LeaseElector(
-      LeaseStore store, LeaseSettings settings, LongSupplier nanos, Timekeeper time) {
+      LeaseStore store, LeaseSettings settings, LongSupplier nanos, TimeSource time) {
     this.store = store;
     this.settings = settings;
     this.nanos = nanos;
@@ -41,20 +41,20 @@ public final class LeaseElector implements Leadership {
   }
 
   /** Our own lease, and when the request that last renewed it was about to be sent. */
-  private record Tenure(Lease lease, long renewed) {}
+  private record HeldLease(Lease lease, long renewed) {}
 
   /** Another's lease, and when it was first seen like this. */
   private record Sighting(Lease lease, long since) {}
 
   /** What an attempt led to. */
-  sealed interface Standing {
-    record Leading() implements Standing {}
+  sealed interface ElectionState {
+    record Leading() implements ElectionState {}
 
-    record Following(String holder) implements Standing {}
+    record Following(String holder) implements ElectionState {}
 
-    record Doubtful(String why) implements Standing {}
+    record Doubtful(String why) implements ElectionState {}
 
-    record Lost(String holder) implements Standing {}
+    record Lost(String holder) implements ElectionState {}
   }
 
   @Override
@@ -71,16 +71,16 @@ public final class LeaseElector implements Leadership {
   }
 
   private boolean isYoungerThan(Duration age) {
-    Tenure now = tenure;
+    HeldLease now = tenure;
     return !over && now != null && nanos.getAsLong() - now.renewed < age.toNanos();
   }
 
-  /** One attempt to renew or take the lease; after {@link Standing.Lost} there is no other. */
-  synchronized Standing attempt() {
+  /** One attempt to renew or take the lease; after {@link ElectionState.Lost} there is no other. */
+  synchronized ElectionState attempt() {
     if (over) {
-      return new Standing.Lost("");
+      return new ElectionState.Lost("");
     }
-    Tenure held = tenure;
+    HeldLease held = tenure;
     return held == null ? tryToTake() : renew(held);
   }
 
@@ -91,7 +91,7 @@ public final class LeaseElector implements Leadership {
   }
 
   private synchronized void giveBack() {
-    Tenure held = tenure;
+    HeldLease held = tenure;
     tenure = null;
     if (held != null && store.replace(held.lease.released(time.now())) instanceof Raced) {
       giveBackRenewed();
@@ -105,31 +105,31 @@ public final class LeaseElector implements Leadership {
     }
   }
 
-  private Standing renew(Tenure held) {
+  private ElectionState renew(HeldLease held) {
     long sent = nanos.getAsLong();
     Lease wanted = held.lease.renewedAt(settings.duration(), time.now());
     return switch (store.replace(wanted)) {
       case Present(Lease lease) -> leads(lease, sent);
       case Raced _, Absent _ -> reread(held);
-      case Unknown(String why) -> new Standing.Doubtful(why);
+      case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
   /** The renewal was refused: either an earlier one came through unheard, or the lease is lost. */
-  private Standing reread(Tenure held) {
+  private ElectionState reread(HeldLease held) {
     return switch (store.read()) {
       case Present(Lease lease) when lease.isHeldBy(settings.identity()) -> {
-        tenure = new Tenure(lease, held.renewed);
-        yield new Standing.Doubtful("an earlier renewal was not heard of");
+        tenure = new HeldLease(lease, held.renewed);
+        yield new ElectionState.Doubtful("an earlier renewal was not heard of");
       }
       case Present(Lease lease) -> lost(lease.holder());
       case Absent _ -> lost("");
-      case Raced _ -> new Standing.Doubtful("a read cannot be raced");
-      case Unknown(String why) -> new Standing.Doubtful(why);
+      case Raced _ -> new ElectionState.Doubtful("a read cannot be raced");
+      case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
-  private Standing tryToTake() {
+  private ElectionState tryToTake() {
     Answer answer = store.read();
     long sent = nanos.getAsLong();
     return switch (answer) {
@@ -141,9 +141,9 @@ public final class LeaseElector implements Leadership {
           taken(
               store.replace(lease.takenBy(settings.identity(), settings.duration(), time.now())),
               sent);
-      case Present(Lease lease) -> new Standing.Following(lease.holder());
-      case Raced _ -> new Standing.Doubtful("a read cannot be raced");
-      case Unknown(String why) -> new Standing.Doubtful(why);
+      case Present(Lease lease) -> new ElectionState.Following(lease.holder());
+      case Raced _ -> new ElectionState.Doubtful("a read cannot be raced");
+      case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
@@ -164,31 +164,31 @@ public final class LeaseElector implements Leadership {
   }
 
   /** Only the namespace can be missing when something new is not found. */
-  private Standing created(Answer answer, long sent) {
+  private ElectionState created(Answer answer, long sent) {
     return answer instanceof Absent
-        ? new Standing.Doubtful(
+        ? new ElectionState.Doubtful(
             "its namespace '"
                 + settings.namespace()
                 + "' does not exist; create it, or name another with --lease-namespace")
         : taken(answer, sent);
   }
 
-  private Standing taken(Answer answer, long sent) {
+  private ElectionState taken(Answer answer, long sent) {
     return switch (answer) {
       case Present(Lease lease) -> leads(lease, sent);
-      case Raced _, Absent _ -> new Standing.Following("somebody who was faster");
-      case Unknown(String why) -> new Standing.Doubtful(why);
+      case Raced _, Absent _ -> new ElectionState.Following("somebody who was faster");
+      case Unknown(String why) -> new ElectionState.Doubtful(why);
     };
   }
 
-  private Standing leads(Lease lease, long sent) {
-    tenure = new Tenure(lease, sent);
-    return new Standing.Leading();
+  private ElectionState leads(Lease lease, long sent) {
+    tenure = new HeldLease(lease, sent);
+    return new ElectionState.Leading();
   }
 
-  private Standing lost(String holder) {
+  private ElectionState lost(String holder) {
     tenure = null;
     over = true;
-    return new Standing.Lost(holder);
+    return new ElectionState.Lost(holder);
   }
 }

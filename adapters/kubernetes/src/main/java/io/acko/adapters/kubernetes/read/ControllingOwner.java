@@ -1,7 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
@@ -22,18 +22,18 @@ public final class ControllingOwner {
     return of(object).map(OwnerReference::getUid).stream().toList();
   }
 
-  public static Optional<Uid> uid(MapValue object) {
+  public static Optional<Uid> uid(JsonObject object) {
     return reference(object).flatMap(owner -> owner.text("uid")).map(Uid::new);
   }
 
   /** The owner for a person, such as {@code StatefulSet/db}. */
-  public static String text(MapValue object) {
+  public static String text(JsonObject object) {
     return reference(object)
         .map(owner -> owner.text("kind").orElse("") + "/" + owner.text("name").orElse(""))
         .orElse("nobody");
   }
 
-  private static Optional<MapValue> reference(MapValue object) {
+  private static Optional<JsonObject> reference(JsonObject object) {
     return object.map("metadata").list("ownerReferences").maps().stream()
         .filter(owner -> owner.text("controller").equals(Optional.of("true")))
         .findFirst();

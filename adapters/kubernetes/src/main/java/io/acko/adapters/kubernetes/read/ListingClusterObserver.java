@@ -3,21 +3,21 @@ package io.acko.adapters.kubernetes.read;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.OneShot;
-import io.acko.application.port.ClusterObserver;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Arrays;
@@ -36,20 +36,20 @@ import java.util.stream.Collectors;
  * watch to keep, and a refusal is told instead of waited out.
  */
 public final class ListingClusterObserver implements ClusterObserver {
-  private final OneShot reader;
+  private final SingleRequest reader;
 
-  public ListingClusterObserver(OneShot reader) {
+  public ListingClusterObserver(SingleRequest reader) {
     this.reader = reader;
   }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    Map<ObjectKind, MapValue> lists = new EnumMap<>(ObjectKind.class);
+    Map<ObjectKind, JsonObject> lists = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
       switch (reader.listOfKind(path(key, kind), kind.mayBeUnserved())) {
-        case ReadResult.Found(MapValue list) -> lists.put(kind, list);
-        case ReadResult.NotFound<MapValue> _ -> {}
-        case ReadResult.Unknown<MapValue>(String why) -> {
+        case ReadResult.Found(JsonObject list) -> lists.put(kind, list);
+        case ReadResult.NotFound<JsonObject> _ -> {}
+        case ReadResult.Unknown<JsonObject>(String why) -> {
           return new ReadResult.Unknown<>("cannot list " + kind.plural() + ": " + why);
         }
       }
@@ -69,16 +69,16 @@ public final class ListingClusterObserver implements ClusterObserver {
         : all.with("labelSelector", ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION);
   }
 
-  private ClusterResource resource(MapValue cluster) {
+  private ClusterResource resource(JsonObject cluster) {
     return ClusterMapping.read(JsonConverter.toModel(cluster, GenericKubernetesResource.class));
   }
 
-  private ObservedCluster view(ClusterResource resource, Map<ObjectKind, MapValue> lists) {
+  private ObservedCluster view(ClusterResource resource, Map<ObjectKind, JsonObject> lists) {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
-      seenUpTo.put(kind, version(lists.getOrDefault(kind, MapValue.EMPTY)));
-      for (MapValue item : items(lists, kind)) {
+      seenUpTo.put(kind, version(lists.getOrDefault(kind, JsonObject.EMPTY)));
+      for (JsonObject item : items(lists, kind)) {
         if (belongs(kind, item, resource)) {
           ObservedObject object = object(kind, item);
           objects.put(object.ref(), object);
@@ -93,7 +93,7 @@ public final class ListingClusterObserver implements ClusterObserver {
         .withUnserved(unserved);
   }
 
-  private static boolean belongs(ObjectKind kind, MapValue item, ClusterResource resource) {
+  private static boolean belongs(ObjectKind kind, JsonObject item, ClusterResource resource) {
     return kind == ObjectKind.PERSISTENT_VOLUME_CLAIM
         ? item.text("metadata", "labels", ObjectNames.INSTANCE_LABEL)
             .equals(Optional.of(resource.key().name()))
@@ -101,7 +101,7 @@ public final class ListingClusterObserver implements ClusterObserver {
   }
 
   private List<ObservedPod> pods(
-      SortedMap<ObjectRef, ObservedObject> objects, Map<ObjectKind, MapValue> lists) {
+      SortedMap<ObjectRef, ObservedObject> objects, Map<ObjectKind, JsonObject> lists) {
     List<Optional<Uid>> sets =
         objects.values().stream()
             .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
@@ -110,21 +110,21 @@ public final class ListingClusterObserver implements ClusterObserver {
     return items(lists, ObjectKind.POD).stream()
         .filter(pod -> sets.contains(ControllingOwner.uid(pod)))
         .map(pod -> JsonConverter.toModel(pod, Pod.class))
-        .map(PodReading::of)
+        .map(PodMapper::of)
         .sorted(Comparator.comparing(ObservedPod::name))
         .toList();
   }
 
   /** A list leaves out of its items what all have in common. */
-  private static List<MapValue> items(Map<ObjectKind, MapValue> lists, ObjectKind kind) {
-    return lists.getOrDefault(kind, MapValue.EMPTY).list("items").maps().stream()
-        .map(item -> item.with("apiVersion", Value.of(kind.apiVersion())))
-        .map(item -> item.with("kind", Value.of(kind.kind())))
-        .map(OneShot::stripped)
+  private static List<JsonObject> items(Map<ObjectKind, JsonObject> lists, ObjectKind kind) {
+    return lists.getOrDefault(kind, JsonObject.EMPTY).list("items").maps().stream()
+        .map(item -> item.with("apiVersion", JsonValue.of(kind.apiVersion())))
+        .map(item -> item.with("kind", JsonValue.of(kind.kind())))
+        .map(SingleRequest::stripped)
         .toList();
   }
 
-  private static ObservedObject object(ObjectKind kind, MapValue item) {
+  private static ObservedObject object(ObjectKind kind, JsonObject item) {
     return new ObservedObject(
         new ObjectRef(kind, item.text("metadata", "name").orElse("")),
         new Uid(item.text("metadata", "uid").orElse("")),
@@ -134,7 +134,7 @@ public final class ListingClusterObserver implements ClusterObserver {
         item);
   }
 
-  private static ResourceVersion version(MapValue object) {
+  private static ResourceVersion version(JsonObject object) {
     return object
         .text("metadata", "resourceVersion")
         .map(ResourceVersion::new)

@@ -1,17 +1,17 @@
 package io.acko.adapters.kubernetes.webhook;
 
-import io.acko.adapters.kubernetes.client.ApiAnswer;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Accepted;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Rejected;
-import io.acko.adapters.kubernetes.client.ApiAnswer.Unanswered;
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -37,11 +37,11 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
           "cert-manager.io/inject-apiserver-ca");
 
   private final KubernetesClient client;
-  private final ApiServer api;
+  private final RestClient api;
   private final KubernetesSettings.WebhookObjects names;
 
   public ApiWebhookInstaller(
-      KubernetesClient client, ApiServer api, KubernetesSettings.WebhookObjects names) {
+      KubernetesClient client, RestClient api, KubernetesSettings.WebhookObjects names) {
     this.client = client;
     this.api = api;
     this.names = names;
@@ -70,22 +70,22 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
 
   @Override
   public List<String> takeBundlesOver() {
-    MapValue annotations = MapValue.EMPTY;
+    JsonObject annotations = JsonObject.EMPTY;
     for (String injection : INJECTIONS) {
-      annotations = annotations.with(injection, NullValue.NULL);
+      annotations = annotations.with(injection, JsonNull.NULL);
     }
-    MapValue patch =
-        MapValue.EMPTY.with("metadata", MapValue.EMPTY.with("annotations", annotations));
+    JsonObject patch =
+        JsonObject.EMPTY.with("metadata", JsonObject.EMPTY.with("annotations", annotations));
     List<String> troubles = new ArrayList<>();
     for (int i = 0; i < PLURALS.size(); i++) {
       ApiPath path =
           new ApiPath(REGISTRATION + PLURALS.get(i)).below(names.configurations().get(i));
-      trouble(api.patch(path, ApiServer.Form.MERGE_PATCH, patch)).ifPresent(troubles::add);
+      trouble(api.patch(path, RestClient.ContentType.MERGE_PATCH, patch)).ifPresent(troubles::add);
     }
     return List.copyOf(troubles);
   }
 
-  private static Optional<String> trouble(ApiAnswer answer) {
+  private static Optional<String> trouble(ApiResponse answer) {
     return switch (answer) {
       case Accepted _ -> Optional.empty();
       case Rejected no when no.code() == 404 -> Optional.empty();
@@ -98,7 +98,7 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
   public List<String> rivals() {
     List<String> rivals = new ArrayList<>();
     for (String plural : PLURALS) {
-      if (api.get(new ApiPath(REGISTRATION + plural)) instanceof Accepted(MapValue body)) {
+      if (api.get(new ApiPath(REGISTRATION + plural)) instanceof Accepted(JsonObject body)) {
         body.list("items").maps().stream()
             .filter(ApiWebhookInstaller::judgesOurs)
             .map(configuration -> configuration.text("metadata", "name").orElse(""))
@@ -109,10 +109,10 @@ public final class ApiWebhookInstaller implements WebhookInstaller {
     return List.copyOf(rivals);
   }
 
-  private static boolean judgesOurs(MapValue configuration) {
+  private static boolean judgesOurs(JsonObject configuration) {
     return configuration.list("webhooks").maps().stream()
         .flatMap(webhook -> webhook.list("rules").maps().stream())
-        .map(rule -> rule.get("apiGroups").map(Value::asList).orElse(ListValue.EMPTY))
+        .map(rule -> rule.get("apiGroups").map(JsonValue::asList).orElse(JsonArray.EMPTY))
         .anyMatch(groups -> groups.texts().contains("acko.io"));
   }
 }

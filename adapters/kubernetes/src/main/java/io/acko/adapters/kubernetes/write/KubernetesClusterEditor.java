@@ -1,29 +1,29 @@
 package io.acko.adapters.kubernetes.write;
 
 import io.acko.adapters.kubernetes.client.ApiPath;
-import io.acko.adapters.kubernetes.client.ApiServer;
-import io.acko.adapters.kubernetes.client.JsonPatch;
+import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.application.port.ClusterEditor;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
 
 /** Patches a cluster as a JSON patch that first tests the version that was seen. */
 public final class KubernetesClusterEditor implements ClusterEditor {
-  private final ApiServer api;
+  private final RestClient api;
   private final KubernetesFailureMapper mapper;
 
-  public KubernetesClusterEditor(ApiServer api, KubernetesFailureMapper mapper) {
+  public KubernetesClusterEditor(RestClient api, KubernetesFailureMapper mapper) {
     this.api = api;
     this.mapper = mapper;
   }
 
   @Override
-  public StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec) {
-    Value patch = JsonPatch.ofVersion(seen).add("/spec", spec).build();
-    return mapper.write(() -> api.patch(ApiPath.of(key), ApiServer.Form.JSON_PATCH, patch));
+  public StepOutcome edit(ClusterKey key, WritePrecondition seen, JsonObject spec) {
+    JsonValue patch = GuardedJsonPatch.ofVersion(seen).add("/spec", spec).build();
+    return mapper.write(() -> api.patch(ApiPath.of(key), RestClient.ContentType.JSON_PATCH, patch));
   }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -20,15 +20,15 @@ class DocumentsTest {
   void everyFormOfJsonIsReadAsItIs() {
     String json = "{\"a\":[1,2.5,true,null,\"x\",{\"b\":[]}],\"big\":12345678901234567890}";
 
-    assertThat(Json.print(JsonConverter.parseObject(json))).isEqualTo(json);
+    assertThat(JsonPrinter.print(JsonConverter.parseObject(json))).isEqualTo(json);
   }
 
   @Test
   void whatIsNoJsonObjectIsEmpty() {
-    assertThat(JsonConverter.parseObject("<html>")).isEqualTo(MapValue.EMPTY);
-    assertThat(JsonConverter.parseObject("")).isEqualTo(MapValue.EMPTY);
-    assertThat(JsonConverter.parseObject("[1]")).isEqualTo(MapValue.EMPTY);
-    assertThat(JsonConverter.parseObject(null)).isEqualTo(MapValue.EMPTY);
+    assertThat(JsonConverter.parseObject("<html>")).isEqualTo(JsonObject.EMPTY);
+    assertThat(JsonConverter.parseObject("")).isEqualTo(JsonObject.EMPTY);
+    assertThat(JsonConverter.parseObject("[1]")).isEqualTo(JsonObject.EMPTY);
+    assertThat(JsonConverter.parseObject(null)).isEqualTo(JsonObject.EMPTY);
   }
 
   @Test

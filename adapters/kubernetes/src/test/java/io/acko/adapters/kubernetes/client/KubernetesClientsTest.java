@@ -50,15 +50,15 @@ class KubernetesClientsTest {
     System.setProperty(
         Config.KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN_FILE_SYSTEM_PROPERTY, token.toString());
     try (KubernetesClient client =
-        KubernetesClients.create(Optional.empty(), "test", TIMEOUT, new RequestTally())) {
-      ApiServer api = new ApiServer(client, TIMEOUT);
+        KubernetesClients.create(Optional.empty(), "test", TIMEOUT, new RequestMetrics())) {
+      RestClient api = new RestClient(client, TIMEOUT);
       assertThat(api.get(NAMESPACE))
           .isInstanceOfSatisfying(
-              ApiAnswer.Rejected.class, no -> assertThat(no.code()).isEqualTo(401));
+              ApiResponse.Rejected.class, no -> assertThat(no.code()).isEqualTo(401));
 
       Files.writeString(token, admin.getAutoOAuthToken());
 
-      assertThat(api.get(NAMESPACE)).isInstanceOf(ApiAnswer.Accepted.class);
+      assertThat(api.get(NAMESPACE)).isInstanceOf(ApiResponse.Accepted.class);
     }
   }
 
@@ -68,7 +68,7 @@ class KubernetesClientsTest {
 
     try (KubernetesClient client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestTally())) {
+            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics())) {
       assertThat(client.getMasterUrl().toString()).startsWith(admin.getMasterUrl());
       assertThat(client.getConfiguration().getRequestRetryBackoffLimit()).isZero();
       assertThat(client.getConfiguration().getUserAgent()).isEqualTo("acko/test");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.decision.StepOutcome.Superseded;
-import io.acko.domain.document.MapValue;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.StepOutcome.Conflict;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -229,7 +229,7 @@ class KubernetesFailureMapperTest {
   @ParameterizedTest
   @MethodSource("lostRaces")
   void aLostRaceIsNoFailure(int code, String body) {
-    assertThat(mapper.outcome(rejected(code, body))).isInstanceOf(Superseded.class);
+    assertThat(mapper.outcome(rejected(code, body))).isInstanceOf(Conflict.class);
   }
 
   @Test
@@ -243,18 +243,18 @@ class KubernetesFailureMapperTest {
                         "Cannot evict pod.",
                         cause("DisruptionBudget", "The disruption budget b needs 1", "")))))
         .isEqualTo(
-            new StepOutcome.Postponed(
+            new StepOutcome.Deferred(
                 "Cannot evict pod. The disruption budget b needs 1", Duration.ofSeconds(30)));
   }
 
   @Test
   void aThrottledRequestTellsHowLongToWait() {
-    ApiAnswer.Rejected header =
-        new ApiAnswer.Rejected(
+    ApiResponse.Rejected header =
+        new ApiResponse.Rejected(
             429,
             Optional.of(Duration.ofSeconds(7)),
             parsed(status("TooManyRequests", "slow down")));
-    ApiAnswer.Rejected body =
+    ApiResponse.Rejected body =
         rejected(
             429,
             "{\"kind\":\"Status\",\"message\":\"slow down\",\"details\":{\"retryAfterSeconds\":3}}");
@@ -281,7 +281,7 @@ class KubernetesFailureMapperTest {
   @ParameterizedTest
   @MethodSource("silences")
   void silenceIsTransient(Throwable cause, FailureReason reason) {
-    Failure failure = failure(mapper.outcome(new ApiAnswer.Unanswered(cause)));
+    Failure failure = failure(mapper.outcome(new ApiResponse.Unanswered(cause)));
 
     assertThat(failure.reason()).isEqualTo(reason);
     assertThat(failure.kind()).isEqualTo(FailureKind.TRANSIENT);
@@ -299,11 +299,11 @@ class KubernetesFailureMapperTest {
     return ((StepOutcome.Failed) outcome).failure();
   }
 
-  private static ApiAnswer.Rejected rejected(int code, String body) {
-    return new ApiAnswer.Rejected(code, Optional.empty(), parsed(body));
+  private static ApiResponse.Rejected rejected(int code, String body) {
+    return new ApiResponse.Rejected(code, Optional.empty(), parsed(body));
   }
 
-  private static MapValue parsed(String body) {
+  private static JsonObject parsed(String body) {
     return JsonConverter.parseObject(body);
   }
 

@@ -5,22 +5,22 @@ import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.ApiContractWorld;
 import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.OneShot;
-import io.acko.adapters.kubernetes.client.RequestTally;
-import io.acko.adapters.kubernetes.read.WaitingPods;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.read.NodeAddressReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserverContract;
 import io.acko.application.port.ContractWorld;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterObserverContract;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -67,16 +67,17 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             Optional.of(controlPlane.kubeconfig()),
             "test",
             Duration.ofSeconds(10),
-            new RequestTally());
+            new RequestMetrics());
     ConversionCache conversions = new ConversionCache();
     watch = new InformerClusterWatch(client, namespaces, selector, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
             watch,
             conversions,
-            new WaitingPods(
-                new OneShot(
-                    new ApiServer(client, Duration.ofSeconds(10)), new KubernetesFailureMapper())));
+            new NodeAddressReader(
+                new SingleRequest(
+                    new RestClient(client, Duration.ofSeconds(10)),
+                    new KubernetesFailureMapper())));
   }
 
   @AfterEach

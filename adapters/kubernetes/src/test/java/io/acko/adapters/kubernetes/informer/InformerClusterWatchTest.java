@@ -2,10 +2,10 @@ package io.acko.adapters.kubernetes.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
-import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
+import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.Config;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.ApiContractWorld;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.domain.cluster.ObjectKind;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ class SilentWatchTest {
   private final ControlPlane controlPlane;
   private ApiContractWorld world;
   private KubernetesClient client;
-  private Caches caches;
+  private NamespaceInformers caches;
   private Instant now = Instant.now();
 
   SilentWatchTest(ControlPlane controlPlane) {
@@ -42,10 +42,11 @@ class SilentWatchTest {
             Optional.of(controlPlane.kubeconfig()),
             "test",
             Duration.ofSeconds(10),
-            new RequestTally());
-    caches = new Caches(new InformerSource(client, Optional.of(world.namespace())), now);
+            new RequestMetrics());
+    caches =
+        new NamespaceInformers(new InformerFactory(client, Optional.of(world.namespace())), now);
     ConversionCache conversions = new ConversionCache();
-    caches.start(new DirtyMarker(caches, conversions, _ -> {}));
+    caches.start(new EnqueueOwnerHandler(caches, conversions, _ -> {}));
     await().atMost(PATIENCE).until(() -> caches.unsynced().isEmpty());
   }
 
@@ -63,7 +64,7 @@ class SilentWatchTest {
     await().atMost(PATIENCE).until(() -> caches.cluster(cluster.key()).isPresent());
     caches.check(now);
 
-    now = now.plus(Freshness.QUIET);
+    now = now.plus(CacheStalenessDetector.QUIET);
     caches.check(now);
 
     assertThat(caches.ages(now).keySet())
@@ -81,20 +82,20 @@ class SilentWatchTest {
     caches.stop();
     ClusterResource missed = world.createCluster();
 
-    now = now.plus(Freshness.QUIET);
+    now = now.plus(CacheStalenessDetector.QUIET);
     caches.check(now);
     assertThat(caches.behind()).as("it may be on its way").isEmpty();
-    now = now.plus(Freshness.AGAIN);
+    now = now.plus(CacheStalenessDetector.AGAIN);
     caches.check(now);
 
     assertThat(caches.behind())
         .hasValueSatisfying(
             what -> assertThat(what).contains("AerospikeCluster", missed.key().name()));
     assertThat(caches.ages(now).get(ObjectKind.AEROSPIKE_CLUSTER))
-        .isEqualTo(Freshness.QUIET.plus(Freshness.AGAIN));
+        .isEqualTo(CacheStalenessDetector.QUIET.plus(CacheStalenessDetector.AGAIN));
     assertThat(caches.ages(now).get(ObjectKind.POD))
         .as("nothing was missed")
-        .isLessThan(Freshness.QUIET);
+        .isLessThan(CacheStalenessDetector.QUIET);
   }
 
   /** A new process would find it as it is. */
@@ -103,10 +104,10 @@ class SilentWatchTest {
     caches.check(now);
     controlPlane.pauseApiServer();
 
-    now = now.plus(Freshness.QUIET);
+    now = now.plus(CacheStalenessDetector.QUIET);
     caches.check(now);
 
-    assertThat(caches.ages(now).get(ObjectKind.POD)).isEqualTo(Freshness.QUIET);
+    assertThat(caches.ages(now).get(ObjectKind.POD)).isEqualTo(CacheStalenessDetector.QUIET);
     assertThat(caches.behind()).isEmpty();
   }
 }

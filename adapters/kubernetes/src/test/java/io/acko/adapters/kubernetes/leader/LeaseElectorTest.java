@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
-import io.acko.adapters.kubernetes.leader.LeaseElector.Standing;
-import io.acko.domain.cluster.ResourceVersion;
+import io.acko.adapters.kubernetes.leader.LeaseElector.ElectionState;
+import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,8 +29,8 @@ class LeaseElectorTest {
     LeaseElector a = elector("a");
     LeaseElector b = elector("b");
 
-    assertThat(a.attempt()).isEqualTo(new Standing.Leading());
-    assertThat(b.attempt()).isEqualTo(new Standing.Following("a"));
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Following("a"));
 
     assertThat(a.holds()).isTrue();
     assertThat(b.holds()).isFalse();
@@ -47,9 +47,9 @@ class LeaseElectorTest {
     assertThat(a.holds()).isTrue();
     pass(Duration.ofMillis(1));
     assertThat(a.holds()).isFalse();
-    assertThat(b.attempt()).isEqualTo(new Standing.Following("a"));
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Following("a"));
     pass(Duration.ofSeconds(5));
-    assertThat(b.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
   @Test
@@ -77,7 +77,7 @@ class LeaseElectorTest {
     pass(Duration.ofSeconds(2));
     store.answerTakes = Duration.ofSeconds(9);
 
-    assertThat(a.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
 
     assertThat(a.holds()).isTrue();
     pass(Duration.ofSeconds(1));
@@ -93,10 +93,10 @@ class LeaseElectorTest {
     pass(Duration.ofSeconds(15));
     b.attempt();
 
-    assertThat(a.attempt()).isEqualTo(new Standing.Lost("b"));
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Lost("b"));
     b.release();
 
-    assertThat(a.attempt()).isInstanceOf(Standing.Lost.class);
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Lost.class);
     assertThat(a.holds()).isFalse();
   }
 
@@ -106,12 +106,12 @@ class LeaseElectorTest {
     a.attempt();
     store.silent = true;
     pass(Duration.ofSeconds(60));
-    assertThat(a.attempt()).isInstanceOf(Standing.Doubtful.class);
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
     assertThat(a.holds()).isFalse();
 
     store.silent = false;
 
-    assertThat(a.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
     assertThat(a.holds()).isTrue();
   }
 
@@ -120,11 +120,11 @@ class LeaseElectorTest {
     LeaseElector a = elector("a");
     a.attempt();
     store.deaf = true;
-    assertThat(a.attempt()).isInstanceOf(Standing.Doubtful.class);
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
     store.deaf = false;
 
-    assertThat(a.attempt()).isInstanceOf(Standing.Doubtful.class);
-    assertThat(a.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Doubtful.class);
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
   @Test
@@ -138,8 +138,8 @@ class LeaseElectorTest {
     a.release();
 
     assertThat(a.holds()).isFalse();
-    assertThat(b.attempt()).isEqualTo(new Standing.Leading());
-    assertThat(a.attempt()).isInstanceOf(Standing.Lost.class);
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Lost.class);
   }
 
   @Test
@@ -154,7 +154,7 @@ class LeaseElectorTest {
 
     a.release();
 
-    assertThat(b.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
   @Test
@@ -169,7 +169,7 @@ class LeaseElectorTest {
     a.release();
 
     assertThat(store.lease.orElseThrow().holder()).isEqualTo("b");
-    assertThat(b.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
   @Test
@@ -178,7 +178,7 @@ class LeaseElectorTest {
 
     assertThat(elector("a").attempt())
         .isInstanceOfSatisfying(
-            Standing.Doubtful.class,
+            ElectionState.Doubtful.class,
             doubt -> assertThat(doubt.why()).contains("'ns'").contains("--lease-namespace"));
   }
 
@@ -188,7 +188,7 @@ class LeaseElectorTest {
     a.attempt();
     store.lease = Optional.empty();
 
-    assertThat(a.attempt()).isEqualTo(new Standing.Lost(""));
+    assertThat(a.attempt()).isEqualTo(new ElectionState.Lost(""));
     assertThat(a.holds()).isFalse();
   }
 
@@ -201,9 +201,9 @@ class LeaseElectorTest {
     b.attempt();
 
     pass(Duration.ofSeconds(59));
-    assertThat(b.attempt()).isEqualTo(new Standing.Following("patient"));
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Following("patient"));
     pass(Duration.ofSeconds(1));
-    assertThat(b.attempt()).isEqualTo(new Standing.Leading());
+    assertThat(b.attempt()).isEqualTo(new ElectionState.Leading());
   }
 
   @ParameterizedTest
@@ -218,8 +218,8 @@ class LeaseElectorTest {
       store.deaf = chance.nextInt(6) == 0;
       store.answerTakes = Duration.ofMillis(chance.nextInt(1_500));
       int who = chance.nextInt(electors.length);
-      Standing standing = electors[who].attempt();
-      if (standing instanceof Standing.Lost || chance.nextInt(400) == 0) {
+      ElectionState standing = electors[who].attempt();
+      if (standing instanceof ElectionState.Lost || chance.nextInt(400) == 0) {
         electors[who].release();
         electors[who] = elector("process-" + i);
         terms++;

@@ -3,7 +3,7 @@ package io.acko.adapters.kubernetes.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -15,10 +15,10 @@ class LeaseTest {
     Instant now = Instant.parse("2026-01-02T03:04:05Z");
     Lease released = Lease.first("a", Duration.ofSeconds(15), now).released(now.plusMillis(120));
 
-    MapValue spec = JsonConverter.fromModel(released.spec());
+    JsonObject spec = JsonConverter.fromModel(released.spec());
 
     assertThat(spec.text("acquireTime")).contains("2026-01-02T03:04:05.000000Z");
     assertThat(spec.text("renewTime")).contains("2026-01-02T03:04:05.120000Z");
-    assertThat(Lease.read(MapValue.EMPTY.with("spec", spec))).isEqualTo(released);
+    assertThat(Lease.read(JsonObject.EMPTY.with("spec", spec))).isEqualTo(released);
   }
 }

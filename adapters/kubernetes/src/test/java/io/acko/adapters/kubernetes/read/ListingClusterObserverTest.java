@@ -5,25 +5,25 @@ import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.ApiContractWorld;
 import io.acko.adapters.kubernetes.StatefulSets;
-import io.acko.adapters.kubernetes.client.ApiServer;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
-import io.acko.adapters.kubernetes.client.OneShot;
-import io.acko.adapters.kubernetes.client.RequestTally;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserverContract;
 import io.acko.application.port.ContractWorld;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSelector;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterObserverContract;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     world.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     try (KubernetesClient client =
         KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestTally())) {
+            Optional.of(controlPlane.kubeconfig()), "test", TIMEOUT, new RequestMetrics())) {
       ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(
@@ -73,8 +73,9 @@ class ListingClusterObserverTest extends ClusterObserverContract {
           new InformerClusterObserver(
               watch,
               conversions,
-              new WaitingPods(
-                  new OneShot(new ApiServer(client, TIMEOUT), new KubernetesFailureMapper())));
+              new NodeAddressReader(
+                  new SingleRequest(
+                      new RestClient(client, TIMEOUT), new KubernetesFailureMapper())));
 
       await()
           .atMost(Duration.ofSeconds(30))
@@ -121,7 +122,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
   }
 
   private static ClusterObserver observer(KubernetesClient client) {
-    ApiServer api = new ApiServer(client, TIMEOUT);
-    return new ListingClusterObserver(new OneShot(api, new KubernetesFailureMapper()));
+    RestClient api = new RestClient(client, TIMEOUT);
+    return new ListingClusterObserver(new SingleRequest(api, new KubernetesFailureMapper()));
   }
 }

@@ -4,9 +4,9 @@ import io.acko.adapters.kubernetes.ApiContractWorld;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterAnnotatorContract;
 import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 import org.junit.jupiter.api.AutoClose;
 
 /** The real API server keeps the contract of the port. */

@@ -4,9 +4,9 @@ import io.acko.adapters.kubernetes.ApiContractWorld;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ClusterEditor;
-import io.acko.application.port.ClusterEditorContract;
 import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterEditorContract;
 import org.junit.jupiter.api.AutoClose;
 
 /** The real API server keeps the contract of the port. */

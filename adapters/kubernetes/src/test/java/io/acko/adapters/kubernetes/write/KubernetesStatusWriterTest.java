@@ -5,8 +5,8 @@ import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.ContractWorld;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.StatusWriterContract;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.StatusWriterContract;
 import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane

@@ -22,7 +22,7 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   private final int port;
   private final PrometheusRegistry registry;
   private final HealthCheck health;
-  private @Nullable Listener metrics;
+  private @Nullable HttpListener metrics;
 
   public HttpTelemetryEndpoint(int port, PrometheusRegistry registry, HealthCheck health) {
     this.port = port;
@@ -40,7 +40,7 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
   /** Listens on a port; 0 lets the system choose one, for tests. */
   public synchronized void listen(int where) {
     metrics =
-        Listener.on(
+        HttpListener.on(
             new InetSocketAddress(where),
             Map.of(
                 "/metrics",

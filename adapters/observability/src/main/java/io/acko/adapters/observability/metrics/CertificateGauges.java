@@ -1,6 +1,6 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.application.port.CertificateJournal;
+import io.acko.application.port.runtime.CertificateMetrics;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /** When the webhook's certificates end, so that an alert can come long before. */
-public final class CertificateGauges implements CertificateJournal {
+public final class CertificateGauges implements CertificateMetrics {
   private final Gauge expiry;
   private final Gauge lifetime;
   private Set<String> shown = Set.of();
@@ -20,7 +20,7 @@ public final class CertificateGauges implements CertificateJournal {
   }
 
   @Override
-  public synchronized void used(SortedMap<String, Term> terms) {
+  public synchronized void used(SortedMap<String, Validity> terms) {
     terms.forEach(
         (name, term) -> {
           expiry.labelValues(name).set((double) term.end().getEpochSecond());

@@ -1,6 +1,6 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.spec.ClusterKey;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;

@@ -1,7 +1,7 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.metrics.PassQueue.Standing;
-import io.acko.application.port.Leadership;
+import io.acko.adapters.observability.metrics.WorkQueueStats.Standing;
+import io.acko.application.port.runtime.LeaderStatus;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
@@ -17,7 +17,7 @@ public final class ProcessGauges {
   private ProcessGauges() {}
 
   public static void register(
-      PrometheusRegistry registry, PassQueue queue, Leadership leadership, String version) {
+      PrometheusRegistry registry, WorkQueueStats queue, LeaderStatus leadership, String version) {
     Meters meters = new Meters(registry);
     queue(meters, Metric.QUEUE_CLUSTERS, queue, Standing::clusters);
     queue(meters, Metric.QUEUE_RUNNING, queue, Standing::running);
@@ -48,7 +48,7 @@ public final class ProcessGauges {
   private static void queue(
       Meters meters,
       Metric metric,
-      PassQueue queue,
+      WorkQueueStats queue,
       ToDoubleFunction<Standing> value,
       String... labels) {
     meters.asked(metric, told -> told.call(value.applyAsDouble(queue.standing()), labels));

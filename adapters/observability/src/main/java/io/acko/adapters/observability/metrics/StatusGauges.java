@@ -1,11 +1,11 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -44,7 +44,7 @@ final class StatusGauges {
     }
   }
 
-  private static int number(Condition.Truth truth) {
+  private static int number(Condition.Status truth) {
     return switch (truth) {
       case TRUE -> 1;
       case FALSE -> 0;
@@ -55,13 +55,13 @@ final class StatusGauges {
   private static Duration pausedFor(ClusterStatus status, Instant at) {
     return status
         .condition(ConditionType.PAUSED)
-        .filter(condition -> condition.truth() == Condition.Truth.TRUE)
+        .filter(condition -> condition.truth() == Condition.Status.TRUE)
         .map(condition -> Duration.between(condition.since(), at))
         .orElse(Duration.ZERO);
   }
 
   /** The peer's numbers, which dashboards rely on; they are not the order of the enum by right. */
-  static int number(Phase phase) {
+  static int number(ClusterPhase phase) {
     return switch (phase) {
       case IN_PROGRESS -> 1;
       case COMPLETED -> 2;

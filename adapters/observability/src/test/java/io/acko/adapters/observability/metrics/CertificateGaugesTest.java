@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.CertificateJournal.Term;
+import io.acko.application.port.runtime.CertificateMetrics.Validity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.time.Instant;
@@ -15,8 +15,8 @@ class CertificateGaugesTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final CertificateGauges gauges = new CertificateGauges(registry);
 
-  private static Term until(long second) {
-    return new Term(Instant.EPOCH, Instant.ofEpochSecond(second));
+  private static Validity until(long second) {
+    return new Validity(Instant.EPOCH, Instant.ofEpochSecond(second));
   }
 
   private Map<String, Double> shown() {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.observability.metrics.RuleEngine.Told;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
-import io.acko.domain.SmallWorld;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.document.Json;
-import io.acko.domain.observation.Lookup;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.Surroundings;
+import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -198,14 +198,14 @@ class ClusterAlertsTest {
                 .overlaidBy(
                     Doc.of("{monitoring: {enabled: true, prometheusRule: {enabled: true}}}")));
     ObjectRef wanted = NAMES.prometheusRule();
-    SmallWorld world =
-        SmallWorld.calm(spec)
+    TestCluster world =
+        TestCluster.calm(spec)
             .surroundings(
-                new Surroundings(
-                    new TreeMap<>(Map.of(wanted, new Lookup.Absent())),
+                new UnwatchedResources(
+                    new TreeMap<>(Map.of(wanted, new ObjectLookup.Absent())),
                     new Reading.Unknown<>("not asked"),
                     new TreeMap<>()));
     world.pass();
-    return Json.print(world.view().object(wanted).orElseThrow().body());
+    return JsonPrinter.print(world.view().object(wanted).orElseThrow().body());
   }
 }

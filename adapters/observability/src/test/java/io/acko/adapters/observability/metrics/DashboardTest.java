@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The dashboard shows something on every panel, and asks for nothing that does not exist. */
 class DashboardTest {
-  private static final String DASHBOARD = WatchFiles.dashboard();
+  private static final String DASHBOARD = MonitoringAssets.dashboard();
   private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
   /** Conditions of which one is true only when something is wrong. */
@@ -66,7 +66,8 @@ class DashboardTest {
         Pattern.compile("\\b(?:acko|jvm|process|workqueue|controller_runtime)_[a-z_]+");
     String asked =
         String.join("\n", expressions())
-            + WatchFiles.alerts("acko-operator", "acko-system").replaceAll("(?m)^ +#.*|# .*", "");
+            + MonitoringAssets.alerts("acko-operator", "acko-system")
+                .replaceAll("(?m)^ +#.*|# .*", "");
     assertThat(metric.matcher(asked).results().map(MatchResult::group).distinct())
         .isNotEmpty()
         .allSatisfy(

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every warning fires where it should and keeps silent where it should, on Prometheus' engine. */
 @Tag("integration")
 class OperatorAlertsTest {
-  private static final String RULES = WatchFiles.alerts("acko", "acko-system");
+  private static final String RULES = MonitoringAssets.alerts("acko", "acko-system");
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(150);
 

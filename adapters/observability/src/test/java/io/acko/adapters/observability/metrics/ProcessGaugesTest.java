@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.PassQueue.Standing;
+import io.acko.adapters.observability.metrics.WorkQueueStats.Standing;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;

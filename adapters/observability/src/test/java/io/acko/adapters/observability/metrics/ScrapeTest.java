@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
-import io.acko.application.port.PassJournal.PassReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.decision.Settlement;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** What a scrape shows, asked over HTTP as Prometheus asks. */
 class ScrapeTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsJournal journal = new MetricsJournal(registry);
+  private final MetricsListener journal = new MetricsListener(registry);
   private Optional<String> illness = Optional.empty();
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
@@ -93,14 +93,14 @@ class ScrapeTest {
     assertThat(get("/elsewhere").statusCode()).isEqualTo(404);
   }
 
-  private static PassReport rejected() {
-    Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
-    MapValue config = Clusters.config().with("xdr", MapValue.EMPTY);
+  private static ReconcileReport rejected() {
+    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
-    Decision decision =
+    ReconcileDecision decision =
         reconciliation.decide(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
-    Settlement settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
-    return new PassReport(
+    ReconcileResult settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
+    return new ReconcileReport(
         Clusters.KEY,
         Optional.of(decision),
         List.of(),

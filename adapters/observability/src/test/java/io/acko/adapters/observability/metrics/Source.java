@@ -1,13 +1,13 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.metrics.PassQueue.Standing;
-import io.acko.application.port.CertificateJournal.Term;
-import io.acko.application.port.PassJournal.PassReport;
+import io.acko.adapters.observability.metrics.WorkQueueStats.Standing;
+import io.acko.application.port.runtime.CertificateMetrics.Validity;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
-import io.acko.domain.SmallWorld;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.decision.Decision;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.spec.ClusterSpec;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -23,8 +23,8 @@ import java.util.TreeMap;
 /** The real metrics of real passes over a cluster of three that is at rest, a scrape a minute. */
 final class Source {
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsJournal journal = new MetricsJournal(registry);
-  private final SmallWorld world = SmallWorld.calm(3);
+  private final MetricsListener journal = new MetricsListener(registry);
+  private final TestCluster world = TestCluster.calm(3);
 
   Source() {
     ProcessGauges.register(
@@ -41,14 +41,15 @@ final class Source {
         .used(
             new TreeMap<>(
                 Map.of(
-                    "serving", new Term(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
+                    "serving",
+                    new Validity(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
     past();
   }
 
   /** Each counter has counted something, long ago. */
   private void past() {
     ClusterSpec good = world.spec();
-    MapValue xdr = Clusters.config().with("xdr", MapValue.EMPTY);
+    JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
     world.wanting(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
     pass();
     world.wanting(good);
@@ -67,9 +68,9 @@ final class Source {
   }
 
   private void pass() {
-    Decision decision = world.pass();
+    ReconcileDecision decision = world.pass();
     journal.passed(
-        new PassReport(
+        new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
             List.of(),

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.campaign.Mixture;
+import io.acko.adapters.simulation.scenario.campaign.ProfileMix;
 
 /** The worlds in which everything follows from a seed. */
 public enum RandomWorld {
@@ -28,7 +28,7 @@ public enum RandomWorld {
       case CHAOS -> Scenario.chaos(seed);
       case DRIVER -> Scenario.driver(seed);
       case BASIC -> Scenario.basic(seed);
-      case MIXTURE -> Mixture.of(seed);
+      case MIXTURE -> ProfileMix.of(seed);
     };
   }
 }

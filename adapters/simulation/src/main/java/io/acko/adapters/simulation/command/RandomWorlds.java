@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.scenario.Counterfactual;
+import io.acko.adapters.simulation.scenario.CounterfactualRun;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.campaign.Campaign;
 import io.acko.adapters.simulation.scenario.campaign.FailureReport;
-import io.acko.adapters.simulation.scenario.campaign.Summary;
-import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.campaign.SeedRunSummary;
+import io.acko.adapters.simulation.scenario.campaign.SeedRunner;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import io.acko.adapters.simulation.scenario.chart.SeedReplay;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
+import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
+import io.acko.adapters.simulation.scenario.shrink.ShrinkResult;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
-import io.acko.adapters.simulation.scenario.shrink.Shrunk;
-import io.acko.adapters.simulation.scenario.shrink.ShrunkText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -28,7 +28,7 @@ final class RandomWorlds {
 
   private final PrintWriter out;
   private final PrintWriter err;
-  private final ToIntFunction<Performance> stage;
+  private final ToIntFunction<RunRecording> stage;
   private final OperatorWiring wiring;
   private Duration lastTold = Duration.ZERO;
 
@@ -38,7 +38,7 @@ final class RandomWorlds {
    * @param stage shows one performance, and says what to exit with
    */
   RandomWorlds(
-      PrintWriter out, PrintWriter err, ToIntFunction<Performance> stage, OperatorWiring wiring) {
+      PrintWriter out, PrintWriter err, ToIntFunction<RunRecording> stage, OperatorWiring wiring) {
     this.out = out;
     this.err = err;
     this.stage = stage;
@@ -55,16 +55,18 @@ final class RandomWorlds {
     int code = stage.applyAsInt(replay.performance(title));
     out.println();
     out.println(replay.outcome().decided().size() + " decisions, in the order in which they came:");
-    ShrunkText.lines(replay.outcome()).forEach(out::println);
-    Counterfactual.of(replay.outcome(), scenario).map(Counterfactual::text).ifPresent(out::println);
+    ShrinkReport.lines(replay.outcome()).forEach(out::println);
+    CounterfactualRun.of(replay.outcome(), scenario)
+        .map(CounterfactualRun::text)
+        .ifPresent(out::println);
     out.flush();
     return code;
   }
 
   /** Plays a range of seeds on all cores, and reports the first that fail. */
   int many(RandomWorld world, long from, long count) {
-    Summary summary =
-        new Campaign(seed -> world.scenario(seed).wiredBy(wiring), this::tell).play(from, count);
+    SeedRunSummary summary =
+        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::tell).play(from, count);
     String report =
         FailureReport.of(
             summary,
@@ -80,7 +82,7 @@ final class RandomWorlds {
 
   /** Makes a run small, and shows what is left of it. */
   int shrunk(Supplier<Scenario> scenario) {
-    Optional<Shrunk> small = new Shrinker(Shrinker.MOST_RUNS, this::tell).shrink(scenario);
+    Optional<ShrinkResult> small = new Shrinker(Shrinker.MOST_RUNS, this::tell).shrink(scenario);
     if (small.isEmpty()) {
       out.println("Nothing is found in this seed, so there is nothing to make smaller.");
       out.flush();
@@ -90,7 +92,7 @@ final class RandomWorlds {
     int code = shown(left, "the world " + left.profile().text() + ", made small");
     ScenarioSource source = new ScenarioSource(small.get());
     out.println();
-    out.println(ShrunkText.of(small.get()));
+    out.println(ShrinkReport.of(small.get()));
     out.println(
         "As a test, adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"
             + source.className()

@@ -5,12 +5,12 @@ import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.adapters.simulation.scenario.script.Player;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.adapters.simulation.scenario.story.Story;
-import io.acko.adapters.ui.file.OwnFile;
-import io.acko.adapters.ui.file.WrongInput;
+import io.acko.adapters.simulation.scenario.script.ScriptRunner;
+import io.acko.adapters.simulation.scenario.story.DemoScenario;
+import io.acko.adapters.ui.file.OutputFile;
+import io.acko.adapters.ui.file.UsageException;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,17 +117,17 @@ public final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (file.isPresent() && world.isPresent()) {
-      throw new WrongInput("a FILE and --world are two things; give one of them");
+      throw new UsageException("a FILE and --world are two things; give one of them");
     }
     if (shrink && (world.isEmpty() || seeds > 0)) {
-      throw new WrongInput("--shrink is for one --seed of a --world");
+      throw new UsageException("--shrink is for one --seed of a --world");
     }
     requireSeeds();
     if (file.isPresent()) {
       Script script = ScriptFile.read(file.get(), input);
       String title = file.get().equals("-") ? "a rehearsal" : file.get();
       return seeded(
-          seed.orElse(script.seed()), at -> Player.play(script.withSeed(at), title, wiring));
+          seed.orElse(script.seed()), at -> ScriptRunner.play(script.withSeed(at), title, wiring));
     }
     if (world.isPresent()) {
       RandomWorlds worlds =
@@ -146,27 +146,27 @@ public final class SimulateCommand implements Callable<Integer> {
   private void requireSeeds() {
     boolean given = spec.commandLine().getParseResult().hasMatchedOption("--seeds");
     if (given && seeds < 1) {
-      throw new WrongInput("--seeds is " + seeds + "; it has to be 1 or more");
+      throw new UsageException("--seeds is " + seeds + "; it has to be 1 or more");
     }
     if (!given && from.isPresent()) {
-      throw new WrongInput("--from is the first of --seeds; one alone is played by --seed");
+      throw new UsageException("--from is the first of --seeds; one alone is played by --seed");
     }
     if (from.or(() -> seed).orElse(1L) > Long.MAX_VALUE - seeds) {
-      throw new WrongInput(seeds + " seeds from there go beyond the last seed; begin earlier");
+      throw new UsageException(seeds + " seeds from there go beyond the last seed; begin earlier");
     }
   }
 
-  private int seeded(long first, LongFunction<Performance> play) {
+  private int seeded(long first, LongFunction<RunRecording> play) {
     return seeds > 0
         ? many(from.orElse(first), at -> problem(play.apply(at)))
         : one(play.apply(first));
   }
 
-  private static Optional<String> problem(Performance performance) {
+  private static Optional<String> problem(RunRecording performance) {
     return performance.problems().stream().map(problem -> problem.text()).findFirst();
   }
 
-  private int one(Performance performance) {
+  private int one(RunRecording performance) {
     timeline().print(performance);
     int written = write(SimulationReport.render(performance));
     PrintWriter out = spec.commandLine().getOut();
@@ -177,9 +177,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int story() {
     long number = seed.orElse(1L);
-    Performance run;
+    RunRecording run;
     try {
-      run = new Story(number, wiring).run();
+      run = new DemoScenario(number, wiring).run();
     } catch (IllegalStateException broken) {
       return failed("The story of seed " + number + " went wrong: " + broken.getMessage());
     }
@@ -189,7 +189,7 @@ public final class SimulateCommand implements Callable<Integer> {
   private int write(String page) {
     try {
       Path path = Path.of(html);
-      OwnFile.PAGE.requireRoom(path);
+      OutputFile.PAGE.requireRoom(path);
       Files.writeString(path, page);
       spec.commandLine().getOut().println("The same, drawn: " + path.toAbsolutePath().normalize());
       spec.commandLine().getOut().flush();
@@ -202,7 +202,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private Optional<String> story(long number) {
     try {
-      return new Story(number, wiring).run().equals(new Story(number, wiring).run())
+      return new DemoScenario(number, wiring).run().equals(new DemoScenario(number, wiring).run())
           ? Optional.empty()
           : Optional.of("two runs differ");
     } catch (IllegalStateException broken) {

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.engine;
 
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 
 /** The time of a world, which moves only from event to event. */
-public final class VirtualClock implements Timekeeper {
+public final class VirtualClock implements TimeSource {
   /** When every world begins. */
   public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,9 +26,9 @@ final class FieldMerge {
     this.keyed = keyed;
   }
 
-  static MapValue apply(String kind, MapValue live, MapValue now, SortedSet<String> dropped) {
+  static JsonObject apply(String kind, JsonObject live, JsonObject now, SortedSet<String> dropped) {
     FieldMerge merge = new FieldMerge(FieldPaths.isBuiltIn(kind));
-    Value merged = merge.merge("", live, now);
+    JsonValue merged = merge.merge("", live, now);
     List<List<String>> paths = new ArrayList<>(dropped.stream().map(FieldPaths::steps).toList());
     paths.sort(Comparator.comparingInt(path -> KEYS.indexOf(path.getLast())));
     for (List<String> path : paths) {
@@ -38,73 +38,73 @@ final class FieldMerge {
     return merge.merge("", merged, now).asMap();
   }
 
-  private Value merge(String name, Value live, Value now) {
-    if (live instanceof MapValue lower && now instanceof MapValue upper && !isAtomic(name)) {
-      TreeMap<String, Value> merged = new TreeMap<>(lower.entries());
+  private JsonValue merge(String name, JsonValue live, JsonValue now) {
+    if (live instanceof JsonObject lower && now instanceof JsonObject upper && !isAtomic(name)) {
+      TreeMap<String, JsonValue> merged = new TreeMap<>(lower.entries());
       upper
           .entries()
           .forEach((key, value) -> merged.merge(key, value, (old, next) -> merge(key, old, next)));
-      return new MapValue(merged);
+      return new JsonObject(merged);
     }
     boolean items = keyed || name.equals("ownerReferences") || name.equals("finalizers");
-    if (items && live instanceof ListValue lower && now instanceof ListValue upper) {
+    if (items && live instanceof JsonArray lower && now instanceof JsonArray upper) {
       return isKeyed(upper) && isKeyed(lower) ? mergeKeyed(lower, upper) : now;
     }
     return now;
   }
 
-  private ListValue mergeKeyed(ListValue live, ListValue now) {
-    List<Value> merged = new ArrayList<>();
-    for (Value item : now.items()) {
+  private JsonArray mergeKeyed(JsonArray live, JsonArray now) {
+    List<JsonValue> merged = new ArrayList<>();
+    for (JsonValue item : now.items()) {
       merged.add(find(live, item).map(old -> merge("", old, item)).orElse(item));
     }
-    for (Value item : live.items()) {
+    for (JsonValue item : live.items()) {
       if (find(now, item).isEmpty()) {
         merged.add(item);
       }
     }
-    return ListValue.of(merged);
+    return JsonArray.of(merged);
   }
 
   /** Without a field, nor what held nothing but it. */
-  private static Value without(Value document, List<String> steps) {
+  private static JsonValue without(JsonValue document, List<String> steps) {
     String step = steps.getFirst();
     List<String> rest = steps.subList(1, steps.size());
-    if (document instanceof MapValue map) {
-      Optional<Value> below = map.get(step);
+    if (document instanceof JsonObject map) {
+      Optional<JsonValue> below = map.get(step);
       if (below.isEmpty()) {
         return map;
       }
-      Value left = rest.isEmpty() ? MapValue.EMPTY : without(below.get(), rest);
+      JsonValue left = rest.isEmpty() ? JsonObject.EMPTY : without(below.get(), rest);
       return left.isEmpty() ? map.without(step) : map.with(step, left);
     }
-    if (document instanceof ListValue list && step.startsWith(FieldPaths.ITEM)) {
+    if (document instanceof JsonArray list && step.startsWith(FieldPaths.ITEM)) {
       return withoutItem(list, step.substring(FieldPaths.ITEM.length()), rest);
     }
     return document;
   }
 
-  private static ListValue withoutItem(ListValue list, String key, List<String> rest) {
-    List<Value> items = new ArrayList<>();
-    for (Value item : list.items()) {
-      Value left =
+  private static JsonArray withoutItem(JsonArray list, String key, List<String> rest) {
+    List<JsonValue> items = new ArrayList<>();
+    for (JsonValue item : list.items()) {
+      JsonValue left =
           !FieldPaths.key(item).equals(Optional.of(key))
               ? item
-              : rest.isEmpty() ? MapValue.EMPTY : unlessNameless(item, without(item, rest));
+              : rest.isEmpty() ? JsonObject.EMPTY : unlessNameless(item, without(item, rest));
       if (!left.isEmpty()) {
         items.add(left);
       }
     }
-    return ListValue.of(items);
+    return JsonArray.of(items);
   }
 
   /** An item keeps its key as long as it holds anything else. */
-  private static Value unlessNameless(Value item, Value left) {
+  private static JsonValue unlessNameless(JsonValue item, JsonValue left) {
     boolean same = FieldPaths.key(left).equals(FieldPaths.key(item));
     return same || left.isEmpty() ? left : item;
   }
 
-  private static boolean isKeyed(ListValue list) {
+  private static boolean isKeyed(JsonArray list) {
     return list.items().stream().allMatch(item -> FieldPaths.key(item).isPresent());
   }
 
@@ -112,7 +112,7 @@ final class FieldMerge {
     return name.equals("selector") || name.equals("nodeSelector");
   }
 
-  private static Optional<Value> find(ListValue list, Value item) {
+  private static Optional<JsonValue> find(JsonArray list, JsonValue item) {
     Optional<String> key = FieldPaths.key(item);
     return list.items().stream().filter(one -> FieldPaths.key(one).equals(key)).findFirst();
   }

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedMap;
@@ -35,20 +35,20 @@ public final class FieldOwners {
   }
 
   /** A write that was no apply, after earlier ones. */
-  private record Edit(String by, MapValue before, MapValue after, @Nullable Edit earlier) {}
+  private record Edit(String by, JsonObject before, JsonObject after, @Nullable Edit earlier) {}
 
   /** An apply: what may vanish, what is in its way, and who owns what afterwards. */
   record Application(SortedSet<String> dropped, SortedSet<String> conflicts, FieldOwners after) {}
 
-  FieldOwners edited(String of, String by, MapValue before, MapValue after) {
+  FieldOwners edited(String of, String by, JsonObject before, JsonObject after) {
     return new FieldOwners(of, shares, new Edit(by + " by update", before, after, edits));
   }
 
-  Application applied(String of, String by, MapValue live, MapValue body) {
+  Application applied(String of, String by, JsonObject live, JsonObject body) {
     String applier = by + " by apply";
     SortedMap<String, SortedSet<String>> known = resolved();
-    SortedMap<String, Value> wanted = FieldPaths.of(of, body);
-    SortedMap<String, Value> present = FieldPaths.of(of, live);
+    SortedMap<String, JsonValue> wanted = FieldPaths.of(of, body);
+    SortedMap<String, JsonValue> present = FieldPaths.of(of, live);
     SortedSet<String> changed = new TreeSet<>();
     wanted.forEach(
         (path, value) -> {
@@ -105,8 +105,8 @@ public final class FieldOwners {
   private SortedMap<String, SortedSet<String>> resolved(Edit edit) {
     SortedMap<String, SortedSet<String>> known =
         edit.earlier() == null ? shares : resolved(edit.earlier());
-    SortedMap<String, Value> before = FieldPaths.of(kind, edit.before());
-    SortedMap<String, Value> after = FieldPaths.of(kind, edit.after());
+    SortedMap<String, JsonValue> before = FieldPaths.of(kind, edit.before());
+    SortedMap<String, JsonValue> after = FieldPaths.of(kind, edit.after());
     SortedSet<String> touched = new TreeSet<>(before.keySet());
     touched.addAll(after.keySet());
     after.forEach(

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,14 +34,14 @@ final class FieldPaths {
           "metadata" + STEP + "namespace",
           "metadata" + STEP + "uid");
 
-  private final TreeMap<String, Value> fields = new TreeMap<>();
+  private final TreeMap<String, JsonValue> fields = new TreeMap<>();
   private final boolean keyed;
 
   private FieldPaths(boolean keyed) {
     this.keyed = keyed;
   }
 
-  static SortedMap<String, Value> of(String kind, MapValue document) {
+  static SortedMap<String, JsonValue> of(String kind, JsonObject document) {
     FieldPaths paths = new FieldPaths(isBuiltIn(kind));
     document.entries().forEach((name, value) -> paths.add(name, name, value));
     paths.fields.keySet().removeAll(UNOWNED);
@@ -52,28 +52,28 @@ final class FieldPaths {
     return !kind.equals(Kinds.CLUSTER) && !kind.equals(Kinds.TEMPLATE);
   }
 
-  private void add(String path, String name, Value value) {
-    if (value instanceof MapValue map && !map.isEmpty() && !ATOMIC.contains(name)) {
+  private void add(String path, String name, JsonValue value) {
+    if (value instanceof JsonObject map && !map.isEmpty() && !ATOMIC.contains(name)) {
       map.entries().forEach((key, below) -> add(path + STEP + key, key, below));
-    } else if (value instanceof ListValue list && isKeyed(path, list)) {
+    } else if (value instanceof JsonArray list && isKeyed(path, list)) {
       list.items().forEach(item -> add(path + STEP + ITEM + key(item).orElse(""), "", item));
     } else {
       fields.put(path, value);
     }
   }
 
-  private boolean isKeyed(String path, ListValue list) {
+  private boolean isKeyed(String path, JsonArray list) {
     return !list.isEmpty()
         && (keyed || path.startsWith("metadata"))
         && list.items().stream().allMatch(item -> key(item).isPresent());
   }
 
   /** By what an item of a list is told from its neighbours; a text, such as a finalizer, itself. */
-  static Optional<String> key(Value item) {
-    if (item instanceof TextValue(String text) && text.contains("/")) {
+  static Optional<String> key(JsonValue item) {
+    if (item instanceof JsonString(String text) && text.contains("/")) {
       return Optional.of(text);
     }
-    MapValue map = item.asMap();
+    JsonObject map = item.asMap();
     return map.text("mountPath")
         .or(() -> map.text("uid"))
         .or(() -> port(map, "containerPort"))
@@ -81,7 +81,7 @@ final class FieldPaths {
         .or(() -> map.text("name"));
   }
 
-  private static Optional<String> port(MapValue map, String name) {
+  private static Optional<String> port(JsonObject map, String name) {
     return map.text(name).map(port -> port + map.text("protocol").orElse("TCP"));
   }
 

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.cluster.Uid;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Deletes what belongs to an owner that is gone, by UID and never by name. */
-final class GarbageCollector implements Change.Listener {
+final class GarbageCollector implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 
-  private final Store store;
+  private final ObjectStore store;
   private final Set<String> living = new TreeSet<>();
-  private final Agenda<String> agenda;
+  private final ControllerQueue<String> agenda;
 
-  GarbageCollector(World world, Store store) {
+  GarbageCollector(World world, ObjectStore store) {
     this.store = store;
-    this.agenda = new Agenda<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
+    this.agenda = new ControllerQueue<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
   }
 
   @Override
-  public void changed(Change change) {
+  public void changed(StoreChange change) {
     StoredObject object = change.after();
     switch (change.kind()) {
       case ADDED -> {
@@ -43,8 +43,8 @@ final class GarbageCollector implements Change.Listener {
             .filter(object -> object.owner().map(Uid::text).equals(Optional.of(owner)))
             .toList();
     for (StoredObject orphan : orphans) {
-      Expectation same = new Expectation(Optional.of(orphan.uid()), Optional.empty());
-      store.delete(Actor.GARBAGE_COLLECTOR, orphan.key(), same);
+      WriteCondition same = new WriteCondition(Optional.of(orphan.uid()), Optional.empty());
+      store.delete(StoreWriter.GARBAGE_COLLECTOR, orphan.key(), same);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ResourceVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -61,9 +61,9 @@ public final class Informers implements WatchHub.Watcher {
   }
 
   @Override
-  public void changed(Change change) {
+  public void changed(StoreChange change) {
     TreeMap<ObjectKey, StoredObject> cache = ofKind(change.key().kind());
-    if (change.kind() == Change.Kind.DELETED) {
+    if (change.kind() == StoreChange.Kind.DELETED) {
       cache.remove(change.key());
     } else {
       cache.put(change.key(), change.after());

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Set;
 

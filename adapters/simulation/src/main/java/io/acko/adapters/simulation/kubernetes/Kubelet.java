@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Starts the processes of pods, probes them, and ends them when the pod is deleted. */
-final class Kubelet implements Change.Listener {
+final class Kubelet implements StoreChange.Listener {
   private static final Duration FIRST_CRASH_WAIT = Duration.ofSeconds(10);
   private static final Duration LONGEST_CRASH_WAIT = Duration.ofMinutes(5);
   private static final Duration PROBE_PERIOD = Duration.ofSeconds(10);
@@ -21,35 +21,35 @@ final class Kubelet implements Change.Listener {
   private static final int DEFAULT_GRACE = 30;
 
   private final World world;
-  private final Store store;
+  private final ObjectStore store;
   private final RandomStream chance;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
-  private PodFate fate = PodFate.GOOD;
-  private Function<StoredObject, Optional<ContainerEnd>> firstMoment = _ -> Optional.empty();
+  private PodBehavior fate = PodBehavior.GOOD;
+  private Function<StoredObject, Optional<ContainerExit>> firstMoment = _ -> Optional.empty();
   private int addresses;
 
-  Kubelet(World world, Store store) {
+  Kubelet(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.chance = world.seed().stream("kubelet");
   }
 
-  void decideFatesBy(PodFate decider) {
+  void decideFatesBy(PodBehavior decider) {
     fate = decider;
   }
 
-  void askBeforeStart(Function<StoredObject, Optional<ContainerEnd>> server) {
+  void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
     firstMoment = server;
   }
 
   @Override
-  public void changed(Change change) {
+  public void changed(StoreChange change) {
     if (!change.isOf(Kinds.POD)) {
       return;
     }
     StoredObject pod = change.after();
-    if (change.kind() == Change.Kind.DELETED) {
+    if (change.kind() == StoreChange.Kind.DELETED) {
       begun.remove(pod.uid().text());
       ending.remove(pod.uid().text());
     } else if (pod.terminating()) {
@@ -78,7 +78,7 @@ final class Kubelet implements Change.Listener {
                 world.after(INIT_LOOK, () -> start(pod, crashWait));
                 return;
               }
-              Optional<ContainerEnd> end = endsAtOnce(pod);
+              Optional<ContainerExit> end = endsAtOnce(pod);
               if (end.isPresent()) {
                 crashed(pod, end.get(), crashWait);
                 return;
@@ -110,11 +110,11 @@ final class Kubelet implements Change.Listener {
     return !told;
   }
 
-  private Optional<ContainerEnd> endsAtOnce(StoredObject pod) {
-    return fate.crashes(pod) ? Optional.of(ContainerEnd.SUDDEN) : firstMoment.apply(pod);
+  private Optional<ContainerExit> endsAtOnce(StoredObject pod) {
+    return fate.crashes(pod) ? Optional.of(ContainerExit.SUDDEN) : firstMoment.apply(pod);
   }
 
-  private void crashed(StoredObject pod, ContainerEnd end, Duration wait) {
+  private void crashed(StoredObject pod, ContainerExit end, Duration wait) {
     String why =
         "CrashLoopBackOff: aerospike-server, exit code "
             + end.exitCode()
@@ -149,7 +149,8 @@ final class Kubelet implements Change.Listener {
             pod -> {
               update(
                   pod,
-                  state -> state.failing("Error: exit code 137", ContainerEnd.KILLED, world.now()));
+                  state ->
+                      state.failing("Error: exit code 137", ContainerExit.KILLED, world.now()));
               Duration wait = chance.between(Duration.ofMillis(300), FIRST_CRASH_WAIT);
               world.after(wait, () -> start(pod, FIRST_CRASH_WAIT));
             });
@@ -170,17 +171,18 @@ final class Kubelet implements Change.Listener {
               Duration forced = chance.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
                   MISSED_AFTER.plus(forced),
-                  () -> store.finish(Actor.KUBELET, pod.key(), pod.uid()));
+                  () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
             });
   }
 
   private void unheard(StoredObject pod) {
-    Expectation same = new Expectation(Optional.of(pod.uid()), Optional.empty());
+    WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store
         .get(pod.key())
         .ifPresent(
             now ->
-                store.updateStatus(Actor.KUBELET, pod.key(), same, now.pod().unheard(world.now())));
+                store.updateStatus(
+                    StoreWriter.KUBELET, pod.key(), same, now.pod().unheard(world.now())));
   }
 
   /** Opens or shuts the readiness gate of a pod, as whoever owns the gate does. */
@@ -202,7 +204,7 @@ final class Kubelet implements Change.Listener {
       int grace =
           pod.spec()
               .get("terminationGracePeriodSeconds")
-              .flatMap(Value::asInteger)
+              .flatMap(JsonValue::asInteger)
               .orElse(DEFAULT_GRACE);
       Duration most =
           pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
@@ -210,7 +212,8 @@ final class Kubelet implements Change.Listener {
           most.compareTo(Duration.ofSeconds(1)) > 0 ? Duration.ofSeconds(1) : Duration.ofMillis(50);
       update(pod, state -> state.probed(false, isGated(pod), world.now()));
       world.after(
-          chance.between(least, most), () -> store.finish(Actor.KUBELET, pod.key(), pod.uid()));
+          chance.between(least, most),
+          () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
     }
   }
 
@@ -219,8 +222,8 @@ final class Kubelet implements Change.Listener {
   }
 
   private void update(StoredObject pod, UnaryOperator<PodState> change) {
-    Expectation same = new Expectation(Optional.of(pod.uid()), Optional.empty());
-    store.updateStatus(Actor.KUBELET, pod.key(), same, change.apply(pod.pod()));
+    WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
+    store.updateStatus(StoreWriter.KUBELET, pod.key(), same, change.apply(pod.pod()));
   }
 
   private static boolean isGated(StoredObject pod) {

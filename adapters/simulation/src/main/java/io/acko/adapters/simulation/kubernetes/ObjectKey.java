@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
 
 /** Where an object is found. */
 public record ObjectKey(String kind, String namespace, String name)
@@ -22,10 +22,11 @@ public record ObjectKey(String kind, String namespace, String name)
   }
 
   /** The object of this key with a spec and nothing else, as a user creates it. */
-  public MapValue with(MapValue spec) {
-    MapValue named = MapValue.build().put("name", name).build();
-    MapValue metadata = namespace.isEmpty() ? named : named.with("namespace", Value.of(namespace));
-    return MapValue.build().put("metadata", metadata).put("spec", spec).build();
+  public JsonObject with(JsonObject spec) {
+    JsonObject named = JsonObject.build().put("name", name).build();
+    JsonObject metadata =
+        namespace.isEmpty() ? named : named.with("namespace", JsonValue.of(namespace));
+    return JsonObject.build().put("metadata", metadata).put("spec", spec).build();
   }
 
   @Override

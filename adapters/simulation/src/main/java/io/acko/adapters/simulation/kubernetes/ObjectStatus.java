@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterStatus;
 
 /** The status of a stored object, typed where it is read often. */
 public sealed interface ObjectStatus permits ObjectStatus.OfCluster, ObjectStatus.Fields, PodState {
   /** No status. */
-  Fields NONE = new Fields(MapValue.EMPTY);
+  Fields NONE = new Fields(JsonObject.EMPTY);
 
   /** The status of an AerospikeCluster. */
   record OfCluster(ClusterStatus status) implements ObjectStatus {
@@ -15,7 +15,7 @@ public sealed interface ObjectStatus permits ObjectStatus.OfCluster, ObjectStatu
   }
 
   /** Any other status, as a document. */
-  record Fields(MapValue document) implements ObjectStatus {}
+  record Fields(JsonObject document) implements ObjectStatus {}
 
   /** The status that an object of a kind is born with. */
   static ObjectStatus initial(String kind) {

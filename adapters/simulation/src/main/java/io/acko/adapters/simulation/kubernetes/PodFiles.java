@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
 
 /** The files that the server of a pod starts with. */
 public final class PodFiles {
   private PodFiles() {}
 
   /** Those of its ConfigMap; but its init container runs once, and then they stay. */
-  public static MapValue of(Store store, StoredObject pod) {
+  public static JsonObject of(ObjectStore store, StoredObject pod) {
     if (!pod.pod().copied().isEmpty()) {
       return pod.pod().copied();
     }
@@ -18,6 +18,6 @@ public final class PodFiles {
         .map(map -> map.body().map("data"))
         .filter(data -> data.get("aerospike.conf").isPresent())
         .findFirst()
-        .orElse(MapValue.EMPTY);
+        .orElse(JsonObject.EMPTY);
   }
 }

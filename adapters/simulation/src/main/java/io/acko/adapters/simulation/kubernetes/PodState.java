@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,10 +30,10 @@ public record PodState(
     boolean ready,
     Optional<Instant> notReadySince,
     String trouble,
-    Optional<ContainerEnd> lastEnd,
+    Optional<ContainerExit> lastEnd,
     boolean lost,
     boolean prepared,
-    MapValue copied)
+    JsonObject copied)
     implements ObjectStatus {
   /** A pod that nobody has looked at yet. */
   public static final PodState PENDING =
@@ -61,7 +61,7 @@ public record PodState(
         Optional.empty(),
         false,
         false,
-        MapValue.EMPTY);
+        JsonObject.EMPTY);
   }
 
   PodState boundTo(String chosen) {
@@ -96,7 +96,7 @@ public record PodState(
         copied);
   }
 
-  PodState failing(String why, ContainerEnd end, Instant now) {
+  PodState failing(String why, ContainerExit end, Instant now) {
     return new PodState(
         node,
         address,
@@ -123,7 +123,7 @@ public record PodState(
   }
 
   /** Its init container has copied these files. */
-  PodState initialised(MapValue files) {
+  PodState initialised(JsonObject files) {
     return new PodState(
         node,
         address,

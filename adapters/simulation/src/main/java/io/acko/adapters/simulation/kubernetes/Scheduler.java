@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -11,24 +11,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Binds pods to the open host that has fewest: claims bound, at most one where asked. */
-final class Scheduler implements Change.Listener {
+final class Scheduler implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
-  private final Store store;
+  private final ObjectStore store;
   private List<String> hosts;
   private final TreeSet<String> closed = new TreeSet<>();
-  private final TreeMap<String, HostRoom> rooms = new TreeMap<>();
-  private final Agenda<ObjectKey> agenda;
+  private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
+  private final ControllerQueue<ObjectKey> agenda;
 
-  Scheduler(World world, Store store, List<String> hosts) {
+  Scheduler(World world, ObjectStore store, List<String> hosts) {
     this.store = store;
     this.hosts = hosts;
-    this.agenda = new Agenda<>(world, "scheduler", LONGEST_WAIT, this::schedule);
+    this.agenda = new ControllerQueue<>(world, "scheduler", LONGEST_WAIT, this::schedule);
   }
 
   @Override
-  public void changed(Change change) {
-    if (change.isOf(Kinds.POD) && change.kind() == Change.Kind.ADDED) {
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
       agenda.add(change.key());
     } else if (change.isOf(Kinds.CLAIM) || isRoomAgain(change)) {
       lookAgain();
@@ -51,7 +51,7 @@ final class Scheduler implements Change.Listener {
   }
 
   /** From now on a host has this to give; who runs there stays. */
-  void room(String host, HostRoom room) {
+  void room(String host, NodeCapacity room) {
     rooms.put(host, room);
     lookAgain();
   }
@@ -69,8 +69,8 @@ final class Scheduler implements Change.Listener {
         .forEach(pod -> agenda.add(pod.key()));
   }
 
-  private static boolean isRoomAgain(Change change) {
-    return change.isOf(Kinds.POD) && change.kind() == Change.Kind.DELETED;
+  private static boolean isRoomAgain(StoreChange change) {
+    return change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.DELETED;
   }
 
   private void schedule(ObjectKey key) {
@@ -81,8 +81,8 @@ final class Scheduler implements Change.Listener {
   }
 
   private void bind(StoredObject pod, String host) {
-    Expectation same = new Expectation(Optional.of(pod.uid()), Optional.empty());
-    store.updateStatus(Actor.SCHEDULER, pod.key(), same, pod.pod().boundTo(host));
+    WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
+    store.updateStatus(StoreWriter.SCHEDULER, pod.key(), same, pod.pod().boundTo(host));
   }
 
   private Optional<String> choose(StoredObject pod) {
@@ -90,13 +90,13 @@ final class Scheduler implements Change.Listener {
     return hosts.stream()
         .filter(host -> !closed.contains(host) && mayRunOn(pod.spec(), host))
         .filter(host -> !alone || load(host) == 0)
-        .filter(host -> rooms.getOrDefault(host, HostRoom.AMPLE).takes(pod.spec(), load(host)))
+        .filter(host -> rooms.getOrDefault(host, NodeCapacity.AMPLE).takes(pod.spec(), load(host)))
         .min(Comparator.comparingLong(this::load));
   }
 
   /** Whether some term of the node affinity does not keep the pod off a host by its name. */
-  private static boolean mayRunOn(MapValue spec, String host) {
-    List<MapValue> terms =
+  private static boolean mayRunOn(JsonObject spec, String host) {
+    List<JsonObject> terms =
         spec.map("affinity")
             .map("nodeAffinity")
             .map("requiredDuringSchedulingIgnoredDuringExecution")
@@ -121,11 +121,11 @@ final class Scheduler implements Change.Listener {
             name ->
                 store
                     .get(pod.key().beside(Kinds.CLAIM, name))
-                    .filter(claim -> !claim.terminating() && ClaimController.isBound(claim))
+                    .filter(claim -> !claim.terminating() && PvcController.isBound(claim))
                     .isPresent());
   }
 
-  private static boolean isAloneOnItsHost(MapValue spec) {
+  private static boolean isAloneOnItsHost(JsonObject spec) {
     return spec
         .map("affinity")
         .map("podAntiAffinity")

@@ -12,12 +12,12 @@ public final class SimulatedKubernetes {
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
 
-  private final Store store;
+  private final ObjectStore store;
   private final WatchHub watches;
-  private final ApiFront front;
+  private final FaultInjectingApi front;
   private final Kubelet kubelet;
   private final Scheduler scheduler;
-  private final ClaimController claims;
+  private final PvcController claims;
 
   /** A Kubernetes in which everything works. */
   public SimulatedKubernetes(World world) {
@@ -25,12 +25,12 @@ public final class SimulatedKubernetes {
   }
 
   private SimulatedKubernetes(World world, boolean controlled) {
-    store = new Store(world);
+    store = new ObjectStore(world);
     watches = new WatchHub(world, store);
-    front = new ApiFront(store);
+    front = new FaultInjectingApi(store);
     kubelet = new Kubelet(world, store);
     scheduler = new Scheduler(world, store, HOSTS);
-    claims = new ClaimController(world, store);
+    claims = new PvcController(world, store);
     if (controlled) {
       control(world);
     }
@@ -58,7 +58,7 @@ public final class SimulatedKubernetes {
     store.listen(kubelet);
   }
 
-  public Store store() {
+  public ObjectStore store() {
     return store;
   }
 
@@ -67,17 +67,17 @@ public final class SimulatedKubernetes {
   }
 
   /** What the operator talks to, faults included. */
-  public ApiFront front() {
+  public FaultInjectingApi front() {
     return front;
   }
 
   /** Lets somebody decide which pods crash or stay mute. */
-  public void decideFatesBy(PodFate fate) {
+  public void decideFatesBy(PodBehavior fate) {
     kubelet.decideFatesBy(fate);
   }
 
   /** Lets servers end at their start, as with a bad file; the kubelet tries again and again. */
-  public void askBeforeStart(Function<StoredObject, Optional<ContainerEnd>> server) {
+  public void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
     kubelet.askBeforeStart(server);
   }
 
@@ -112,7 +112,7 @@ public final class SimulatedKubernetes {
   }
 
   /** From now on a host has this to give to new pods. */
-  public void room(String host, HostRoom room) {
+  public void room(String host, NodeCapacity room) {
     scheduler.room(host, room);
   }
 

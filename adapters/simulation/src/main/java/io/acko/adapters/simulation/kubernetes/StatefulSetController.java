@@ -7,33 +7,35 @@ import java.util.List;
 import java.util.Optional;
 
 /** Keeps every StatefulSet's pods, looking soon after each change of a set, a pod or a claim. */
-final class StatefulSetController implements Change.Listener {
+final class StatefulSetController implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(150);
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
 
-  private final Store store;
-  private final Revisions revisions = new Revisions();
-  private final PodMaker maker;
-  private final Agenda<ObjectKey> agenda;
+  private final ObjectStore store;
+  private final ControllerRevisions revisions = new ControllerRevisions();
+  private final PodFactory maker;
+  private final ControllerQueue<ObjectKey> agenda;
 
-  StatefulSetController(World world, Store store) {
+  StatefulSetController(World world, ObjectStore store) {
     this.store = store;
-    this.agenda = new Agenda<>(world, "statefulsets", LONGEST_WAIT, this::sync);
+    this.agenda = new ControllerQueue<>(world, "statefulsets", LONGEST_WAIT, this::sync);
     this.maker =
-        new PodMaker(
+        new PodFactory(
             store,
-            new Agenda<ObjectKey>(world, "statefulset retries", LONGEST_BACKOFF, this::sync)::add);
+            new ControllerQueue<ObjectKey>(
+                    world, "statefulset retries", LONGEST_BACKOFF, this::sync)
+                ::add);
   }
 
   @Override
-  public void changed(Change change) {
+  public void changed(StoreChange change) {
     ObjectKey key = change.key();
     if (change.isOf(Kinds.STATEFUL_SET)) {
       agenda.add(key);
     } else if (change.isOf(Kinds.POD)) {
       int dash = key.name().lastIndexOf('-');
       agenda.add(key.beside(Kinds.STATEFUL_SET, key.name().substring(0, Math.max(0, dash))));
-    } else if (change.isOf(Kinds.CLAIM) && change.kind() == Change.Kind.DELETED) {
+    } else if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.DELETED) {
       store.list(Kinds.STATEFUL_SET).forEach(set -> agenda.add(set.key()));
     }
   }
@@ -66,9 +68,9 @@ final class StatefulSetController implements Change.Listener {
         pods.add(pod);
       }
     }
-    StatefulSetReport report =
-        StatefulSetReport.of(set, pods, currentRevision(set, update), update);
-    Expectation same = new Expectation(Optional.of(set.uid()), Optional.empty());
-    store.updateStatus(Actor.STATEFUL_SET_CONTROLLER, set.key(), same, report.status());
+    StatefulSetStatus report =
+        StatefulSetStatus.of(set, pods, currentRevision(set, update), update);
+    WriteCondition same = new WriteCondition(Optional.of(set.uid()), Optional.empty());
+    store.updateStatus(StoreWriter.STATEFUL_SET_CONTROLLER, set.key(), same, report.status());
   }
 }

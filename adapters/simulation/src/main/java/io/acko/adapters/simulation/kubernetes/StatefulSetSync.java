@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,20 +13,20 @@ import java.util.Optional;
  * terminates; scaling precedes updating. Parallel does all at once, except updates.
  */
 final class StatefulSetSync {
-  private final Store store;
+  private final ObjectStore store;
   private final StoredObject set;
-  private final Revisions revisions;
-  private final PodMaker maker;
+  private final ControllerRevisions revisions;
+  private final PodFactory maker;
   private final String current;
   private final String update;
   private final boolean inOrder;
   private final int wanted;
 
   StatefulSetSync(
-      Store store,
+      ObjectStore store,
       StoredObject set,
-      Revisions revisions,
-      PodMaker maker,
+      ControllerRevisions revisions,
+      PodFactory maker,
       String current,
       String update) {
     this.store = store;
@@ -36,7 +36,7 @@ final class StatefulSetSync {
     this.current = current;
     this.update = update;
     this.inOrder = !set.spec().text("podManagementPolicy").equals(Optional.of("Parallel"));
-    this.wanted = set.spec().get("replicas").flatMap(Value::asInteger).orElse(1);
+    this.wanted = set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(1);
   }
 
   void run() {
@@ -79,7 +79,7 @@ final class StatefulSetSync {
     int partition =
         set.spec()
             .at("updateStrategy", "rollingUpdate", "partition")
-            .flatMap(Value::asInteger)
+            .flatMap(JsonValue::asInteger)
             .orElse(0);
     for (int ordinal = wanted - 1; ordinal >= partition; ordinal--) {
       Optional<StoredObject> found = pod(ordinal);
@@ -87,7 +87,7 @@ final class StatefulSetSync {
         return;
       }
       StoredObject pod = found.get();
-      if (!StatefulSetReport.isOf(pod, update) && !pod.terminating()) {
+      if (!StatefulSetStatus.isOf(pod, update) && !pod.terminating()) {
         delete(pod);
         return;
       }
@@ -105,15 +105,15 @@ final class StatefulSetSync {
     int partition =
         set.spec()
             .at("updateStrategy", "rollingUpdate", "partition")
-            .flatMap(Value::asInteger)
+            .flatMap(JsonValue::asInteger)
             .orElse(0);
     String revision = isRolling() && ordinal < partition ? current : update;
     maker.make(set, key(ordinal), revision, revisions.template(revision, set));
   }
 
   private void delete(StoredObject pod) {
-    Expectation same = new Expectation(Optional.of(pod.uid()), Optional.empty());
-    store.delete(Actor.STATEFUL_SET_CONTROLLER, pod.key(), same);
+    WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
+    store.delete(StoreWriter.STATEFUL_SET_CONTROLLER, pod.key(), same);
   }
 
   /** Pods beyond the wanted number, the highest ordinal first. */

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Instant;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class StoredObject {
   private final long version;
   private final long generation;
   private final Optional<Instant> deletedAt;
-  private final MapValue written;
+  private final JsonObject written;
   private final FieldOwners owners;
   private final ObjectStatus status;
   private final Optional<Uid> owner;
   private final Map<Function<?, ?>, Object> converted = new ConcurrentHashMap<>(2);
-  private @Nullable MapValue body;
+  private @Nullable JsonObject body;
 
   private StoredObject(
       ObjectKey key,
@@ -40,7 +40,7 @@ public final class StoredObject {
       long version,
       long generation,
       Optional<Instant> deletedAt,
-      MapValue written,
+      JsonObject written,
       FieldOwners owners,
       ObjectStatus status) {
     this.key = key;
@@ -54,7 +54,7 @@ public final class StoredObject {
     this.owner = controller(written);
   }
 
-  static StoredObject created(ObjectKey key, Uid uid, long version, MapValue written) {
+  static StoredObject created(ObjectKey key, Uid uid, long version, JsonObject written) {
     ObjectStatus status = ObjectStatus.initial(key.kind());
     long first = Kinds.COUNTED.contains(key.kind()) ? 1 : 0;
     return new StoredObject(
@@ -65,7 +65,7 @@ public final class StoredObject {
     return new StoredObject(key, uid, version, generation, deletedAt, written, known, status);
   }
 
-  StoredObject rewritten(MapValue next, long at) {
+  StoredObject rewritten(JsonObject next, long at) {
     boolean meant = !next.without("metadata").equals(written.without("metadata"));
     return new StoredObject(
         key, uid, at, meant ? counted() : generation, deletedAt, next, owners, status);
@@ -117,7 +117,7 @@ public final class StoredObject {
     return deletedAt;
   }
 
-  public MapValue written() {
+  public JsonObject written() {
     return written;
   }
 
@@ -144,11 +144,11 @@ public final class StoredObject {
     return status instanceof ObjectStatus.OfCluster(var known) ? known : ClusterStatus.NONE;
   }
 
-  public MapValue metadata() {
+  public JsonObject metadata() {
     return written.map("metadata");
   }
 
-  public MapValue spec() {
+  public JsonObject spec() {
     return written.map("spec");
   }
 
@@ -175,8 +175,8 @@ public final class StoredObject {
   }
 
   /** The whole object as the API server would print it. */
-  public MapValue body() {
-    MapValue known = body;
+  public JsonObject body() {
+    JsonObject known = body;
     if (known == null) {
       known = print();
       body = known;
@@ -184,22 +184,22 @@ public final class StoredObject {
     return known;
   }
 
-  private MapValue print() {
-    MapValue metadata =
+  private JsonObject print() {
+    JsonObject metadata =
         metadata()
-            .with("uid", Value.of(uid.text()))
-            .with("resourceVersion", Value.of(Long.toString(version)));
-    MapValue whole =
+            .with("uid", JsonValue.of(uid.text()))
+            .with("resourceVersion", JsonValue.of(Long.toString(version)));
+    JsonObject whole =
         written.with(
             "metadata",
-            generation == 0 ? metadata : metadata.with("generation", Value.of(generation)));
-    return status instanceof ObjectStatus.Fields(MapValue fields)
+            generation == 0 ? metadata : metadata.with("generation", JsonValue.of(generation)));
+    return status instanceof ObjectStatus.Fields(JsonObject fields)
         ? whole.with("status", fields)
         : whole;
   }
 
-  private static Optional<Uid> controller(MapValue written) {
-    for (MapValue reference : written.map("metadata").list("ownerReferences").maps()) {
+  private static Optional<Uid> controller(JsonObject written) {
+    for (JsonObject reference : written.map("metadata").list("ownerReferences").maps()) {
       if (reference.text("controller").equals(Optional.of("true"))) {
         return reference.text("uid").map(Uid::new);
       }

@@ -21,9 +21,9 @@ public final class WatchHub {
   private static final Duration LONGEST_LIST = Duration.ofMillis(300);
 
   private final World world;
-  private final Store store;
+  private final ObjectStore store;
   private final RandomStream chance;
-  private final History history;
+  private final WatchHistory history;
   private final List<Feed> feeds = new ArrayList<>();
   private final Map<String, Duration> delays = new TreeMap<>();
   private Duration longestDelay = Duration.ofMillis(80);
@@ -32,11 +32,11 @@ public final class WatchHub {
   private int drops;
   private boolean coalescing;
 
-  public WatchHub(World world, Store store) {
+  public WatchHub(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.chance = world.seed().stream("watches");
-    this.history = new History(world, store);
+    this.history = new WatchHistory(world, store);
     store.listen(history);
     store.listen(change -> List.copyOf(feeds).forEach(feed -> feed.changed(change)));
   }
@@ -93,14 +93,14 @@ public final class WatchHub {
   public interface Watcher {
     void listed(String kind, Collection<StoredObject> objects, long version);
 
-    void changed(Change change);
+    void changed(StoreChange change);
   }
 
   /** One subscriber's stream of one kind. */
   public final class Feed {
     private final String kind;
     private final Watcher watcher;
-    private final Map<ObjectKey, Change> latest = new TreeMap<>();
+    private final Map<ObjectKey, StoreChange> latest = new TreeMap<>();
     private Instant last = Instant.MIN;
     private boolean open = true;
     private long seen;
@@ -135,7 +135,7 @@ public final class WatchHub {
       history.since(kind, version).forEach(change -> deliver(change, lag));
     }
 
-    private void changed(Change change) {
+    private void changed(StoreChange change) {
       if (change.isOf(kind)) {
         deliver(change, Duration.ZERO);
       }
@@ -160,16 +160,16 @@ public final class WatchHub {
         return;
       }
       feeds.add(this);
-      List<Change> missed = history.since(kind, seen - repeated);
+      List<StoreChange> missed = history.since(kind, seen - repeated);
       missed.forEach(change -> deliver(change, Duration.ZERO));
     }
 
-    private void deliver(Change change, Duration lag) {
+    private void deliver(StoreChange change, Duration lag) {
       latest.put(change.key(), change);
       deliver(
           lag,
           () -> {
-            Change newest = latest.getOrDefault(change.key(), change);
+            StoreChange newest = latest.getOrDefault(change.key(), change);
             boolean skipped = coalescing && newest.after().version() > change.after().version();
             if (!skipped) {
               seen = change.after().version();

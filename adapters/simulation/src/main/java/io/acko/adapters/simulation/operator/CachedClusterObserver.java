@@ -4,20 +4,20 @@ import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.port.ClusterObserver;
-import io.acko.domain.cluster.Channel;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
+import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.HostAddresses;
+import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.spec.AccessAddressType;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +58,10 @@ final class CachedClusterObserver implements ClusterObserver {
     List<ObservedPod> pods = new ArrayList<>();
     for (StoredObject pod : caches.list(Kinds.POD)) {
       if (isOfOneOf(objects, pod)) {
-        pods.add(PodView.of(pod));
+        pods.add(StoredPodMapper.of(pod));
       }
     }
-    TreeMap<String, Reading<HostAddresses>> hosts = new TreeMap<>();
+    TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
     pods.stream()
         .filter(ObservedPod::awaitsAddresses)
         .forEach(pod -> hosts.put(pod.name(), host(pod.network().hostIp().orElse(""))));
@@ -70,14 +70,15 @@ final class CachedClusterObserver implements ClusterObserver {
   }
 
   /** Every host here has an address for the outside, and an administrator who wrote others. */
-  private static Reading<HostAddresses> host(String name) {
+  private static Reading<KubernetesNodeAddresses> host(String name) {
     TreeMap<String, String> configured = new TreeMap<>();
-    for (Channel channel : Channel.values()) {
+    for (AccessAddressType channel : AccessAddressType.values()) {
       configured.put(channel.hostAnnotation(), name + "." + channel.addressSetting() + ".example");
     }
     return name.isEmpty()
         ? new Reading.Unknown<>("it has no host yet")
-        : new Reading.Known<>(new HostAddresses(name, Optional.of(name + ".example"), configured));
+        : new Reading.Known<>(
+            new KubernetesNodeAddresses(name, Optional.of(name + ".example"), configured));
   }
 
   /** Claims have no owner, or they would go with it. */

@@ -1,30 +1,30 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.domain.spec.ClusterKey;
 import java.util.function.Consumer;
 
 /** The ports by which one process of the operator reaches Kubernetes, by whatever way. */
 public interface KubernetesPorts {
   ClusterObserver observer();
 
-  LatestVersions latest();
+  LiveVersionReader latest();
 
-  Surveyor surveyor();
+  UnwatchedResourceReader surveyor();
 
-  TemplateCatalog templates();
+  TemplateRepository templates();
 
-  ClusterWriter writer();
+  ResourceWriter writer();
 
   StatusWriter statusWriter();
 
-  NoticeBoard notices();
+  EventRecorder notices();
 
   /** The process ends. */
   void close();

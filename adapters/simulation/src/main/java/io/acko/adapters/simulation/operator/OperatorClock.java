@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.operator;
 
 import io.acko.adapters.simulation.engine.World;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The clock of the operator's machine, which may be wrong, be set, or stand still. */
-public final class OperatorClock implements Timekeeper {
+public final class OperatorClock implements TimeSource {
   private final World world;
   private Duration ahead = Duration.ZERO;
   private Optional<Instant> stopped = Optional.empty();

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.Timekeeper;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
 
 /** The simulated adapters of one operator process. */
 public record OperatorPorts(
     KubernetesPorts kubernetes,
-    NodeProbe probe,
-    NodeControl control,
-    Leadership leadership,
-    Timekeeper time) {}
+    AerospikeInfoReader probe,
+    AerospikeCommander control,
+    LeaderStatus leadership,
+    TimeSource time) {}

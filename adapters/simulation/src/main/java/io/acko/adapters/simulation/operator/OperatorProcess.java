@@ -1,70 +1,70 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.kubernetes.Store;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterEditor;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterRecords;
-import io.acko.application.port.ClusterWriter;
-import io.acko.application.port.LatestVersions;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NoticeBoard;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.Surveyor;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.util.function.Consumer;
 
 /** The ports of one operator process over the simulated world; its caches begin empty. */
 public final class OperatorProcess implements KubernetesPorts {
   private final World world;
-  private final Store store;
-  private final Fabric fabric;
-  private final StoreSurveyor surveyor;
-  private final StoreLatestVersions latest;
+  private final ObjectStore store;
+  private final SimulatedAerospike fabric;
+  private final StoreUnwatchedResourceReader surveyor;
+  private final StoreLiveVersionReader latest;
   private final Informers caches;
-  private final Leadership leadership;
-  private final StoreClusterWriter writer;
+  private final LeaderStatus leadership;
+  private final StoreResourceWriter writer;
   private final StoreStatusWriter statusWriter;
-  private final StoreNoticeBoard notices;
+  private final StoreEventRecorder notices;
   private final StoreClusterAnnotator annotator;
-  private final StoreClusterRecords records;
+  private final StoreClusterReader records;
   private final StoreClusterEditor editor;
-  private final StoreTemplateCatalog templates;
+  private final StoreTemplateRepository templates;
 
   /** A process that is told of every cluster whose view changed. */
   public OperatorProcess(
       World world,
       SimulatedKubernetes kubernetes,
-      Fabric fabric,
-      Leadership leadership,
+      SimulatedAerospike fabric,
+      LeaderStatus leadership,
       Consumer<ClusterKey> onChange) {
     this.world = world;
     this.store = kubernetes.store();
     this.fabric = fabric;
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> tell(object, onChange));
-    writer = new StoreClusterWriter(kubernetes.front());
-    latest = new StoreLatestVersions(kubernetes.front());
-    surveyor = new StoreSurveyor(kubernetes);
+    writer = new StoreResourceWriter(kubernetes.front());
+    latest = new StoreLiveVersionReader(kubernetes.front());
+    surveyor = new StoreUnwatchedResourceReader(kubernetes);
     statusWriter = new StoreStatusWriter(kubernetes.front());
     annotator = new StoreClusterAnnotator(kubernetes.store());
-    records = new StoreClusterRecords(kubernetes.store());
+    records = new StoreClusterReader(kubernetes.store());
     editor = new StoreClusterEditor(kubernetes.store());
-    templates = new StoreTemplateCatalog(kubernetes.store());
+    templates = new StoreTemplateRepository(kubernetes.store());
     kubernetes.store().listen(change -> templates.users(change.key()).forEach(onChange));
-    notices = new StoreNoticeBoard(kubernetes.front());
+    notices = new StoreEventRecorder(kubernetes.front());
   }
 
   private static void tell(StoredObject object, Consumer<ClusterKey> onChange) {
@@ -97,30 +97,30 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   @Override
-  public LatestVersions latest() {
+  public LiveVersionReader latest() {
     return latest;
   }
 
   @Override
-  public Surveyor surveyor() {
+  public UnwatchedResourceReader surveyor() {
     return surveyor;
   }
 
   @Override
-  public TemplateCatalog templates() {
+  public TemplateRepository templates() {
     return templates;
   }
 
-  public NodeProbe probe() {
+  public AerospikeInfoReader probe() {
     return fabric.nodes();
   }
 
-  public NodeControl control() {
+  public AerospikeCommander control() {
     return fabric.nodes();
   }
 
   @Override
-  public ClusterWriter writer() {
+  public ResourceWriter writer() {
     return writer;
   }
 
@@ -130,7 +130,7 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   @Override
-  public NoticeBoard notices() {
+  public EventRecorder notices() {
     return notices;
   }
 
@@ -138,7 +138,7 @@ public final class OperatorProcess implements KubernetesPorts {
     return annotator;
   }
 
-  public ClusterRecords records() {
+  public ClusterReader records() {
     return records;
   }
 
@@ -146,11 +146,11 @@ public final class OperatorProcess implements KubernetesPorts {
     return editor;
   }
 
-  public Leadership leadership() {
+  public LeaderStatus leadership() {
     return leadership;
   }
 
-  public Timekeeper time() {
+  public TimeSource time() {
     return world.clock();
   }
 }

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.reconcile.ReconcileCluster;
-import io.acko.application.survey.SurveyedClusters;
-import io.acko.application.template.TemplatedClusters;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.application.observer.EnrichingObserver;
+import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.reconcile.Reconciler;
 
 /** Connects the reconcile use case to simulated adapters. Called at every start of the operator. */
 public interface OperatorWiring {
@@ -12,8 +12,8 @@ public interface OperatorWiring {
       (reconciliation, ports) ->
           new ReconcileCluster(
               reconciliation,
-              new SurveyedClusters(
-                  new TemplatedClusters(
+              new EnrichingObserver(
+                  new TemplateResolvingObserver(
                       ports.kubernetes().observer(), ports.kubernetes().templates(), ports.time()),
                   ports.kubernetes().surveyor()),
               ports.kubernetes().latest(),
@@ -25,5 +25,5 @@ public interface OperatorWiring {
               ports.leadership(),
               ports.time());
 
-  ReconcileCluster wire(Reconciliation reconciliation, OperatorPorts ports);
+  ReconcileCluster wire(Reconciler reconciliation, OperatorPorts ports);
 }

@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.World;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.application.port.Leadership;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,23 +20,23 @@ import java.util.function.Supplier;
 public final class SimulatedOperator {
   private final World world;
   private final SimulatedKubernetes kubernetes;
-  private final Fabric fabric;
-  private final Lease lease = new Lease();
+  private final SimulatedAerospike fabric;
+  private final SimulatedLease lease = new SimulatedLease();
   private final OperatorClock clock;
-  private final List<OperatorWatch> watches = new ArrayList<>();
-  private Optional<OperatorLife> life = Optional.empty();
+  private final List<OperatorListener> watches = new ArrayList<>();
+  private Optional<OperatorInstance> life = Optional.empty();
   private int sleepers;
   private CrashPlan crashes = CrashPlan.NEVER;
-  private Sabotage sabotage = Sabotage.NONE;
+  private InjectedBug sabotage = InjectedBug.NONE;
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::atThePorts;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
-  private NodeProbe probe;
+  private AerospikeInfoReader probe;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
   private String version = "simulated";
 
-  public SimulatedOperator(World world, SimulatedKubernetes kubernetes, Fabric fabric) {
+  public SimulatedOperator(World world, SimulatedKubernetes kubernetes, SimulatedAerospike fabric) {
     this.world = world;
     this.kubernetes = kubernetes;
     this.fabric = fabric;
@@ -44,7 +44,7 @@ public final class SimulatedOperator {
     this.clock = new OperatorClock(world);
   }
 
-  public Lease lease() {
+  public SimulatedLease lease() {
     return lease;
   }
 
@@ -58,7 +58,7 @@ public final class SimulatedOperator {
     slowness = latency;
   }
 
-  public void watch(OperatorWatch watch) {
+  public void watch(OperatorListener watch) {
     watches.add(watch);
   }
 
@@ -67,7 +67,7 @@ public final class SimulatedOperator {
   }
 
   /** Plants a fault. */
-  public void sabotage(Sabotage planted) {
+  public void sabotage(InjectedBug planted) {
     sabotage = planted;
   }
 
@@ -79,8 +79,8 @@ public final class SimulatedOperator {
   public void start() {
     if (life.isEmpty()) {
       world.note("operator", "started", "");
-      Reconciliation reconciliation = new Reconciliation(version, BreakerPolicy.DEFAULT);
-      life = Optional.of(new OperatorLife(this, reconciliation, wiring));
+      Reconciler reconciliation = new Reconciler(version, CircuitBreakerConfig.DEFAULT);
+      life = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
   }
 
@@ -90,7 +90,7 @@ public final class SimulatedOperator {
       world.note("operator", "died", "");
       life.get().end();
       life = Optional.empty();
-      watches.forEach(OperatorWatch::died);
+      watches.forEach(OperatorListener::died);
       world.after(downtime, this::start);
     }
   }
@@ -108,7 +108,7 @@ public final class SimulatedOperator {
   }
 
   /** From now on processes ask this of the servers, instead of the simulated ones themselves. */
-  public void probeBy(NodeProbe own) {
+  public void probeBy(AerospikeInfoReader own) {
     probe = own;
   }
 
@@ -117,7 +117,7 @@ public final class SimulatedOperator {
     wiring = replacement;
   }
 
-  NodeProbe probe() {
+  AerospikeInfoReader probe() {
     return probe;
   }
 
@@ -130,7 +130,7 @@ public final class SimulatedOperator {
   }
 
   /** The lease, unless the operator is one that does not mind it. */
-  Leadership leadership() {
+  LeaderStatus leadership() {
     return () -> lease.holds() || !sabotage.mindsTheLease();
   }
 
@@ -154,7 +154,7 @@ public final class SimulatedOperator {
         });
   }
 
-  private void wake(OperatorLife old) {
+  private void wake(OperatorInstance old) {
     old.writeLate();
     sleepers--;
   }
@@ -165,16 +165,16 @@ public final class SimulatedOperator {
   }
 
   /** The calls that the process is about to make. */
-  public List<Call> decided() {
-    return life.map(OperatorLife::decided).orElse(List.of());
+  public List<PortRequest> decided() {
+    return life.map(OperatorInstance::decided).orElse(List.of());
   }
 
-  private void overtake(OperatorLife old) {
+  private void overtake(OperatorInstance old) {
     if (life.equals(Optional.of(old))) {
       world.note("operator", "overtaken", "");
       old.leave();
       life = Optional.empty();
-      watches.forEach(OperatorWatch::died);
+      watches.forEach(OperatorListener::died);
       start();
     }
   }
@@ -191,15 +191,15 @@ public final class SimulatedOperator {
     return kubernetes;
   }
 
-  Fabric fabric() {
+  SimulatedAerospike fabric() {
     return fabric;
   }
 
-  List<OperatorWatch> watches() {
+  List<OperatorListener> watches() {
     return watches;
   }
 
-  Sabotage sabotage() {
+  InjectedBug sabotage() {
     return sabotage;
   }
 

@@ -1,35 +1,35 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.domain.breaker.RetryToken;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
 
 /** Annotates clusters in the store, as the user who runs a command does. */
 final class StoreClusterAnnotator implements ClusterAnnotator {
-  private final Store store;
+  private final ObjectStore store;
 
-  StoreClusterAnnotator(Store store) {
+  StoreClusterAnnotator(ObjectStore store) {
     this.store = store;
   }
 
   @Override
-  public StepOutcome annotate(ClusterKey key, RetryToken token) {
-    Value value = Value.of(token.value());
-    return Outcomes.of(
+  public StepOutcome annotate(ClusterKey key, ForceRetryAnnotation token) {
+    JsonValue value = JsonValue.of(token.value());
+    return WriteResponseMapper.of(
         store.edit(
-            Actor.USER,
+            StoreWriter.USER,
             ObjectKey.of(key),
-            Expectation.ANY,
+            WriteCondition.ANY,
             whole -> {
-              MapValue metadata = whole.map("metadata");
-              MapValue annotations = metadata.map("annotations").with(token.annotation(), value);
+              JsonObject metadata = whole.map("metadata");
+              JsonObject annotations = metadata.map("annotations").with(token.annotation(), value);
               return whole.with("metadata", metadata.with("annotations", annotations));
             }));
   }

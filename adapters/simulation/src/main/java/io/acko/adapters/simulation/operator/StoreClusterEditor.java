@@ -1,30 +1,30 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.application.port.ClusterEditor;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
 
 /** Changes clusters in the store, as the user who runs a command does. */
 final class StoreClusterEditor implements ClusterEditor {
-  private final Store store;
+  private final ObjectStore store;
 
-  StoreClusterEditor(Store store) {
+  StoreClusterEditor(ObjectStore store) {
     this.store = store;
   }
 
   @Override
-  public StepOutcome edit(ClusterKey key, Precondition seen, MapValue spec) {
-    return Outcomes.of(
+  public StepOutcome edit(ClusterKey key, WritePrecondition seen, JsonObject spec) {
+    return WriteResponseMapper.of(
         store.edit(
-            Actor.USER,
+            StoreWriter.USER,
             ObjectKey.of(key),
-            Expectation.of(seen),
+            WriteCondition.of(seen),
             whole -> whole.with("spec", spec)));
   }
 }

@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.ApiFront;
-import io.acko.adapters.simulation.kubernetes.Change;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.operator.OperatorWatch;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.operator.OperatorListener;
 
 /** Judges a run while it goes on. */
-public interface Oracle extends Change.Listener, ApiFront.Observer, OperatorWatch {
+public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
 
   /** The name that findings carry. */
   default String name() {
@@ -15,10 +15,10 @@ public interface Oracle extends Change.Listener, ApiFront.Observer, OperatorWatc
   }
 
   @Override
-  default void changed(Change change) {}
+  default void changed(StoreChange change) {}
 
   @Override
-  default void called(ApiFront.Verb verb, ObjectKey key, ApiAnswer answer) {}
+  default void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {}
 
   /** The run is over and everything has had its time. */
   default void ended() {}

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
 import java.util.Locale;
 
 /** The categories of timeline entries that are displayed differently. */

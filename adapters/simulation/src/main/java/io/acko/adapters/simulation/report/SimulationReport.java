@@ -3,9 +3,9 @@ package io.acko.adapters.simulation.report;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -50,7 +50,7 @@ public final class SimulationReport {
   private SimulationReport() {}
 
   /** Returns the report. Equal runs give equal reports. */
-  public static String render(Performance run) {
+  public static String render(RunRecording run) {
     TimelineCharts charts = new TimelineCharts(run);
     return TEMPLATE.execute(
         Map.ofEntries(
@@ -64,7 +64,7 @@ public final class SimulationReport {
             Map.entry("rows", rows(run.timeline()))));
   }
 
-  private static List<Row> rows(Timeline timeline) {
+  private static List<Row> rows(EventLog timeline) {
     List<Row> rows = new ArrayList<>();
     Duration previous = Duration.ZERO;
     for (Entry entry : timeline.entries()) {

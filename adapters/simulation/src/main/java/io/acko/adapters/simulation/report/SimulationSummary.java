@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Lane;
-import io.acko.adapters.simulation.scenario.chart.Level;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.adapters.simulation.scenario.chart.Stay;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.ClusterSample;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.PodInterval;
+import io.acko.adapters.simulation.scenario.chart.PodTimeline;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +19,8 @@ import java.util.SequencedMap;
 public record SimulationSummary(
     SequencedMap<String, String> figures, String verdict, List<String> problems) {
 
-  public static SimulationSummary of(Performance run) {
-    Level last = run.chart().last();
+  public static SimulationSummary of(RunRecording run) {
+    ClusterSample last = run.chart().last();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("virtual time", Elapsed.length(run.timeline().took()));
     figures.put("fewest servers serving", run.chart().fewestServing() + " of " + maxDesired(run));
@@ -57,7 +57,7 @@ public record SimulationSummary(
     return problems.isEmpty();
   }
 
-  private static String verdict(Performance run, Level last) {
+  private static String verdict(RunRecording run, ClusterSample last) {
     if (!run.holds()) {
       return "It did not go as promised.";
     }
@@ -66,15 +66,18 @@ public record SimulationSummary(
         : "Everything went as promised and came to rest.";
   }
 
-  private static int maxDesired(Performance run) {
-    return run.chart().levels().stream().mapToInt(Level::wanted).max().orElse(0);
+  private static int maxDesired(RunRecording run) {
+    return run.chart().levels().stream().mapToInt(ClusterSample::wanted).max().orElse(0);
   }
 
-  private static long replaced(List<Lane> lanes) {
-    return lanes.stream().flatMap(lane -> lane.stays().stream()).filter(Stay::restarted).count();
+  private static long replaced(List<PodTimeline> lanes) {
+    return lanes.stream()
+        .flatMap(lane -> lane.stays().stream())
+        .filter(PodInterval::restarted)
+        .count();
   }
 
-  private static long openings(Performance run) {
+  private static long openings(RunRecording run) {
     return Span.of(run.timeline(), Entry::breaker).stream()
         .filter(span -> span.value().equals("Open"))
         .count();

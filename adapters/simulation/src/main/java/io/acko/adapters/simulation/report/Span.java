@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 record Span(Duration from, Duration to, String value) {
 
   /** The spans of one feature over the whole of a timeline, without gaps. */
-  static List<Span> of(Timeline timeline, Function<Entry, String> feature) {
+  static List<Span> of(EventLog timeline, Function<Entry, String> feature) {
     List<Span> spans = new ArrayList<>();
     Duration from = Duration.ZERO;
     String value = null;

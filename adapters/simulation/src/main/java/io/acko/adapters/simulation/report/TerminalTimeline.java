@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Level;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
-import io.acko.adapters.ui.text.Paper;
+import io.acko.adapters.simulation.scenario.chart.ClusterSample;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.adapters.ui.text.TextWriter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +31,8 @@ public final class TerminalTimeline {
     this.colours = colours;
   }
 
-  public void print(Performance run) {
-    Timeline timeline = run.timeline();
+  public void print(RunRecording run) {
+    EventLog timeline = run.timeline();
     out.printf(
         Locale.ROOT, "%-10s %-9s %5s %-12s %4s  ", "time", "breaker", "fails", "phase", "pods");
     out.printf(Locale.ROOT, SERVERS, "servers", "moving");
@@ -55,9 +55,9 @@ public final class TerminalTimeline {
     out.flush();
   }
 
-  private void print(Entry entry, Level sample) {
+  private void print(Entry entry, ClusterSample sample) {
     List<String> lines =
-        Paper.wrap(EventType.describe(entry), Math.max(LEAST_TEXT, columns - LEFT - 1));
+        TextWriter.wrap(EventType.describe(entry), Math.max(LEAST_TEXT, columns - LEFT - 1));
     String breaker = String.format(Locale.ROOT, "%-9s", entry.breaker());
     out.print(String.format(Locale.ROOT, "%-10s ", Elapsed.clock(entry.at())));
     out.print(colour(breakerColour(entry.breaker()), breaker));
@@ -74,7 +74,7 @@ public final class TerminalTimeline {
     }
   }
 
-  private static String servers(Level level) {
+  private static String servers(ClusterSample level) {
     String moving = level.migrating() == 0 ? "" : String.valueOf(level.migrating());
     return String.format(Locale.ROOT, SERVERS, level.serving() + "/" + level.wanted(), moving);
   }

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class TimeAxis {
   private final TreeMap<Long, Double> positions = new TreeMap<>();
   private final List<Span> compressed = new ArrayList<>();
 
-  TimeAxis(Timeline timeline) {
+  TimeAxis(EventLog timeline) {
     List<Duration> times = new ArrayList<>(timeline.entries().stream().map(Entry::at).toList());
     times.add(timeline.took());
     long longest = longest(times);

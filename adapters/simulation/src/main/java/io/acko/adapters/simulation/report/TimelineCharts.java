@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.report;
 
-import io.acko.adapters.simulation.scenario.chart.Chart;
-import io.acko.adapters.simulation.scenario.chart.Lane;
-import io.acko.adapters.simulation.scenario.chart.Level;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.adapters.simulation.scenario.chart.Stay;
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.ClusterSample;
+import io.acko.adapters.simulation.scenario.chart.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.PodInterval;
+import io.acko.adapters.simulation.scenario.chart.PodTimeline;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,11 +48,11 @@ final class TimelineCharts {
    */
   record Marker(String cssClass, String time, String text, double x, double narrow, double wide) {}
 
-  private final Timeline timeline;
-  private final Chart samples;
+  private final EventLog timeline;
+  private final ClusterTimeline samples;
   private final TimeAxis axis;
 
-  TimelineCharts(Performance run) {
+  TimelineCharts(RunRecording run) {
     timeline = run.timeline();
     samples = run.chart();
     axis = new TimeAxis(timeline);
@@ -64,21 +64,21 @@ final class TimelineCharts {
     charts.add(stateChart("breaker", Entry::breaker));
     charts.add(stateChart("phase", Entry::phase));
     samples.lanes().forEach(lane -> charts.add(podChart(lane)));
-    long nodes = Math.max(max(Level::wanted), max(Level::serving));
+    long nodes = Math.max(max(ClusterSample::wanted), max(ClusterSample::serving));
     charts.add(
         areaChart(
-            "servers serving, of " + max(Level::wanted),
+            "servers serving, of " + max(ClusterSample::wanted),
             "tall",
-            steps("desired", Level::wanted, nodes),
-            steps("serving", Level::serving, nodes)));
+            steps("desired", ClusterSample::wanted, nodes),
+            steps("serving", ClusterSample::serving, nodes)));
     charts.add(
         areaChart(
-            "partitions moving, " + max(Level::migrating) + " at most",
+            "partitions moving, " + max(ClusterSample::migrating) + " at most",
             "tall",
-            steps("migrating", Level::migrating, max(Level::migrating))));
-    Level last = samples.last();
+            steps("migrating", ClusterSample::migrating, max(ClusterSample::migrating))));
+    ClusterSample last = samples.last();
     if (last.tried() > 0) {
-      double[] attempted = rates(Level::tried);
+      double[] attempted = rates(ClusterSample::tried);
       double peak = Math.max(Double.MIN_NORMAL, Arrays.stream(attempted).max().orElse(0));
       long failed = last.tried() - last.acknowledged();
       // The acknowledged writes cover the attempted ones, so only the failed ones remain visible.
@@ -87,14 +87,14 @@ final class TimelineCharts {
               "writes: " + last.acknowledged() + " acknowledged, " + failed + " not",
               "tall",
               histogram("attempted", attempted, peak),
-              histogram("acknowledged", rates(Level::acknowledged), peak)));
+              histogram("acknowledged", rates(ClusterSample::acknowledged), peak)));
       charts.add(
           areaChart(
               "records missing: "
                   + (last.isOutOfReach() ? "unknown" : last.missing())
                   + " in the end",
               "",
-              steps("missing", Level::missing, max(Level::missing))));
+              steps("missing", ClusterSample::missing, max(ClusterSample::missing))));
     }
     return charts;
   }
@@ -142,10 +142,10 @@ final class TimelineCharts {
     return new Figure(label, "", List.of(), bars, List.of());
   }
 
-  private Figure podChart(Lane lane) {
+  private Figure podChart(PodTimeline lane) {
     List<Bar> bars = new ArrayList<>();
     List<Double> restarts = new ArrayList<>();
-    for (Stay stay : lane.stays()) {
+    for (PodInterval stay : lane.stays()) {
       String cssClass = "p-" + stay.look().name().toLowerCase(Locale.ROOT);
       String node = stay.node().isEmpty() ? "" : " on " + stay.node();
       bars.add(bar(cssClass, stay.from(), stay.to(), stay.look().text() + node));
@@ -168,14 +168,14 @@ final class TimelineCharts {
         text + " from " + Elapsed.clock(from) + " for " + Elapsed.length(to.minus(from)));
   }
 
-  private long max(ToLongFunction<Level> value) {
+  private long max(ToLongFunction<ClusterSample> value) {
     return samples.levels().stream().mapToLong(value).max().orElse(0);
   }
 
   /** The area under a sampled value, scaled so that {@code top} reaches the upper edge. */
-  private Area steps(String cssClass, ToLongFunction<Level> value, long top) {
+  private Area steps(String cssClass, ToLongFunction<ClusterSample> value, long top) {
     List<Point> steps = new ArrayList<>();
-    for (Level sample : samples.levels()) {
+    for (ClusterSample sample : samples.levels()) {
       steps.add(
           new Point(
               axis.x(sample.at()),
@@ -211,11 +211,11 @@ final class TimelineCharts {
   }
 
   /** The growth of a counter per millisecond in each bucket. */
-  private double[] rates(ToLongFunction<Level> counter) {
+  private double[] rates(ToLongFunction<ClusterSample> counter) {
     double[] rates = new double[BUCKETS];
-    Level previous = samples.at(Duration.ZERO);
+    ClusterSample previous = samples.at(Duration.ZERO);
     for (int i = 0; i < BUCKETS; i++) {
-      Level sample = samples.at(axis.time(BUCKET_WIDTH * (i + 1)));
+      ClusterSample sample = samples.at(axis.time(BUCKET_WIDTH * (i + 1)));
       long millis = sample.at().minus(previous.at()).toMillis();
       long growth = counter.applyAsLong(sample) - counter.applyAsLong(previous);
       rates[i] = millis > 0 ? (double) growth / millis : i > 0 ? rates[i - 1] : 0;

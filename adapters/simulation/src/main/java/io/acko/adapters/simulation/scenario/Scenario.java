@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.decision.Decisions;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.operator.Sabotage;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -24,10 +24,10 @@ import java.util.Optional;
 public record Scenario(
     long seed,
     Profile profile,
-    Optional<Decisions> decisions,
+    Optional<ChoiceScript> decisions,
     Optional<CrashPlan> crashes,
     long unheard,
-    Sabotage sabotage,
+    InjectedBug sabotage,
     MeshSettings servers,
     Disturbance disturbance,
     OperatorWiring wiring) {
@@ -39,7 +39,7 @@ public record Scenario(
         Optional.empty(),
         crashes,
         0,
-        Sabotage.NONE,
+        InjectedBug.NONE,
         MeshSettings.fast(),
         Disturbance.NONE,
         OperatorWiring.DIRECT);
@@ -117,7 +117,7 @@ public record Scenario(
   }
 
   /** The same, but with this list for chance. */
-  public Scenario deciding(Decisions list) {
+  public Scenario deciding(ChoiceScript list) {
     return new Scenario(
         seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance, wiring);
   }
@@ -145,7 +145,7 @@ public record Scenario(
         seed, profile, decisions, crashes, unheard, sabotage, kind, disturbance, wiring);
   }
 
-  public Scenario with(Sabotage planted) {
+  public Scenario with(InjectedBug planted) {
     return new Scenario(
         seed, profile, decisions, crashes, unheard, planted, servers, disturbance, wiring);
   }
@@ -209,6 +209,6 @@ public record Scenario(
     /** Nothing. */
     Disturbance NONE = _ -> {};
 
-    void disturb(Stage stage);
+    void disturb(SimulationEnvironment stage);
   }
 }

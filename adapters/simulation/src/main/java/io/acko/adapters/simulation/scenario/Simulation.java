@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.ApiFront;
-import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.operator.OperatorWatch;
-import io.acko.adapters.simulation.oracle.AckedWrites;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * Plays one scenario: first everything goes wrong, then nothing any more, then nothing changes,
  * then the cluster goes.
  */
-public final class Simulation implements OperatorWatch {
+public final class Simulation implements OperatorListener {
   private static final int TRACE_KEPT = 300;
 
   /** A status that could not be written waits for so long at most. */
@@ -32,18 +32,18 @@ public final class Simulation implements OperatorWatch {
   private static final Duration GOING = Duration.ofMinutes(4);
 
   private final Scenario scenario;
-  private final Stage stage;
-  private final Jury jury;
-  private final Tally tally = new Tally();
+  private final SimulationEnvironment stage;
+  private final OracleSet jury;
+  private final RunCoverage tally = new RunCoverage();
   private long passes;
   private List<String> picture = List.of();
   private List<String> lost = List.of();
 
   private Simulation(Scenario scenario, int traceKept) {
     this.scenario = scenario;
-    stage = new Stage(new Seed(scenario.seed()), traceKept, scenario.servers());
+    stage = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
     scenario.decisions().ifPresent(stage.decider()::follow);
-    jury = new Jury(stage);
+    jury = new OracleSet(stage);
     stage.operator().watch(this);
     stage.operator().watch(tally);
     stage.kubernetes().store().listen(tally);
@@ -58,16 +58,16 @@ public final class Simulation implements OperatorWatch {
   }
 
   /** Plays everything that follows from a seed. */
-  public static Outcome run(long seed) {
+  public static SimulationResult run(long seed) {
     return run(Scenario.of(seed));
   }
 
-  public static Outcome run(Scenario scenario) {
+  public static SimulationResult run(Scenario scenario) {
     return run(scenario, TRACE_KEPT);
   }
 
   /** Plays a scenario and keeps so much of its trace in words. */
-  public static Outcome run(Scenario scenario, int traceKept) {
+  public static SimulationResult run(Scenario scenario, int traceKept) {
     return new Simulation(scenario, traceKept).play();
   }
 
@@ -76,20 +76,21 @@ public final class Simulation implements OperatorWatch {
     passes++;
   }
 
-  private Outcome play() {
-    Optional<AckedWrites> writes = unquiet();
+  private SimulationResult play() {
+    Optional<DurabilityOracle> writes = unquiet();
     calmDown();
     stage.world().run(UNDER_WAY);
-    jury.stability().requireWithin(Bound.of(stage));
+    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
     settle();
     requireQuiet();
-    writes.ifPresent(AckedWrites::requireAll);
+    writes.ifPresent(DurabilityOracle::requireAll);
     lost = stage.loads().stream().flatMap(load -> load.lost().stream()).toList();
     jury.requireSettings(stage);
     jury.ended();
-    picture = Picture.of(stage.kubernetes().store());
+    picture = EndState.of(stage.kubernetes().store());
     if (scenario.profile() != Profile.BRIEF) {
-      new Excursion(stage, jury).makeNowAndThen(() -> writes.ifPresent(AckedWrites::requireAll));
+      new ChangeAndRevert(stage, jury)
+          .makeNowAndThen(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
     stage.user().deleteCluster();
     stage.world().run(GOING);
@@ -98,23 +99,23 @@ public final class Simulation implements OperatorWatch {
   }
 
   /** Plays what the profile has in store, and says who judges its writes, if there are any. */
-  private Optional<AckedWrites> unquiet() {
-    Optional<AckedWrites> writes = Optional.empty();
+  private Optional<DurabilityOracle> unquiet() {
+    Optional<DurabilityOracle> writes = Optional.empty();
     switch (scenario.profile()) {
-      case BASIC -> BasicCourse.play(stage);
-      case SWARM -> SwarmCourse.play(stage, scenario);
-      case BRIEF -> SwarmCourse.playBriefly(stage, scenario);
+      case BASIC -> BasicWorkload.play(stage);
+      case SWARM -> SwarmWorkload.play(stage, scenario);
+      case BRIEF -> SwarmWorkload.playBriefly(stage, scenario);
       case CHAOS -> {
-        Load load = new Load(stage);
+        ClientLoad load = new ClientLoad(stage);
         jury.judgeInChaos(stage, load.client());
         load.begin();
-        SwarmCourse.play(stage, scenario);
+        SwarmWorkload.play(stage, scenario);
       }
-      case DRIVER -> DriverCourse.play(stage);
+      case DRIVER -> SpecFuzzWorkload.play(stage);
       case PROMISE -> {
-        Load load = new Load(stage);
+        ClientLoad load = new ClientLoad(stage);
         writes = Optional.of(jury.judge(stage, load.client()));
-        PromiseCourse.play(stage, load);
+        DurabilityWorkload.play(stage, load);
       }
       case ROLL,
           ROLL_ON_CLAIMS,
@@ -128,9 +129,9 @@ public final class Simulation implements OperatorWatch {
           MISTAKE_MENDED,
           PAUSED_CHANGE,
           HIBERNATION -> {
-        Load load = new Load(stage);
+        ClientLoad load = new ClientLoad(stage);
         writes = Optional.of(jury.judge(stage, load.client()));
-        ChangeCourse.play(stage, load, scenario.profile());
+        SingleChangeWorkload.play(stage, load, scenario.profile());
       }
     }
     return writes;
@@ -155,9 +156,9 @@ public final class Simulation implements OperatorWatch {
   private void calmDown() {
     stage.refusals().stop();
     stage.operator().lease().hold(true);
-    User user = stage.user();
+    SimulatedUser user = stage.user();
     user.sheet().enterprise(false).paused(false).asleep(false);
-    stage.world().runUntil(() -> !isGoing(), Bound.of(stage));
+    stage.world().runUntil(() -> !isGoing(), ConvergenceDeadline.of(stage));
     user.applySheet();
   }
 
@@ -165,15 +166,15 @@ public final class Simulation implements OperatorWatch {
     return stage.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
   }
 
-  private Optional<Fault> unheard(ApiFront.Verb verb, ObjectKey key) {
+  private Optional<ApiFault> unheard(FaultInjectingApi.Verb verb, ObjectKey key) {
     return stage.kubernetes().front().calls() == scenario.unheard()
-        ? Optional.of(Fault.timeout().althoughApplied())
+        ? Optional.of(ApiFault.timeout().althoughApplied())
         : Optional.empty();
   }
 
-  private Outcome outcome() {
+  private SimulationResult outcome() {
     World world = stage.world();
-    return new Outcome(
+    return new SimulationResult(
         scenario.seed(),
         scenario.profile(),
         jury.findings().all(),

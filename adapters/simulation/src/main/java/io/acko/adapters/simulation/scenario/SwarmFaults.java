@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.decision.Decider;
-import io.acko.adapters.simulation.engine.decision.Exposure;
-import io.acko.adapters.simulation.kubernetes.ApiFront;
-import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.engine.decision.FaultPoint;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,27 +14,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Faults of the API server by chance; which families there are and how often follows the seed. */
-final class SwarmFaults implements ApiFront.FaultSource {
+final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private static final double RAREST = 0.005;
   private static final double OFTENEST = 0.3;
 
   private static final String APPLIED = " although applied";
 
   private final List<Family> families = new ArrayList<>();
-  private final TreeMap<String, Fault> faults = new TreeMap<>();
-  private final Exposure calls;
+  private final TreeMap<String, ApiFault> faults = new TreeMap<>();
+  private final FaultPoint calls;
   private boolean on = true;
 
-  SwarmFaults(Seed seed, Decider decider) {
+  SwarmFaults(Seed seed, FaultScheduler decider) {
     calls = decider.exposure("api call");
-    add(seed, "500", Fault.serverError());
-    add(seed, "503", Fault.unavailable());
-    add(seed, "429", Fault.throttled(Duration.ofSeconds(2)));
-    add(seed, "timeout", Fault.timeout());
-    add(seed, "conflict", Fault.conflict());
+    add(seed, "500", ApiFault.serverError());
+    add(seed, "503", ApiFault.unavailable());
+    add(seed, "429", ApiFault.throttled(Duration.ofSeconds(2)));
+    add(seed, "timeout", ApiFault.timeout());
+    add(seed, "conflict", ApiFault.conflict());
   }
 
-  private void add(Seed seed, String name, Fault fault) {
+  private void add(Seed seed, String name, ApiFault fault) {
     faults.put(name, fault);
     faults.put(name + APPLIED, fault.althoughApplied());
     RandomStream chance = seed.stream("fault-" + name);
@@ -52,7 +52,7 @@ final class SwarmFaults implements ApiFront.FaultSource {
   }
 
   @Override
-  public Optional<Fault> fault(ApiFront.Verb verb, ObjectKey key) {
+  public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
     return calls.next(on, this::byChance).map(faults::get);
   }
 

@@ -2,40 +2,40 @@ package io.acko.adapters.simulation.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeControlContract;
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.Stability;
-import io.acko.domain.server.info.NodeOrder;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeCommanderContract;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ClusterStability;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Servers of the deterministic world are commanded by the contract of the port. */
-class FabricControlTest extends NodeControlContract {
+class FabricControlTest extends AerospikeCommanderContract {
   private final ThreePods pods = new ThreePods();
 
   @Override
-  protected NodeControl control() {
+  protected AerospikeCommander control() {
     return pods.fabric().nodes();
   }
 
   @Override
-  protected List<NodeAddress> threeServers() {
+  protected List<AerospikeEndpoint> threeServers() {
     return pods.servers();
   }
 
   @Override
-  protected void mute(NodeAddress server) {
+  protected void mute(AerospikeEndpoint server) {
     pods.mute(server);
   }
 
   @Override
-  protected NodeAddress nobody() {
+  protected AerospikeEndpoint nobody() {
     return ThreePods.nobody();
   }
 
-  private List<Stability> stability() {
+  private List<ClusterStability> stability() {
     return pods.fabric().nodes().ask(threeServers(), within()).values().stream()
         .map(reading -> reading.then(node -> node.membership().stability()))
         .map(reading -> reading.known().orElseThrow())
@@ -45,16 +45,16 @@ class FabricControlTest extends NodeControlContract {
 
   @Test
   void aReclusterIsUnrestUntilVirtualTimePassesAndThenAnotherKey() {
-    List<Stability> before = stability();
-    assertThat(before).hasSize(1).hasOnlyElementsOfType(Stability.Stable.class);
+    List<ClusterStability> before = stability();
+    assertThat(before).hasSize(1).hasOnlyElementsOfType(ClusterStability.Stable.class);
 
-    control().order(threeServers(), new NodeOrder.Recluster(), within());
+    control().order(threeServers(), new AdminCommand.Recluster(), within());
     assertThat(stability()).doesNotContainAnyElementsOf(before);
 
     pods.pass(Duration.ofSeconds(5));
     assertThat(stability())
         .hasSize(1)
-        .hasOnlyElementsOfType(Stability.Stable.class)
+        .hasOnlyElementsOfType(ClusterStability.Stable.class)
         .doesNotContainAnyElementsOf(before);
   }
 }

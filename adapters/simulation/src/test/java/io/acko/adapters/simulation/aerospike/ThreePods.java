@@ -2,18 +2,18 @@ package io.acko.adapters.simulation.aerospike;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.Clusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.decision.Step;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.plan.Step;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +23,12 @@ import java.util.Optional;
 final class ThreePods {
   private final World world = new World(new Seed(1));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final Fabric fabric = new Fabric(world, kubernetes.store());
+  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
   private final List<String> muted = new ArrayList<>();
 
   ThreePods() {
     fabric.mute(pod -> muted.contains(pod.key().name()));
-    Reconciliation reconciliation = new Reconciliation("test", BreakerPolicy.DEFAULT);
+    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     var bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     for (Step step : reconciliation.decide(bare, Clusters.NOON).plan().steps()) {
       if (step instanceof Step.Apply apply && isNeeded(apply.target().kind())) {
@@ -36,7 +36,7 @@ final class ThreePods {
         var _ =
             kubernetes
                 .store()
-                .apply(Actor.USER, key, ownerless(apply.manifest().body()), Optional.empty());
+                .apply(StoreWriter.USER, key, ownerless(apply.manifest().body()), Optional.empty());
       }
     }
     world.run(Duration.ofMinutes(5));
@@ -47,15 +47,15 @@ final class ThreePods {
   }
 
   /** Without its owner, which does not exist here, and for which it would be collected. */
-  private static MapValue ownerless(MapValue body) {
+  private static JsonObject ownerless(JsonObject body) {
     return body.with("metadata", body.map("metadata").without("ownerReferences"));
   }
 
-  Fabric fabric() {
+  SimulatedAerospike fabric() {
     return fabric;
   }
 
-  List<NodeAddress> servers() {
+  List<AerospikeEndpoint> servers() {
     return kubernetes.store().list(Kinds.POD).stream().map(ThreePods::address).toList();
   }
 
@@ -64,15 +64,15 @@ final class ThreePods {
     world.run(time);
   }
 
-  private static NodeAddress address(StoredObject pod) {
-    return new NodeAddress(pod.key().name(), pod.pod().address(), 3000);
+  private static AerospikeEndpoint address(StoredObject pod) {
+    return new AerospikeEndpoint(pod.key().name(), pod.pod().address(), 3000);
   }
 
-  void mute(NodeAddress server) {
+  void mute(AerospikeEndpoint server) {
     muted.add(server.pod());
   }
 
-  static NodeAddress nobody() {
-    return new NodeAddress("nobody", "10.255.255.1", 3000);
+  static AerospikeEndpoint nobody() {
+    return new AerospikeEndpoint("nobody", "10.255.255.1", 3000);
   }
 }

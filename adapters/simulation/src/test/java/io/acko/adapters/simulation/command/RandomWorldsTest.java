@@ -2,14 +2,14 @@ package io.acko.adapters.simulation.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.operator.Sabotage;
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.chart.Performance;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.StepOutcome;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ class RandomWorldsTest {
   private static final long NOISY = 44;
 
   /** A lost race is taken for a failure. */
-  private static final Sabotage FAULT =
-      new Sabotage() {
+  private static final InjectedBug FAULT =
+      new InjectedBug() {
         @Override
-        public Answer heard(Call call, Answer answer) {
-          return call instanceof Call.Write
-                  && answer instanceof Answer.Ran(StepOutcome.Superseded(String why))
-              ? new Answer.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
+        public PortResponse heard(PortRequest call, PortResponse answer) {
+          return call instanceof PortRequest.Write
+                  && answer instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
+              ? new PortResponse.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
               : answer;
         }
       };
@@ -36,7 +36,7 @@ class RandomWorldsTest {
   void aFailingSeedIsShownMadeSmall() {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    List<Performance> shown = new ArrayList<>();
+    List<RunRecording> shown = new ArrayList<>();
     RandomWorlds worlds =
         new RandomWorlds(
             new PrintWriter(out),

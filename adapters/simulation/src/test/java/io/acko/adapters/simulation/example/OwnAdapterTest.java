@@ -8,22 +8,22 @@ import com.google.inject.Provides;
 import com.google.inject.util.Modules;
 import io.acko.adapters.simulation.SimulationModule;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.scenario.Sheet;
-import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.application.plan.Outlook;
-import io.acko.application.plan.PlanCluster;
-import io.acko.application.plan.Preview;
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.TemplateCatalog;
-import io.acko.application.port.Timekeeper;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SpecBuilder;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.PreviewResult;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** A use case, and the whole operator in its simulated world, work on the own adapter. */
 class OwnAdapterTest {
   private static final ClusterSpec ANOTHER_IMAGE =
-      ClusterSpec.read(new Sheet().size(3).image("aerospike:ce-8.1.2.0").spec());
+      ClusterSpec.read(new SpecBuilder().size(3).image("aerospike:ce-8.1.2.0").spec());
 
   private final RecordedCluster cluster = new RecordedCluster();
 
@@ -42,12 +42,12 @@ class OwnAdapterTest {
     @Provides
     static PlanCluster plan(
         ClusterObserver observer,
-        TemplateCatalog templates,
-        NodeProbe probe,
-        NodeControl control,
-        Timekeeper time) {
+        TemplateRepository templates,
+        AerospikeInfoReader probe,
+        AerospikeCommander control,
+        TimeSource time) {
       return new PlanCluster(
-          new Reconciliation("example", BreakerPolicy.DEFAULT),
+          new Reconciler("example", CircuitBreakerConfig.DEFAULT),
           observer,
           templates,
           probe,
@@ -74,7 +74,7 @@ class OwnAdapterTest {
 
   @Test
   void theWholeOperatorTakesNoPodUntilTheRecordingHasEveryServer() {
-    Stage stage = cluster.stage();
+    SimulationEnvironment stage = cluster.stage();
     List<Uid> before = uids(stage);
 
     restartOn(stage, cluster.recording().without("demo-0-1"));
@@ -88,23 +88,24 @@ class OwnAdapterTest {
     assertThat(uids(stage)).isNotEqualTo(before);
   }
 
-  private static void restartOn(Stage stage, Recording recording) {
+  private static void restartOn(SimulationEnvironment stage, Recording recording) {
     stage.operator().probeBy(new RecordedNodeProbe(recording));
     stage.operator().crash();
   }
 
-  private static List<Uid> uids(Stage stage) {
+  private static List<Uid> uids(SimulationEnvironment stage) {
     return stage.user().pods().stream().map(StoredObject::uid).toList();
   }
 
-  private SortedMap<String, Reading<ObservedNode>> nodes(Recording recording) {
+  private SortedMap<String, Reading<AerospikeNodeInfo>> nodes(Recording recording) {
     PlanCluster plan =
         Guice.createInjector(
                 Modules.override(new SimulationModule(cluster.onlooker()))
                     .with(new RecordedProbeModule(recording)),
                 new PreviewModule())
             .getInstance(PlanCluster.class);
-    return plan.plan(Stage.CLUSTER, ANOTHER_IMAGE) instanceof Outlook.Foreseen(Preview preview)
+    return plan.plan(SimulationEnvironment.CLUSTER, ANOTHER_IMAGE)
+            instanceof PreviewResult.Available(ChangePreview preview)
         ? preview.seen().orElseThrow().aerospike().nodes()
         : new TreeMap<>();
   }

@@ -3,17 +3,17 @@ package io.acko.adapters.simulation.example;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.operator.Lease;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.inquiry.NodeInquiry;
+import io.acko.adapters.simulation.operator.SimulatedLease;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.NodeInfoQuery;
 import java.time.Duration;
 import java.util.List;
 
 /** Three simulated servers at rest, and what they answer, written down and read again. */
 final class RecordedCluster {
-  private final Stage stage = new Stage(new Seed(1), 1);
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 1);
   private final Recording recording;
 
   RecordedCluster() {
@@ -29,7 +29,7 @@ final class RecordedCluster {
     Recording fresh = Recording.empty();
     for (StoredObject pod : pods()) {
       for (int size = 1; size <= pods().size() + 1; size++) {
-        new NodeInquiry(size).of(command -> answer(fresh, pod, command));
+        new NodeInfoQuery(size).of(command -> answer(fresh, pod, command));
       }
     }
     return fresh;
@@ -41,7 +41,7 @@ final class RecordedCluster {
     return answer;
   }
 
-  Stage stage() {
+  SimulationEnvironment stage() {
     return stage;
   }
 
@@ -49,9 +49,9 @@ final class RecordedCluster {
     return recording;
   }
 
-  List<NodeAddress> servers() {
+  List<AerospikeEndpoint> servers() {
     return pods().stream()
-        .map(pod -> new NodeAddress(pod.key().name(), pod.pod().address(), 3000))
+        .map(pod -> new AerospikeEndpoint(pod.key().name(), pod.pod().address(), 3000))
         .toList();
   }
 
@@ -63,7 +63,7 @@ final class RecordedCluster {
   OperatorProcess onlooker() {
     OperatorProcess process =
         new OperatorProcess(
-            stage.world(), stage.kubernetes(), stage.fabric(), new Lease(), _ -> {});
+            stage.world(), stage.kubernetes(), stage.fabric(), new SimulatedLease(), _ -> {});
     stage.world().run(Duration.ofSeconds(1));
     return process;
   }

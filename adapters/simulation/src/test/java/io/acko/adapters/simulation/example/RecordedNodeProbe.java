@@ -1,17 +1,17 @@
 package io.acko.adapters.simulation.example;
 
-import io.acko.application.port.NodeProbe;
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.inquiry.NodeInquiry;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Asks a recording instead of servers; what was never recorded is unknown, as it must be. */
-final class RecordedNodeProbe implements NodeProbe {
+final class RecordedNodeProbe implements AerospikeInfoReader {
   private static final String NEVER_ASKED = "ERROR:4:not recorded";
 
   private final Recording recording;
@@ -21,15 +21,16 @@ final class RecordedNodeProbe implements NodeProbe {
   }
 
   @Override
-  public SortedMap<String, Reading<ObservedNode>> ask(List<NodeAddress> nodes, Duration within) {
-    NodeInquiry inquiry = new NodeInquiry(nodes.size());
-    SortedMap<String, Reading<ObservedNode>> told = new TreeMap<>();
-    for (NodeAddress node : nodes) {
+  public SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+      List<AerospikeEndpoint> nodes, Duration within) {
+    NodeInfoQuery inquiry = new NodeInfoQuery(nodes.size());
+    SortedMap<String, Reading<AerospikeNodeInfo>> told = new TreeMap<>();
+    for (AerospikeEndpoint node : nodes) {
       told.put(
           node.pod(),
           recording
               .of(node.pod())
-              .<Reading<ObservedNode>>map(
+              .<Reading<AerospikeNodeInfo>>map(
                   answers ->
                       new Reading.Known<>(
                           inquiry.of(command -> answers.getOrDefault(command, NEVER_ASKED))))

@@ -1,32 +1,32 @@
 package io.acko.adapters.simulation.example;
 
-import io.acko.application.port.NodeProbe;
-import io.acko.application.port.NodeProbeContract;
-import io.acko.domain.observation.NodeAddress;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.AerospikeInfoReaderContract;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.util.List;
 
 /** A replayed recording keeps the contract of the probe. */
-class RecordedNodeProbeTest extends NodeProbeContract {
+class RecordedNodeProbeTest extends AerospikeInfoReaderContract {
   private final RecordedCluster cluster = new RecordedCluster();
   private Recording recording = cluster.recording();
 
   @Override
-  protected NodeProbe probe() {
+  protected AerospikeInfoReader probe() {
     return new RecordedNodeProbe(recording);
   }
 
   @Override
-  protected List<NodeAddress> threeServers() {
+  protected List<AerospikeEndpoint> threeServers() {
     return cluster.servers();
   }
 
   @Override
-  protected void mute(NodeAddress server) {
+  protected void mute(AerospikeEndpoint server) {
     recording = recording.without(server.pod());
   }
 
   @Override
-  protected NodeAddress nobody() {
-    return new NodeAddress("nobody", "10.255.255.1", 3000);
+  protected AerospikeEndpoint nobody() {
+    return new AerospikeEndpoint("nobody", "10.255.255.1", 3000);
   }
 }

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.example;
 
 import com.google.inject.AbstractModule;
-import io.acko.application.port.NodeProbe;
+import io.acko.application.port.runtime.AerospikeInfoReader;
 
 /** Binds the one port that is another's here; it goes over the module of the simulation. */
 final class RecordedProbeModule extends AbstractModule {
@@ -13,6 +13,6 @@ final class RecordedProbeModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    bind(NodeProbe.class).toInstance(new RecordedNodeProbe(recording));
+    bind(AerospikeInfoReader.class).toInstance(new RecordedNodeProbe(recording));
   }
 }

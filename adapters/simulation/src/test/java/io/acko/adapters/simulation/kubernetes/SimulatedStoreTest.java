@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer.Accepted;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer.Refused;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,13 +23,13 @@ class SimulatedStoreTest {
   private static final ObjectKey KEY = new ObjectKey("ConfigMap", "default", "settings");
 
   private final World world = new World(new Seed(1));
-  private final Store store = new Store(world);
+  private final ObjectStore store = new ObjectStore(world);
 
   @Test
   void oneCounterGivesEveryVersion() {
-    StoredObject one = accepted(store.create(Actor.USER, KEY, data("a", "1")));
+    StoredObject one = accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     StoredObject other =
-        accepted(store.create(Actor.USER, KEY.beside("ConfigMap", "other"), data("a", "1")));
+        accepted(store.create(StoreWriter.USER, KEY.beside("ConfigMap", "other"), data("a", "1")));
 
     assertThat(other.version()).isEqualTo(one.version() + 1);
     assertThat(store.version()).isEqualTo(other.version());
@@ -38,21 +38,21 @@ class SimulatedStoreTest {
 
   @Test
   void aNameIsTakenOnce() {
-    accepted(store.create(Actor.USER, KEY, data("a", "1")));
+    accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
 
-    assertThat(refused(store.create(Actor.USER, KEY, data("a", "2"))).reason())
+    assertThat(refused(store.create(StoreWriter.USER, KEY, data("a", "2"))).reason())
         .isEqualTo("AlreadyExists");
   }
 
   @Test
   void whatAnApplyLeavesOutVanishesAndWhatOthersWroteStays() {
-    accepted(store.apply(Actor.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
+    accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
     accepted(
         store.edit(
-            Actor.USER,
+            StoreWriter.USER,
             KEY,
-            Expectation.ANY,
-            whole -> whole.with("data", whole.map("data").with("theirs", Value.of("1")))));
+            WriteCondition.ANY,
+            whole -> whole.with("data", whole.map("data").with("theirs", JsonValue.of("1")))));
 
     StoredObject after = accepted(reapply(data("a", "2")));
 
@@ -61,9 +61,10 @@ class SimulatedStoreTest {
 
   @Test
   void keyedListsMergeByTheirKeysAndOthersAreReplaced() {
-    accepted(store.apply(Actor.OPERATOR, KEY, containers("one", "two"), Optional.empty()));
+    accepted(store.apply(StoreWriter.OPERATOR, KEY, containers("one", "two"), Optional.empty()));
     accepted(
-        store.edit(Actor.USER, KEY, Expectation.ANY, _ -> containers("injected", "one", "two")));
+        store.edit(
+            StoreWriter.USER, KEY, WriteCondition.ANY, _ -> containers("injected", "one", "two")));
 
     StoredObject after = accepted(reapply(containers("two", "three")));
 
@@ -73,7 +74,7 @@ class SimulatedStoreTest {
   @Test
   void anApplyWithoutADifferenceHasNoVersion() {
     StoredObject first =
-        accepted(store.apply(Actor.OPERATOR, KEY, data("a", "1"), Optional.empty()));
+        accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), Optional.empty()));
 
     assertThat(reapply(data("a", "1"))).isEqualTo(new Accepted(current(), false));
     assertThat(current().version()).isEqualTo(first.version());
@@ -83,42 +84,48 @@ class SimulatedStoreTest {
   void anApplyMeetsOnlyTheObjectThatWasExpected() {
     Optional<Uid> nobody = Optional.of(new Uid("nobody"));
 
-    assertThat(refused(store.apply(Actor.OPERATOR, KEY, data("a", "1"), nobody)).code())
+    assertThat(refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), nobody)).code())
         .isEqualTo(409);
-    accepted(store.apply(Actor.OPERATOR, KEY, data("a", "1"), Optional.empty()));
-    assertThat(refused(store.apply(Actor.OPERATOR, KEY, data("a", "2"), nobody)).code())
+    accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), Optional.empty()));
+    assertThat(refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), nobody)).code())
         .isEqualTo(409);
-    assertThat(refused(store.apply(Actor.OPERATOR, KEY, data("a", "2"), Optional.empty())).reason())
+    assertThat(
+            refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), Optional.empty()))
+                .reason())
         .isEqualTo("AlreadyExists");
   }
 
   @Test
   void aStaleVersionIsAConflict() {
-    StoredObject seen = accepted(store.create(Actor.USER, KEY, data("a", "1")));
-    accepted(store.edit(Actor.USER, KEY, Expectation.ANY, _ -> data("a", "2")));
-    Expectation stale =
-        new Expectation(Optional.of(seen.uid()), Optional.of(seen.resourceVersion()));
+    StoredObject seen = accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
+    accepted(store.edit(StoreWriter.USER, KEY, WriteCondition.ANY, _ -> data("a", "2")));
+    WriteCondition stale =
+        new WriteCondition(Optional.of(seen.uid()), Optional.of(seen.resourceVersion()));
 
-    assertThat(refused(store.edit(Actor.OPERATOR, KEY, stale, _ -> data("a", "3"))).code())
+    assertThat(refused(store.edit(StoreWriter.OPERATOR, KEY, stale, _ -> data("a", "3"))).code())
         .isEqualTo(409);
-    assertThat(refused(store.delete(Actor.OPERATOR, KEY, stale)).code()).isEqualTo(409);
-    assertThat(refused(store.updateStatus(Actor.OPERATOR, KEY, stale, ObjectStatus.NONE)).code())
+    assertThat(refused(store.delete(StoreWriter.OPERATOR, KEY, stale)).code()).isEqualTo(409);
+    assertThat(
+            refused(store.updateStatus(StoreWriter.OPERATOR, KEY, stale, ObjectStatus.NONE)).code())
         .isEqualTo(409);
   }
 
   @Test
   void onlyAChangeOfWhatIsWantedMakesAGeneration() {
     ObjectKey key = KEY.beside("PodDisruptionBudget", "budget");
-    accepted(store.create(Actor.USER, key, data("a", "1")));
-    MapValue labels = MapValue.build().put("labels", data("l", "1").map("data")).build();
-    accepted(store.edit(Actor.USER, key, Expectation.ANY, whole -> whole.with("metadata", labels)));
+    accepted(store.create(StoreWriter.USER, key, data("a", "1")));
+    JsonObject labels = JsonObject.build().put("labels", data("l", "1").map("data")).build();
+    accepted(
+        store.edit(
+            StoreWriter.USER, key, WriteCondition.ANY, whole -> whole.with("metadata", labels)));
     accepted(
         store.updateStatus(
-            Actor.USER, key, Expectation.ANY, new ObjectStatus.Fields(data("s", "1"))));
+            StoreWriter.USER, key, WriteCondition.ANY, new ObjectStatus.Fields(data("s", "1"))));
     assertThat(store.get(key).orElseThrow().generation()).isEqualTo(1);
 
     accepted(
-        store.edit(Actor.USER, key, Expectation.ANY, whole -> whole.overlaidBy(data("a", "2"))));
+        store.edit(
+            StoreWriter.USER, key, WriteCondition.ANY, whole -> whole.overlaidBy(data("a", "2"))));
     assertThat(store.get(key).orElseThrow().generation()).isEqualTo(2);
     assertThat(store.get(key).orElseThrow().status())
         .isEqualTo(new ObjectStatus.Fields(data("s", "1")));
@@ -126,9 +133,10 @@ class SimulatedStoreTest {
 
   @Test
   void nobodyCountsTheGenerationsOfAConfigMap() {
-    accepted(store.create(Actor.USER, KEY, data("a", "1")));
+    accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     accepted(
-        store.edit(Actor.USER, KEY, Expectation.ANY, whole -> whole.overlaidBy(data("a", "2"))));
+        store.edit(
+            StoreWriter.USER, KEY, WriteCondition.ANY, whole -> whole.overlaidBy(data("a", "2"))));
 
     assertThat(current().generation()).isZero();
     assertThat(current().body().at("metadata", "generation")).isEmpty();
@@ -137,10 +145,12 @@ class SimulatedStoreTest {
   @Test
   void whatSomebodyElseTookOverStaysThoughItsApplierLeavesItOut() {
     StoredObject first =
-        accepted(store.apply(Actor.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
+        accepted(
+            store.apply(StoreWriter.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
     accepted(
-        store.edit(Actor.USER, KEY, Expectation.ANY, whole -> whole.overlaidBy(data("a", "2"))));
-    accepted(store.apply(Actor.OPERATOR, KEY, data("c", "1"), Optional.of(first.uid())));
+        store.edit(
+            StoreWriter.USER, KEY, WriteCondition.ANY, whole -> whole.overlaidBy(data("a", "2"))));
+    accepted(store.apply(StoreWriter.OPERATOR, KEY, data("c", "1"), Optional.of(first.uid())));
 
     assertThat(current().written().map("data").texts())
         .containsOnly(entry("a", "2"), entry("c", "1"));
@@ -148,20 +158,20 @@ class SimulatedStoreTest {
 
   @Test
   void anApplyThatDoesNotInsistStopsAtWhatOthersOwn() {
-    accepted(store.create(Actor.USER, KEY, data("a", "1")));
-    Store.Application mild = new Store.Application("somebody", false, data("a", "2"));
+    accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
+    ObjectStore.Application mild = new ObjectStore.Application("somebody", false, data("a", "2"));
 
-    assertThat(refused(store.apply(Actor.USER, mild, KEY, Expectation.ANY)).reason())
+    assertThat(refused(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
         .isEqualTo(FieldOwners.CONFLICT);
-    Store.Application firm = new Store.Application("somebody", true, data("a", "2"));
-    accepted(store.apply(Actor.USER, firm, KEY, Expectation.ANY));
+    ObjectStore.Application firm = new ObjectStore.Application("somebody", true, data("a", "2"));
+    accepted(store.apply(StoreWriter.USER, firm, KEY, WriteCondition.ANY));
     assertThat(current().written().map("data").text("a")).contains("2");
   }
 
   @Test
   void whatIsRehearsedLeavesNothingBehind() {
     long before = store.version();
-    accepted(store.rehearsed(() -> store.create(Actor.USER, KEY, data("a", "1"))));
+    accepted(store.rehearsed(() -> store.create(StoreWriter.USER, KEY, data("a", "1"))));
 
     assertThat(store.get(KEY)).isEmpty();
     assertThat(store.version()).isEqualTo(before);
@@ -169,16 +179,21 @@ class SimulatedStoreTest {
 
   @Test
   void aFinalizerHoldsADeletedObjectUntilItIsTakenAway() {
-    MapValue held =
-        MapValue.build().put("finalizers", ListValue.of(Value.of("example.com/held"))).build();
-    accepted(store.create(Actor.USER, KEY, data("a", "1").with("metadata", held)));
+    JsonObject held =
+        JsonObject.build()
+            .put("finalizers", JsonArray.of(JsonValue.of("example.com/held")))
+            .build();
+    accepted(store.create(StoreWriter.USER, KEY, data("a", "1").with("metadata", held)));
 
-    accepted(store.delete(Actor.USER, KEY, Expectation.ANY));
+    accepted(store.delete(StoreWriter.USER, KEY, WriteCondition.ANY));
     assertThat(current().terminating()).isTrue();
 
     accepted(
         store.edit(
-            Actor.USER, KEY, Expectation.ANY, whole -> whole.with("metadata", MapValue.EMPTY)));
+            StoreWriter.USER,
+            KEY,
+            WriteCondition.ANY,
+            whole -> whole.with("metadata", JsonObject.EMPTY)));
     assertThat(store.get(KEY)).isEmpty();
   }
 
@@ -187,10 +202,11 @@ class SimulatedStoreTest {
     store.admit(
         (_, _, next) ->
             next.text("data", "a").equals(Optional.of("bad"))
-                ? Optional.of(Refused.because(422, "Invalid", "data.a"))
+                ? Optional.of(Rejected.because(422, "Invalid", "data.a"))
                 : Optional.empty());
 
-    assertThat(refused(store.create(Actor.USER, KEY, data("a", "bad"))).code()).isEqualTo(422);
+    assertThat(refused(store.create(StoreWriter.USER, KEY, data("a", "bad"))).code())
+        .isEqualTo(422);
     assertThat(store.get(KEY)).isEmpty();
   }
 
@@ -198,7 +214,7 @@ class SimulatedStoreTest {
   void aWatcherIsToldOfAKindInOrderAndLate() {
     WatchHub hub = new WatchHub(world, store);
     List<String> heard = new ArrayList<>();
-    accepted(store.create(Actor.USER, KEY, data("a", "0")));
+    accepted(store.create(StoreWriter.USER, KEY, data("a", "0")));
     hub.follow(
         "ConfigMap",
         new WatchHub.Watcher() {
@@ -208,14 +224,14 @@ class SimulatedStoreTest {
           }
 
           @Override
-          public void changed(Change change) {
+          public void changed(StoreChange change) {
             heard.add(change.after().written().text("data", "a").orElse(""));
           }
         });
     world.run(Duration.ofSeconds(1));
     for (int i = 1; i <= 50; i++) {
       String value = String.valueOf(i);
-      accepted(store.edit(Actor.USER, KEY, Expectation.ANY, _ -> data("a", value)));
+      accepted(store.edit(StoreWriter.USER, KEY, WriteCondition.ANY, _ -> data("a", value)));
     }
     assertThat(heard).containsExactly("listed 1");
     world.run(Duration.ofSeconds(1));
@@ -229,19 +245,20 @@ class SimulatedStoreTest {
   void whatAGoneOwnerLeavesIsCollectedByItsUid() {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
     ObjectKey ownerKey = KEY.beside("ConfigMap", "owner");
-    StoredObject owner = accepted(kubernetes.store().create(Actor.USER, ownerKey, data("a", "1")));
-    accepted(kubernetes.store().create(Actor.USER, KEY, ownedBy(owner)));
+    StoredObject owner =
+        accepted(kubernetes.store().create(StoreWriter.USER, ownerKey, data("a", "1")));
+    accepted(kubernetes.store().create(StoreWriter.USER, KEY, ownedBy(owner)));
 
-    accepted(kubernetes.store().delete(Actor.USER, ownerKey, Expectation.ANY));
-    accepted(kubernetes.store().create(Actor.USER, ownerKey, data("a", "1")));
+    accepted(kubernetes.store().delete(StoreWriter.USER, ownerKey, WriteCondition.ANY));
+    accepted(kubernetes.store().create(StoreWriter.USER, ownerKey, data("a", "1")));
     world.run(Duration.ofSeconds(2));
 
     assertThat(kubernetes.store().get(KEY)).isEmpty();
     assertThat(kubernetes.store().get(ownerKey)).isPresent();
   }
 
-  private ApiAnswer reapply(MapValue body) {
-    return store.apply(Actor.OPERATOR, KEY, body, Optional.of(current().uid()));
+  private WriteResponse reapply(JsonObject body) {
+    return store.apply(StoreWriter.OPERATOR, KEY, body, Optional.of(current().uid()));
   }
 
   private StoredObject current() {
@@ -252,37 +269,37 @@ class SimulatedStoreTest {
     return Integer.parseInt(text);
   }
 
-  private static StoredObject accepted(ApiAnswer answer) {
+  private static StoredObject accepted(WriteResponse answer) {
     assertThat(answer).isInstanceOf(Accepted.class);
     return ((Accepted) answer).object();
   }
 
-  private static Refused refused(ApiAnswer answer) {
-    assertThat(answer).isInstanceOf(Refused.class);
-    return (Refused) answer;
+  private static Rejected refused(WriteResponse answer) {
+    assertThat(answer).isInstanceOf(Rejected.class);
+    return (Rejected) answer;
   }
 
-  private static MapValue data(String... entries) {
-    var data = MapValue.build();
+  private static JsonObject data(String... entries) {
+    var data = JsonObject.build();
     for (int i = 0; i < entries.length; i += 2) {
       data.put(entries[i], entries[i + 1]);
     }
-    return MapValue.build().put("data", data.build()).build();
+    return JsonObject.build().put("data", data.build()).build();
   }
 
-  private static MapValue containers(String... names) {
-    List<Value> all = new ArrayList<>();
+  private static JsonObject containers(String... names) {
+    List<JsonValue> all = new ArrayList<>();
     for (String name : names) {
-      all.add(MapValue.build().put("name", name).build());
+      all.add(JsonObject.build().put("name", name).build());
     }
-    return MapValue.build().put("containers", ListValue.of(all)).build();
+    return JsonObject.build().put("containers", JsonArray.of(all)).build();
   }
 
-  private static MapValue ownedBy(StoredObject owner) {
-    MapValue reference =
-        MapValue.build().put("uid", owner.uid().text()).put("controller", true).build();
-    return MapValue.build()
-        .put("metadata", MapValue.build().put("ownerReferences", ListValue.of(reference)).build())
+  private static JsonObject ownedBy(StoredObject owner) {
+    JsonObject reference =
+        JsonObject.build().put("uid", owner.uid().text()).put("controller", true).build();
+    return JsonObject.build()
+        .put("metadata", JsonObject.build().put("ownerReferences", JsonArray.of(reference)).build())
         .build();
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ class StatefulSetControllerTest {
 
   private final World world = new World(new Seed(7));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final Store store = kubernetes.store();
+  private final ObjectStore store = kubernetes.store();
   private final List<String> story = new ArrayList<>();
 
   StatefulSetControllerTest() {
@@ -65,7 +65,7 @@ class StatefulSetControllerTest {
     world.run(LONG);
     assertThat(story).isEmpty();
 
-    store.delete(Actor.USER, KEY.beside(Kinds.POD, "db-0"), Expectation.ANY);
+    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(story).containsExactly("gone db-0", "made db-0", "ready db-0");
     assertThat(imageOf("db-0")).isEqualTo("second");
@@ -81,9 +81,9 @@ class StatefulSetControllerTest {
         spec ->
             spec.with(
                 "updateStrategy",
-                MapValue.build()
+                JsonObject.build()
                     .put("type", "RollingUpdate")
-                    .put("rollingUpdate", MapValue.build().put("partition", 1).build())
+                    .put("rollingUpdate", JsonObject.build().put("partition", 1).build())
                     .build()));
     image("second");
     world.run(LONG);
@@ -91,7 +91,7 @@ class StatefulSetControllerTest {
     assertThat(story)
         .containsExactly(
             "gone db-2", "made db-2", "ready db-2", "gone db-1", "made db-1", "ready db-1");
-    store.delete(Actor.USER, KEY.beside(Kinds.POD, "db-0"), Expectation.ANY);
+    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(imageOf("db-0")).isEqualTo("first");
   }
@@ -127,12 +127,12 @@ class StatefulSetControllerTest {
     create("Parallel", "OnDelete", 1);
     world.run(LONG);
     ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
-    store.delete(Actor.USER, claim, Expectation.ANY);
+    store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
     world.run(LONG);
     assertThat(store.get(claim).map(StoredObject::terminating)).contains(true);
 
     String before = store.get(claim).orElseThrow().uid().text();
-    store.delete(Actor.USER, KEY.beside(Kinds.POD, "db-0"), Expectation.ANY);
+    store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
     assertThat(store.get(claim).map(now -> now.uid().text()))
         .isPresent()
@@ -150,7 +150,7 @@ class StatefulSetControllerTest {
     ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
     String before = store.get(claim).orElseThrow().uid().text();
 
-    store.delete(Actor.USER, claim, Expectation.ANY);
+    store.delete(StoreWriter.USER, claim, WriteCondition.ANY);
     kubernetes.cordon("host", false);
     world.run(LONG);
 
@@ -165,7 +165,7 @@ class StatefulSetControllerTest {
     world.run(Duration.ofMinutes(2));
     assertThat(pod("db-0").pod().trouble()).startsWith("CrashLoopBackOff");
 
-    kubernetes.decideFatesBy(PodFate.GOOD);
+    kubernetes.decideFatesBy(PodBehavior.GOOD);
     world.run(LONG);
     assertThat(pod("db-0").pod().ready()).isTrue();
   }
@@ -176,8 +176,8 @@ class StatefulSetControllerTest {
         spec ->
             spec.with(
                 "readinessGates",
-                ListValue.of(
-                    MapValue.build().put("conditionType", "acko.io/aerospike-ready").build())));
+                JsonArray.of(
+                    JsonObject.build().put("conditionType", "acko.io/aerospike-ready").build())));
     world.run(LONG);
     assertThat(ready()).isZero();
 
@@ -185,16 +185,16 @@ class StatefulSetControllerTest {
     assertThat(pod("db-0").pod().ready()).isTrue();
   }
 
-  private void edits(java.util.function.UnaryOperator<MapValue> podSpec) {
-    store.create(Actor.USER, KEY, set("Parallel", "OnDelete", 1));
+  private void edits(java.util.function.UnaryOperator<JsonObject> podSpec) {
+    store.create(StoreWriter.USER, KEY, set("Parallel", "OnDelete", 1));
     edit(
         spec -> {
-          MapValue template = spec.map("template");
+          JsonObject template = spec.map("template");
           return spec.with("template", template.with("spec", podSpec.apply(template.map("spec"))));
         });
   }
 
-  private void record(Change change) {
+  private void record(StoreChange change) {
     if (!change.isOf(Kinds.POD)) {
       return;
     }
@@ -211,22 +211,22 @@ class StatefulSetControllerTest {
   }
 
   private void create(String management, String strategy, int replicas) {
-    store.create(Actor.USER, KEY, set(management, strategy, replicas));
+    store.create(StoreWriter.USER, KEY, set(management, strategy, replicas));
   }
 
   private void scale(int replicas) {
-    edit(spec -> spec.with("replicas", Value.of(replicas)));
+    edit(spec -> spec.with("replicas", JsonValue.of(replicas)));
   }
 
   private void image(String image) {
     edit(spec -> spec.with("template", template(image)));
   }
 
-  private void edit(java.util.function.UnaryOperator<MapValue> change) {
+  private void edit(java.util.function.UnaryOperator<JsonObject> change) {
     store.edit(
-        Actor.USER,
+        StoreWriter.USER,
         KEY,
-        Expectation.ANY,
+        WriteCondition.ANY,
         whole -> whole.with("spec", change.apply(whole.map("spec"))));
   }
 
@@ -242,27 +242,27 @@ class StatefulSetControllerTest {
     return pod(name).spec().list("containers").maps().getFirst().text("image").orElse("");
   }
 
-  private static MapValue set(String management, String strategy, int replicas) {
-    MapValue claim =
-        MapValue.build().put("metadata", MapValue.build().put("name", "data").build()).build();
-    MapValue spec =
-        MapValue.build()
+  private static JsonObject set(String management, String strategy, int replicas) {
+    JsonObject claim =
+        JsonObject.build().put("metadata", JsonObject.build().put("name", "data").build()).build();
+    JsonObject spec =
+        JsonObject.build()
             .put("podManagementPolicy", management)
-            .put("updateStrategy", MapValue.build().put("type", strategy).build())
+            .put("updateStrategy", JsonObject.build().put("type", strategy).build())
             .put("replicas", replicas)
             .put("template", template("first"))
-            .put("volumeClaimTemplates", ListValue.of(claim))
+            .put("volumeClaimTemplates", JsonArray.of(claim))
             .build();
-    return MapValue.build().put("spec", spec).build();
+    return JsonObject.build().put("spec", spec).build();
   }
 
-  private static MapValue template(String image) {
-    MapValue container = MapValue.build().put("name", "db").put("image", image).build();
-    MapValue spec = MapValue.build().put("containers", ListValue.of(container)).build();
-    return MapValue.build().put("spec", spec).build();
+  private static JsonObject template(String image) {
+    JsonObject container = JsonObject.build().put("name", "db").put("image", image).build();
+    JsonObject spec = JsonObject.build().put("containers", JsonArray.of(container)).build();
+    return JsonObject.build().put("spec", spec).build();
   }
 
-  private record Mute() implements PodFate {
+  private record Mute() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {
       return false;
@@ -274,7 +274,7 @@ class StatefulSetControllerTest {
     }
   }
 
-  private record Crashing() implements PodFate {
+  private record Crashing() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {
       return true;

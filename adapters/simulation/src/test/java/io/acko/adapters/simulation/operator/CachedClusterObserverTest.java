@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ClusterObserver;
-import io.acko.application.port.ClusterObserverContract;
 import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterObserverContract;
 
 /** The simulated adapter keeps the contract of its port. */
 class CachedClusterObserverTest extends ClusterObserverContract {

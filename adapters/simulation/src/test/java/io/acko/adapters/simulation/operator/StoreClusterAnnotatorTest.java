@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ClusterAnnotator;
-import io.acko.application.port.ClusterAnnotatorContract;
 import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 
 /** The simulated adapter keeps the contract of its port. */
 class StoreClusterAnnotatorTest extends ClusterAnnotatorContract {

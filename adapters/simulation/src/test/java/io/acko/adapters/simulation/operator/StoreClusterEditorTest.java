@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ClusterEditor;
-import io.acko.application.port.ClusterEditorContract;
 import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterEditorContract;
 
 /** The simulated adapter keeps the contract of its port. */
 class StoreClusterEditorTest extends ClusterEditorContract {

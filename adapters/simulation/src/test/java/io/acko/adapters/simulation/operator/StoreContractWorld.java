@@ -1,32 +1,32 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.kubernetes.Store;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.application.port.ContractWorld;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.ObjectRef;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.decision.Manifest;
-import io.acko.domain.decision.Notice.Severity;
-import io.acko.domain.decision.Precondition;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ import java.util.Set;
 public final class StoreContractWorld implements ContractWorld {
   private final World world = new World(new Seed(11));
   private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
-  private final Store store = kubernetes.store();
+  private final ObjectStore store = kubernetes.store();
 
   {
     store.admit((_, key, next) -> oddKeyOfData(key, next));
@@ -47,18 +47,21 @@ public final class StoreContractWorld implements ContractWorld {
   private int clusters;
   private int touches;
 
-  private static Optional<ApiAnswer.Refused> oddKeyOfData(ObjectKey key, MapValue next) {
+  private static Optional<WriteResponse.Rejected> oddKeyOfData(ObjectKey key, JsonObject next) {
     return next.map("data").texts().keySet().stream()
         .filter(name -> !name.matches("[-._a-zA-Z0-9]+"))
         .map(
-            name -> ApiAnswer.Refused.because(422, "Invalid", key + " data[" + name + "]: Invalid"))
+            name ->
+                WriteResponse.Rejected.because(
+                    422, "Invalid", key + " data[" + name + "]: Invalid"))
         .findFirst();
   }
 
   /** A process of the operator whose caches are filled. */
   public OperatorProcess process() {
     OperatorProcess process =
-        new OperatorProcess(world, kubernetes, new Fabric(world, store), new Lease(), _ -> {});
+        new OperatorProcess(
+            world, kubernetes, new SimulatedAerospike(world, store), new SimulatedLease(), _ -> {});
     world.run(Duration.ofSeconds(1));
     return process;
   }
@@ -70,18 +73,19 @@ public final class StoreContractWorld implements ContractWorld {
 
   private ClusterResource create(
       ClusterKey key, Map<String, String> annotations, Set<String> finalizers) {
-    MapValue metadata =
-        MapValue.build()
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", key.name())
             .put("namespace", key.namespace())
-            .put("annotations", MapValue.ofTexts(annotations))
-            .put("finalizers", ListValue.ofTexts(finalizers))
+            .put("annotations", JsonObject.ofTexts(annotations))
+            .put("finalizers", JsonArray.ofTexts(finalizers))
             .build();
-    MapValue spec = MapValue.build().put("size", 1).put("image", "aerospike:ce-8.1.2.0").build();
+    JsonObject spec =
+        JsonObject.build().put("size", 1).put("image", "aerospike:ce-8.1.2.0").build();
     store.create(
-        Actor.USER,
+        StoreWriter.USER,
         ObjectKey.of(key),
-        MapValue.build().put("metadata", metadata).put("spec", spec).build());
+        JsonObject.build().put("metadata", metadata).put("spec", spec).build());
     return cluster(key).orElseThrow();
   }
 
@@ -109,17 +113,20 @@ public final class StoreContractWorld implements ContractWorld {
   @Override
   public void writeStatus(ClusterKey key, ClusterStatus status) {
     store.updateStatus(
-        Actor.OPERATOR, ObjectKey.of(key), Expectation.ANY, new ObjectStatus.OfCluster(status));
+        StoreWriter.OPERATOR,
+        ObjectKey.of(key),
+        WriteCondition.ANY,
+        new ObjectStatus.OfCluster(status));
   }
 
   @Override
   public void deleteCluster(ClusterKey key) {
-    store.delete(Actor.USER, ObjectKey.of(key), Expectation.ANY);
+    store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
   }
 
   @Override
   public ObservedObject create(ClusterKey key, Manifest manifest) {
-    store.create(Actor.USER, ObjectKey.of(key.namespace(), manifest.ref()), manifest.body());
+    store.create(StoreWriter.USER, ObjectKey.of(key.namespace(), manifest.ref()), manifest.body());
     return object(key, manifest.ref()).orElseThrow();
   }
 
@@ -144,40 +151,41 @@ public final class StoreContractWorld implements ContractWorld {
   }
 
   private void touch(ObjectKey key) {
-    Value value = Value.of("touch " + touches++);
+    JsonValue value = JsonValue.of("touch " + touches++);
     store.edit(
-        Actor.USER,
+        StoreWriter.USER,
         key,
-        Expectation.ANY,
+        WriteCondition.ANY,
         whole -> {
-          MapValue metadata = whole.map("metadata");
-          MapValue annotations = metadata.map("annotations").with(TOUCHED, value);
+          JsonObject metadata = whole.map("metadata");
+          JsonObject annotations = metadata.map("annotations").with(TOUCHED, value);
           return whole.with("metadata", metadata.with("annotations", annotations));
         });
   }
 
   @Override
-  public Precondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner) {
+  public WritePrecondition createPod(
+      ClusterKey key, String name, ObjectRef statefulSet, Uid owner) {
     ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), name);
-    MapValue reference =
-        MapValue.build()
+    JsonObject reference =
+        JsonObject.build()
             .put("kind", statefulSet.kind().kind())
             .put("name", statefulSet.name())
             .put("uid", owner.text())
             .put("controller", true)
             .build();
-    MapValue metadata =
-        MapValue.build()
+    JsonObject metadata =
+        JsonObject.build()
             .put("name", name)
-            .put("labels", MapValue.ofTexts(new ObjectNames(key).rackLabels(0)))
-            .put("ownerReferences", ListValue.of(reference))
+            .put("labels", JsonObject.ofTexts(new ObjectNames(key).rackLabels(0)))
+            .put("ownerReferences", JsonArray.of(reference))
             .build();
-    store.create(Actor.USER, at, MapValue.build().put("metadata", metadata).build());
+    store.create(StoreWriter.USER, at, JsonObject.build().put("metadata", metadata).build());
     PodState ready =
         new PodState("host-a", "10.0.0.1", true, true, false, true, Optional.empty(), "");
-    store.updateStatus(Actor.KUBELET, at, Expectation.ANY, ready);
+    store.updateStatus(StoreWriter.KUBELET, at, WriteCondition.ANY, ready);
     StoredObject pod = store.get(at).orElseThrow();
-    return new Precondition(pod.uid(), pod.resourceVersion());
+    return new WritePrecondition(pod.uid(), pod.resourceVersion());
   }
 
   @Override
@@ -198,16 +206,17 @@ public final class StoreContractWorld implements ContractWorld {
 
   @Override
   public void forbidEvictions(ClusterKey key) {
-    MapValue selector =
-        MapValue.build()
-            .put("matchLabels", MapValue.ofTexts(new ObjectNames(key).selector()))
+    JsonObject selector =
+        JsonObject.build()
+            .put("matchLabels", JsonObject.ofTexts(new ObjectNames(key).selector()))
             .build();
-    MapValue spec = MapValue.build().put("maxUnavailable", 0).put("selector", selector).build();
+    JsonObject spec = JsonObject.build().put("maxUnavailable", 0).put("selector", selector).build();
     ObjectKey budget =
         new ObjectKey(
             ObjectKind.POD_DISRUPTION_BUDGET.kind(), key.namespace(), key.name() + "-never");
-    ApiAnswer answer = store.create(Actor.USER, budget, MapValue.build().put("spec", spec).build());
-    if (!(answer instanceof ApiAnswer.Accepted)) {
+    WriteResponse answer =
+        store.create(StoreWriter.USER, budget, JsonObject.build().put("spec", spec).build());
+    if (!(answer instanceof WriteResponse.Accepted)) {
       throw new IllegalStateException(answer.toString());
     }
   }

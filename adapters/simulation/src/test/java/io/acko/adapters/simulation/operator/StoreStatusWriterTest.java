@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
 import io.acko.application.port.ContractWorld;
-import io.acko.application.port.StatusWriter;
-import io.acko.application.port.StatusWriterContract;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.StatusWriterContract;
 
 /** The simulated adapter keeps the contract of its port. */
 class StoreStatusWriterTest extends StatusWriterContract {

@@ -3,11 +3,11 @@ package io.acko.adapters.simulation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.chart.Chart;
-import io.acko.adapters.simulation.scenario.chart.Performance;
+import io.acko.adapters.simulation.scenario.chart.ClusterTimeline;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import io.acko.adapters.simulation.scenario.chart.SeedReplay;
-import io.acko.adapters.simulation.scenario.chart.Timeline;
-import io.acko.adapters.simulation.scenario.story.Story;
+import io.acko.adapters.simulation.scenario.story.DemoScenario;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,13 +23,13 @@ import org.xml.sax.InputSource;
 
 /** The page says what the timeline says, and needs nothing from elsewhere. */
 class SimulationReportTest {
-  private static final Performance PERFORMANCE =
+  private static final RunRecording PERFORMANCE =
       new SeedReplay(Scenario.promise(2)).performance("a <promise> & more");
   private static final String PAGE = SimulationReport.render(PERFORMANCE);
 
   @Test
   void bothPagesAreWellFormedAndNameNothingFromElsewhere() throws Exception {
-    for (String text : List.of(PAGE, SimulationReport.render(new Story(1).run()))) {
+    for (String text : List.of(PAGE, SimulationReport.render(new DemoScenario(1).run()))) {
       assertThat(parsed(text).getDocumentElement().getTagName()).isEqualTo("html");
       assertThat(text)
           .doesNotContain("http:", "https:", "src=", "@import", "url(", "<link", "{{")
@@ -91,11 +91,12 @@ class SimulationReportTest {
   @ParameterizedTest
   @ValueSource(longs = {2, 40, 90, 600, 7_200, 200_000})
   void everyTimeUnderThePicturesIsAnother(long seconds) throws Exception {
-    Timeline timeline =
-        new Timeline(
+    EventLog timeline =
+        new EventLog(
             PERFORMANCE.timeline().entries().subList(0, 1), 1, Duration.ofSeconds(seconds));
-    Performance performance =
-        new Performance("short", 1, timeline, new Chart(List.of(), List.of()), List.of());
+    RunRecording performance =
+        new RunRecording(
+            "short", 1, timeline, new ClusterTimeline(List.of(), List.of()), List.of());
 
     assertThat(texts(parsed(SimulationReport.render(performance)), "time"))
         .hasSizeGreaterThan(4)
@@ -104,22 +105,22 @@ class SimulationReportTest {
 
   @Test
   void aProblemIsShownWithItsTimeAndWithoutItsMarkup() throws Exception {
-    Performance broken =
-        new Performance(
+    RunRecording broken =
+        new RunRecording(
             "broken",
             7,
             PERFORMANCE.timeline(),
             PERFORMANCE.chart(),
             List.of(
-                new io.acko.adapters.simulation.scenario.chart.Problem(
+                new io.acko.adapters.simulation.scenario.chart.ObservedProblem(
                     Duration.ofSeconds(61), "3 < 5 records & more")));
 
     assertThat(texts(parsed(SimulationReport.render(broken)), "p"))
         .contains("It did not go as promised.", "0:01:01.0 3 < 5 records & more");
   }
 
-  private static List<String> lines(Timeline timeline) {
-    return timeline.entries().stream().map(Timeline.Entry::text).toList();
+  private static List<String> lines(EventLog timeline) {
+    return timeline.entries().stream().map(EventLog.Entry::text).toList();
   }
 
   private static long stays(Element picture) {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,29 +23,29 @@ import org.junit.jupiter.api.Test;
 class AccessControlTest {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  private final Stage stage = new Stage(new Seed(7), 20_000);
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(7), 20_000);
 
-  private static MapValue user(String name, String... roles) {
-    return MapValue.build()
+  private static JsonObject user(String name, String... roles) {
+    return JsonObject.build()
         .put("name", name)
         .put("secretName", name + "-secret")
-        .put("roles", ListValue.ofTexts(List.of(roles)))
+        .put("roles", JsonArray.ofTexts(List.of(roles)))
         .build();
   }
 
-  private static MapValue wish() {
-    MapValue role =
-        MapValue.build()
+  private static JsonObject wish() {
+    JsonObject role =
+        JsonObject.build()
             .put("name", "reporting")
-            .put("privileges", ListValue.ofTexts(List.of("read.test", "write.test.reports")))
-            .put("whitelist", ListValue.ofTexts(List.of("10.0.0.0/8")))
+            .put("privileges", JsonArray.ofTexts(List.of("read.test", "write.test.reports")))
+            .put("whitelist", JsonArray.ofTexts(List.of("10.0.0.0/8")))
             .put("readQuota", 500)
             .build();
-    return MapValue.build()
-        .put("roles", ListValue.of(role))
+    return JsonObject.build()
+        .put("roles", JsonArray.of(role))
         .put(
             "users",
-            ListValue.of(
+            JsonArray.of(
                 user("boss", "sys-admin", "user-admin"),
                 user("app", "read-write"),
                 user("reporter", "reporting")))
@@ -72,7 +72,7 @@ class AccessControlTest {
   }
 
   private void awaitCompleted() {
-    await("it completes", status -> status.phase().equals(Optional.of(Phase.COMPLETED)));
+    await("it completes", status -> status.phase().equals(Optional.of(ClusterPhase.COMPLETED)));
   }
 
   private List<String> events(String reason) {
@@ -88,7 +88,7 @@ class AccessControlTest {
   void reportsEditionUnsupportedOnceAndStaysIdle() {
     create();
     awaitCompleted();
-    assertThat(synced().truth()).isEqualTo(Truth.FALSE);
+    assertThat(synced().truth()).isEqualTo(Status.FALSE);
     assertThat(synced().reason()).isEqualTo("EditionUnsupported");
     assertThat(synced().message()).contains("spec.aerospikeAccessControl", "networkPolicyConfig");
     stage.world().run(Duration.ofMinutes(2));

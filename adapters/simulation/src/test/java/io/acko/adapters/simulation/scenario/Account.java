@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A run with what the operator made and deleted in it, to be held against another. */
-record Account(Outcome outcome) {
+record Account(SimulationResult outcome) {
 
   static Account of(Scenario scenario) {
     return new Account(Simulation.run(scenario));

@@ -3,15 +3,15 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.PodFate;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.scenario.driver.Blunder;
-import io.acko.adapters.simulation.scenario.driver.Repertoire;
-import io.acko.adapters.simulation.scenario.driver.Scene;
+import io.acko.adapters.simulation.scenario.driver.FieldValues;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.adapters.simulation.scenario.driver.InvalidEdit;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BlunderTest {
   private static final Duration PATIENCE = Duration.ofMinutes(45);
   private static final Duration WHILE = Duration.ofMinutes(8);
-  private static final Scene SCENE = new Repertoire().scene("two-namespaces");
+  private static final InitialSpec SCENE = new FieldValues().scene("two-namespaces");
 
-  private final Stage stage = new Stage(new Seed(5), 200);
-  private final Jury jury = new Jury(stage);
-  private final Props props = new Props(stage);
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(5), 200);
+  private final OracleSet jury = new OracleSet(stage);
+  private final ResourceFixtures props = new ResourceFixtures(stage);
 
   private void begin() {
     stage.kubernetes().decideFatesBy(new ByImage());
@@ -49,7 +49,7 @@ class BlunderTest {
     boolean met =
         stage
             .world()
-            .runUntil(() -> status().phase().equals(Optional.of(Phase.COMPLETED)), PATIENCE);
+            .runUntil(() -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)), PATIENCE);
     assertThat(met).as(status().phaseReason()).isTrue();
     jury.stability().requireWithin(WHILE);
     stage.world().run(Duration.ofMinutes(2));
@@ -57,7 +57,7 @@ class BlunderTest {
 
   @ParameterizedTest
   @EnumSource
-  void isSurvivedAndHeals(Blunder blunder) {
+  void isSurvivedAndHeals(InvalidEdit blunder) {
     begin();
     List<String> before = Likeness.of(stage);
 
@@ -85,7 +85,7 @@ class BlunderTest {
       })
   @Tag("B088")
   @Tag("F003")
-  void whatCanNeverWorkOpensTheBreakerAtOnceAndTakesNoPod(Blunder blunder) {
+  void whatCanNeverWorkOpensTheBreakerAtOnceAndTakesNoPod(InvalidEdit blunder) {
     begin();
     Footprint since = new Footprint(stage);
 
@@ -101,7 +101,7 @@ class BlunderTest {
   @Test
   void aForceAskedTwiceIsOneTrialMoreAndNoFailure() {
     begin();
-    props.put(Blunder.ENTERPRISE_SECTION.in(SCENE.cluster()));
+    props.put(InvalidEdit.ENTERPRISE_SECTION.in(SCENE.cluster()));
     stage.world().run(WHILE);
     stage.user().force();
     stage.user().force();
@@ -115,11 +115,11 @@ class BlunderTest {
     assertThat(jury.findings().all()).isEmpty();
   }
 
-  private record ByImage() implements PodFate {
+  private record ByImage() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {
       return pod.spec().list("containers").maps().stream()
-          .anyMatch(one -> one.text("image").equals(Optional.of(Blunder.BAD_IMAGE)));
+          .anyMatch(one -> one.text("image").equals(Optional.of(InvalidEdit.BAD_IMAGE)));
     }
 
     @Override

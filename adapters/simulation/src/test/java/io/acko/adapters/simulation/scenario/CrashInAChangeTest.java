@@ -2,18 +2,18 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
-import io.acko.adapters.simulation.operator.Sabotage;
+import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,19 +103,22 @@ class CrashInAChangeTest {
         .map(Scenario.change(SEED, change)::with);
   }
 
-  private static List<Call> parts(Call.Instruct call) {
-    Step.Instruct step = call.step();
+  private static List<PortRequest> parts(PortRequest.Instruct call) {
+    Step.SendInfoCommands step = call.step();
     return step.orders().stream()
         .flatMap(
             order ->
                 step.nodes().stream()
-                    .map(node -> new Step.Instruct(step.target(), List.of(node), List.of(order))))
-        .<Call>map(part -> new Call.Instruct(part, call.within()))
+                    .map(
+                        node ->
+                            new Step.SendInfoCommands(
+                                step.target(), List.of(node), List.of(order))))
+        .<PortRequest>map(part -> new PortRequest.Instruct(part, call.within()))
         .toList();
   }
 
   /** Of one order so many parts arrive, and no answer does. */
-  private static final class Unheard implements Sabotage {
+  private static final class Unheard implements InjectedBug {
     private final int sent;
     private final Runnable then;
     private long ahead;
@@ -127,23 +130,23 @@ class CrashInAChangeTest {
     }
 
     @Override
-    public Optional<Answer> madeUp(Call call) {
-      return call instanceof Call.Instruct && --ahead == 0
+    public Optional<PortResponse> madeUp(PortRequest call) {
+      return call instanceof PortRequest.Instruct && --ahead == 0
           ? Optional.of(
-              new Answer.Ran(new StepOutcome.Postponed("no answer", Duration.ofSeconds(1))))
+              new PortResponse.Ran(new StepOutcome.Deferred("no answer", Duration.ofSeconds(1))))
           : Optional.empty();
     }
 
     @Override
-    public List<Call> besides(Call call) {
-      return call instanceof Call.Instruct order && ahead == 0
+    public List<PortRequest> besides(PortRequest call) {
+      return call instanceof PortRequest.Instruct order && ahead == 0
           ? parts(order).stream().limit(sent).toList()
           : List.of();
     }
 
     @Override
-    public Answer heard(Call call, Answer answer) {
-      if (call instanceof Call.Instruct && ahead == 0) {
+    public PortResponse heard(PortRequest call, PortResponse answer) {
+      if (call instanceof PortRequest.Instruct && ahead == 0) {
         then.run();
       }
       return answer;
@@ -166,11 +169,11 @@ class CrashInAChangeTest {
       return Moment.NOT_NOW;
     }
 
-    private Sabotage orders() {
-      return new Sabotage() {
+    private InjectedBug orders() {
+      return new InjectedBug() {
         @Override
-        public Call asked(Call call) {
-          if (call instanceof Call.Instruct order) {
+        public PortRequest asked(PortRequest call) {
+          if (call instanceof PortRequest.Instruct order) {
             orders.now++;
             parts.add(parts(order).size());
           }
@@ -179,7 +182,7 @@ class CrashInAChangeTest {
       };
     }
 
-    private void listen(Stage stage) {
+    private void listen(SimulationEnvironment stage) {
       stage
           .kubernetes()
           .front()
@@ -187,11 +190,11 @@ class CrashInAChangeTest {
       stage.kubernetes().store().listen(this::changed);
     }
 
-    private void changed(Change change) {
+    private void changed(StoreChange change) {
       if (change.isOf(Kinds.CLUSTER)
-          && change.by() == Actor.USER
-          && change.kind() != Change.Kind.ADDED) {
-        boolean goes = change.after().terminating() || change.kind() == Change.Kind.DELETED;
+          && change.by() == StoreWriter.USER
+          && change.kind() != StoreChange.Kind.ADDED) {
+        boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
         Stream.of(begun, calls, orders).forEach(one -> one.mark(goes));
       }
     }

@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.scenario.driver.Put;
-import io.acko.adapters.simulation.scenario.driver.Scene;
-import io.acko.adapters.simulation.scenario.driver.Variation;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.scenario.driver.FieldEdit;
+import io.acko.adapters.simulation.scenario.driver.FieldVariation;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,50 +34,50 @@ final class Day {
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
 
-  private static final Map<Scene, Long> USUAL = new ConcurrentHashMap<>();
+  private static final Map<InitialSpec, Long> USUAL = new ConcurrentHashMap<>();
 
-  private final Stage stage = new Stage(new Seed(11), 1);
-  private final Props props = new Props(stage);
-  private final Scene scene;
-  private MapValue cluster;
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(11), 1);
+  private final ResourceFixtures props = new ResourceFixtures(stage);
+  private final InitialSpec scene;
+  private JsonObject cluster;
 
-  private Day(Scene scene) {
+  private Day(InitialSpec scene) {
     this.scene = scene;
     this.cluster = scene.cluster();
   }
 
   /** Whether the day takes another course where the leaf is otherwise from the beginning. */
-  static boolean differs(Variation variation) {
-    Scene scene = variation.scene();
+  static boolean differs(FieldVariation variation) {
+    InitialSpec scene = variation.scene();
     return new Day(changed(variation)).live() != USUAL.computeIfAbsent(scene, Day::usual);
   }
 
-  private static long usual(Scene scene) {
+  private static long usual(InitialSpec scene) {
     return new Day(scene).live();
   }
 
-  private static Scene changed(Variation variation) {
-    Scene scene = variation.scene();
+  private static InitialSpec changed(FieldVariation variation) {
+    InitialSpec scene = variation.scene();
     if (variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS) {
-      return new Scene(scene.name(), variation.in(scene.cluster()), scene.templates());
+      return new InitialSpec(scene.name(), variation.in(scene.cluster()), scene.templates());
     }
-    List<MapValue> templates = new ArrayList<>(scene.templates());
+    List<JsonObject> templates = new ArrayList<>(scene.templates());
     templates.set(0, variation.in(templates.getFirst()));
-    return new Scene(scene.name(), scene.cluster(), templates);
+    return new InitialSpec(scene.name(), scene.cluster(), templates);
   }
 
   private long live() {
-    int size = cluster.map("spec").get("size").flatMap(Value::asInteger).orElse(3);
+    int size = cluster.map("spec").get("size").flatMap(JsonValue::asInteger).orElse(3);
     props.begin(scene);
     stage.operator().start();
     stage.world().run(WHILE);
     restartAllBesideAPodThatDoesNotStart(size + 1);
-    stage.refusals().refuse(Kinds.STATEFUL_SET, Fault.serverError(), MANY);
-    want("spec.podSpec.metadata.labels", MapValue.build().put("day", "second").build());
+    stage.refusals().refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
+    want("spec.podSpec.metadata.labels", JsonObject.build().put("day", "second").build());
     stage.world().run(LONG);
-    want("spec.size", Value.of(size));
+    want("spec.size", JsonValue.of(size));
     stage.world().run(WHILE);
-    want("spec.aerospikeConfig.service.proto-fd-max", Value.of(17_000));
+    want("spec.aerospikeConfig.service.proto-fd-max", JsonValue.of(17_000));
     stage.world().run(WHILE);
     stage.user().deleteCluster();
     stage.world().run(WHILE);
@@ -86,17 +86,17 @@ final class Day {
 
   private void restartAllBesideAPodThatDoesNotStart(int size) {
     stage.kubernetes().hosts(List.of());
-    want("spec.size", Value.of(size));
+    want("spec.size", JsonValue.of(size));
     stage.world().run(Duration.ofMinutes(2));
     stage.kubernetes().hosts(HOSTS);
-    want("spec.image", Value.of("aerospike:ce-8.1.1.9"));
+    want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
     stage.world().run(WHILE);
     stage.kubernetes().cordon(HOSTS.getFirst(), false);
     stage.world().run(WHILE);
   }
 
-  private void want(String path, Value value) {
-    cluster = new Put(path, value).in(cluster);
+  private void want(String path, JsonValue value) {
+    cluster = new FieldEdit(path, value).in(cluster);
     props.put(cluster);
   }
 }

@@ -2,13 +2,13 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
-import io.acko.adapters.simulation.kubernetes.Store;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,7 @@ class DisturbedSleepTest {
                 .isPresent());
     ObjectKey last = cluster.stage.user().pods().stream().map(StoredObject::key).toList().getLast();
     cluster.stage.kubernetes().crash(last);
-    cluster.await(Phase.HIBERNATED);
+    cluster.await(ClusterPhase.HIBERNATED);
     cluster.wakes();
 
     assertThat(cluster.jury.findings().all()).isEmpty();
@@ -70,9 +70,12 @@ class DisturbedSleepTest {
     cluster.sleeps();
 
     cluster.stage.operator().lease().hold(operated);
-    Store store = cluster.stage.kubernetes().store();
+    ObjectStore store = cluster.stage.kubernetes().store();
     store.updateStatus(
-        Actor.USER, ObjectKey.of(Stage.CLUSTER), Expectation.ANY, ObjectStatus.OfCluster.EMPTY);
+        StoreWriter.USER,
+        ObjectKey.of(SimulationEnvironment.CLUSTER),
+        WriteCondition.ANY,
+        ObjectStatus.OfCluster.EMPTY);
     cluster.stage.world().run(Duration.ofMinutes(1));
     cluster.sheet().size(2);
     cluster.isToSleep(false);

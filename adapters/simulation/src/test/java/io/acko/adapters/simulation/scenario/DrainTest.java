@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.decision.Decisions;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.Evictions;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.AckedWrites;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -30,17 +30,18 @@ import org.junit.jupiter.api.Test;
 class DrainTest {
   private static final Duration PATIENCE = Duration.ofHours(1);
 
-  private final Stage stage = new Stage(new Seed(7), 300, MeshSettings.slow());
-  private final Jury jury = new Jury(stage);
-  private final Load load = new Load(stage);
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
-  private final Evictions evictions = new Evictions(stage.kubernetes().store());
+  private final SimulationEnvironment stage =
+      new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
+  private final OracleSet jury = new OracleSet(stage);
+  private final ClientLoad load = new ClientLoad(stage);
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+  private final EvictionApi evictions = new EvictionApi(stage.kubernetes().store());
 
   DrainTest() {
     stage.user().sheet().size(5);
     stage.operator().start();
     stage.user().applySheet();
-    await("made", () -> phase().equals(Optional.of(Phase.COMPLETED)));
+    await("made", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     load.begin();
     stage.world().run(Duration.ofMinutes(1));
   }
@@ -50,16 +51,16 @@ class DrainTest {
   void aSecondPodIsNotEvictedBeforeTheFirstHasItsRecordsBack() {
     assertThat(evicted("demo-0-4")).as("a cluster at rest can be drained").isTrue();
     await("ready again", () -> stage.user().pods().stream().filter(DrainTest::ready).count() == 5);
-    assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Truth.TRUE);
+    assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Status.TRUE);
 
     assertThat(evicted("demo-0-3")).as("all are ready, and the new one fills").isFalse();
     assertThat(truth(ConditionType.DATA_AT_RISK))
         .as("what a deletion would cost")
-        .isEqualTo(Truth.TRUE);
+        .isEqualTo(Status.TRUE);
 
     await("let go in the end", () -> evicted("demo-0-3"));
-    assertThat(truth(ConditionType.DATA_AT_RISK)).as("at that moment").isEqualTo(Truth.FALSE);
-    await("whole", () -> phase().equals(Optional.of(Phase.COMPLETED)));
+    assertThat(truth(ConditionType.DATA_AT_RISK)).as("at that moment").isEqualTo(Status.FALSE);
+    await("whole", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     stage.world().run(Duration.ofMinutes(2));
     acknowledged.requireAll();
     assertThat(jury.findings().all()).isEmpty();
@@ -71,7 +72,7 @@ class DrainTest {
     assertThat(evicted("demo-0-4")).isTrue();
     await("ready again", () -> stage.user().pods().stream().filter(DrainTest::ready).count() == 5);
 
-    stage.kubernetes().store().delete(Actor.USER, key("demo-0-3"), Expectation.ANY);
+    stage.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
     await(
         "told",
         () ->
@@ -102,15 +103,15 @@ class DrainTest {
 
   @Test
   void theDrainOfARandomWorldIsHeldBackByTheBudgetAlone() {
-    Load many = new Load(stage, "test", 1_000, PATIENCE, "many");
+    ClientLoad many = new ClientLoad(stage, "test", 1_000, PATIENCE, "many");
     many.fill();
     stage.user().sheet().image("aerospike:ce-8.1.2.0");
     stage.user().applySheet();
     stage
         .decider()
-        .follow(Decisions.NONE.deed("mishaps", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
-    await("one is taken", () -> !new Wholeness(stage).holds());
-    new Mishaps(stage).plan(1, PATIENCE);
+        .follow(ChoiceScript.NONE.deed("mishaps", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
+    await("one is taken", () -> !new TrueClusterHealth(stage).holds());
+    new PodFaults(stage).plan(1, PATIENCE);
     stage.world().run(Duration.ofSeconds(2));
     assertThat(stage.decider().fired()).isEmpty();
 
@@ -125,12 +126,12 @@ class DrainTest {
   }
 
   private boolean evicted(String pod) {
-    ApiAnswer answer = evictions.evict(Actor.USER, key(pod), Expectation.ANY);
-    return !(answer instanceof ApiAnswer.Refused);
+    WriteResponse answer = evictions.evict(StoreWriter.USER, key(pod), WriteCondition.ANY);
+    return !(answer instanceof WriteResponse.Rejected);
   }
 
   private static ObjectKey key(String pod) {
-    return new ObjectKey(Kinds.POD, Stage.CLUSTER.namespace(), pod);
+    return new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), pod);
   }
 
   private StoredObject budget() {
@@ -149,7 +150,7 @@ class DrainTest {
     return pod.pod().ready() && !pod.terminating();
   }
 
-  private Optional<Phase> phase() {
+  private Optional<ClusterPhase> phase() {
     return stage.user().cluster().flatMap(one -> one.clusterStatus().phase());
   }
 
@@ -157,8 +158,8 @@ class DrainTest {
     return stage.user().cluster().flatMap(one -> one.clusterStatus().condition(type));
   }
 
-  private Truth truth(ConditionType type) {
-    return condition(type).map(Condition::truth).orElse(Truth.UNKNOWN);
+  private Status truth(ConditionType type) {
+    return condition(type).map(Condition::truth).orElse(Status.UNKNOWN);
   }
 
   private void await(String what, BooleanSupplier done) {

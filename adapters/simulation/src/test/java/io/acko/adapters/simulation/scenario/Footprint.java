@@ -1,13 +1,13 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.operator.OperatorWatch;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.cluster.ClusterKey;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.util.List;
@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What was done to a cluster since a moment. */
-final class Footprint implements Change.Listener, OperatorWatch {
-  private final Stage stage;
+final class Footprint implements StoreChange.Listener, OperatorListener {
+  private final SimulationEnvironment stage;
   private final Map<String, String> pods;
   private final TreeSet<String> sets;
   private final List<String> status;
@@ -26,7 +26,7 @@ final class Footprint implements Change.Listener, OperatorWatch {
   private boolean templates;
   private boolean objects;
 
-  Footprint(Stage stage) {
+  Footprint(SimulationEnvironment stage) {
     this.stage = stage;
     this.pods = pods();
     this.sets = sets();
@@ -36,8 +36,8 @@ final class Footprint implements Change.Listener, OperatorWatch {
   }
 
   @Override
-  public void changed(Change change) {
-    if (change.by() != Actor.OPERATOR
+  public void changed(StoreChange change) {
+    if (change.by() != StoreWriter.OPERATOR
         || change.isOf(Kinds.CLUSTER)
         || change.isOf(Kinds.EVENT)
         || change.isOf(Kinds.POD)) {
@@ -54,8 +54,8 @@ final class Footprint implements Change.Listener, OperatorWatch {
   }
 
   @Override
-  public void answered(ClusterKey key, Call call, Answer answer) {
-    told |= call instanceof Call.Instruct;
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    told |= call instanceof PortRequest.Instruct;
   }
 
   /** The strongest of what was done. */

@@ -6,11 +6,11 @@ import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +22,12 @@ class ForeignFileTest {
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(15);
   private static final String POD = "demo-0-1";
 
-  private final Stage stage = new Stage(new Seed(5), 300, MeshSettings.laden());
-  private final Jury jury = new Jury(stage);
-  private final User user = stage.user();
-  private final Load load = new Load(stage);
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment stage =
+      new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
+  private final OracleSet jury = new OracleSet(stage);
+  private final SimulatedUser user = stage.user();
+  private final ClientLoad load = new ClientLoad(stage);
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
 
   @BeforeEach
   void aPodIsMadeAnewAndHasNotStartedYet() {
@@ -85,7 +86,8 @@ class ForeignFileTest {
     stage.world().run(LONG_ENOUGH);
 
     assertThat(pod().orElseThrow().uid()).isNotEqualTo(foreign);
-    assertThat(user.cluster().orElseThrow().clusterStatus().phase()).contains(Phase.COMPLETED);
+    assertThat(user.cluster().orElseThrow().clusterStatus().phase())
+        .contains(ClusterPhase.COMPLETED);
     acknowledged.requireAll();
     jury.requireSettings(stage);
     assertThat(jury.findings().all()).isEmpty();

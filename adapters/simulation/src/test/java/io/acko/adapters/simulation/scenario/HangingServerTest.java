@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.PodFate;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A server that hangs un-ready while the replication factor is to change. */
 class HangingServerTest {
   private static final ObjectKey HANGING =
-      new ObjectKey(Kinds.POD, Stage.CLUSTER.namespace(), "demo-0-1");
+      new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-1");
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void deletingItsPodLetsTheChangeGoOnAsTheMessageSays(long seed) {
-    Stage stage = new Stage(new Seed(seed), 100);
+    SimulationEnvironment stage = new SimulationEnvironment(new Seed(seed), 100);
     stage.operator().start();
     stage.user().applySheet();
     assertThat(stage.world().runUntil(() -> isCompleted(stage), Duration.ofMinutes(10))).isTrue();
@@ -46,15 +46,15 @@ class HangingServerTest {
   }
 
   /** Its process ended and began again, and never gets ready. */
-  private static void hang(Stage stage) {
+  private static void hang(SimulationEnvironment stage) {
     String uid = stage.kubernetes().store().get(HANGING).orElseThrow().uid().text();
-    stage.kubernetes().decideFatesBy(PodFate.readyIf(pod -> !pod.uid().text().equals(uid)));
+    stage.kubernetes().decideFatesBy(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
     stage.fabric().kill(HANGING);
     stage.kubernetes().crash(HANGING);
     stage.world().run(Duration.ofMinutes(1));
   }
 
-  private static List<String> factors(Stage stage) {
+  private static List<String> factors(SimulationEnvironment stage) {
     return stage.user().pods().stream()
         .flatMap(pod -> stage.fabric().server(pod.key()).stream())
         .flatMap(server -> server.settings().namespace("test").stream())
@@ -62,11 +62,11 @@ class HangingServerTest {
         .toList();
   }
 
-  private static boolean isCompleted(Stage stage) {
-    return status(stage).phase().equals(Optional.of(Phase.COMPLETED));
+  private static boolean isCompleted(SimulationEnvironment stage) {
+    return status(stage).phase().equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
-  private static ClusterStatus status(Stage stage) {
+  private static ClusterStatus status(SimulationEnvironment stage) {
     return stage.user().cluster().orElseThrow().clusterStatus();
   }
 }

@@ -3,11 +3,11 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.operator.Sabotage;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Clusters that sleep while clients go on trying; crashes in it are {@link CrashInAChangeTest}. */
 class HibernationTest {
   private final SleepingCluster cluster = new SleepingCluster(11);
-  private final Stage stage = cluster.stage;
+  private final SimulationEnvironment stage = cluster.stage;
 
   /** Two racks become one and a size another: nobody may be missing when the servers wake. */
   @Test
@@ -61,11 +61,11 @@ class HibernationTest {
   }
 
   /** Servers are told nothing, and the operator believes that they were. */
-  private static final class Unheard implements Sabotage {
+  private static final class Unheard implements InjectedBug {
     @Override
-    public Optional<Answer> madeUp(Call call) {
-      return call instanceof Call.Instruct
-          ? Optional.of(new Answer.Ran(new StepOutcome.Unchanged()))
+    public Optional<PortResponse> madeUp(PortRequest call) {
+      return call instanceof PortRequest.Instruct
+          ? Optional.of(new PortResponse.Ran(new StepOutcome.Unchanged()))
           : Optional.empty();
     }
   }
@@ -79,7 +79,7 @@ class HibernationTest {
     stage.world().run(Duration.ofSeconds(20));
     long taken = cluster.load.acknowledged() - before;
     stage.operator().lease().hold(true);
-    cluster.await(Phase.HIBERNATED);
+    cluster.await(ClusterPhase.HIBERNATED);
     return taken;
   }
 

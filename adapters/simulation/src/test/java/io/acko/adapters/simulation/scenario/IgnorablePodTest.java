@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,10 +22,11 @@ import org.junit.jupiter.api.Test;
 class IgnorablePodTest {
   private static final String PENDING = "demo-1-1";
 
-  private final Stage stage = new Stage(new Seed(7), 300, MeshSettings.slow());
-  private final Jury jury = new Jury(stage);
-  private final Load load = new Load(stage);
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment stage =
+      new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
+  private final OracleSet jury = new OracleSet(stage);
+  private final ClientLoad load = new ClientLoad(stage);
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
 
   @Test
   void aRollGoesPastAPendingPodOnlyWithLeaveAndLosesNoWrite() {
@@ -67,17 +68,19 @@ class IgnorablePodTest {
 
   /** The claims hold no records: they are there to keep a pod from being scheduled. */
   private void want(int files, int ignorable) {
-    MapValue spec = new Sheet().size(4).racks(1).files(files).spec();
-    MapValue racks = spec.map("rackConfig").with("maxIgnorablePods", Value.of(ignorable));
-    MapValue storage = new Sheet().claims(true).spec().map("storage");
+    JsonObject spec = new SpecBuilder().size(4).racks(1).files(files).spec();
+    JsonObject racks = spec.map("rackConfig").with("maxIgnorablePods", JsonValue.of(ignorable));
+    JsonObject storage = new SpecBuilder().claims(true).spec().map("storage");
     stage.user().sheet().whole(spec.with("rackConfig", racks).with("storage", storage));
     stage.user().applySheet();
   }
 
   private void strand() {
-    ObjectKey claim = new ObjectKey(Kinds.CLAIM, Stage.CLUSTER.namespace(), "data-vol-" + PENDING);
-    ObjectStatus unbound = new ObjectStatus.Fields(MapValue.EMPTY);
-    stage.kubernetes().store().updateStatus(Actor.USER, claim, Expectation.ANY, unbound);
+    ObjectKey claim =
+        new ObjectKey(
+            Kinds.CLAIM, SimulationEnvironment.CLUSTER.namespace(), "data-vol-" + PENDING);
+    ObjectStatus unbound = new ObjectStatus.Fields(JsonObject.EMPTY);
+    stage.kubernetes().store().updateStatus(StoreWriter.USER, claim, WriteCondition.ANY, unbound);
     stage.user().delete(Kinds.POD, PENDING);
   }
 

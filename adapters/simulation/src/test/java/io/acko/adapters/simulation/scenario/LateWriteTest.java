@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.application.reconcile.Call;
-import io.acko.domain.decision.Step;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.domain.plan.Step;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +17,11 @@ class LateWriteTest {
 
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(10);
 
-  private final Stage stage = new Stage(new Seed(3), 300, MeshSettings.slow());
-  private final Jury jury = new Jury(stage);
-  private final Load load = new Load(stage);
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment stage =
+      new SimulationEnvironment(new Seed(3), 300, MeshSettings.slow());
+  private final OracleSet jury = new OracleSet(stage);
+  private final ClientLoad load = new ClientLoad(stage);
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
 
   @ParameterizedTest
   @ValueSource(ints = {16, 20, 25, 30, 60})
@@ -47,7 +48,7 @@ class LateWriteTest {
             stage.operator().decided().stream()
                 .anyMatch(
                     call ->
-                        call instanceof Call.Write(var _, Step.Disrupt step)
+                        call instanceof PortRequest.Write(var _, Step.RestartPod step)
                             && step.pod().equals("demo-0-1"));
     stage.world().runUntil(about::getAsBoolean, LONG_ENOUGH);
     assertThat(about.getAsBoolean()).isTrue();

@@ -2,9 +2,9 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 
@@ -15,7 +15,7 @@ final class Likeness {
   private Likeness() {}
 
   /** One line for each object, sorted. */
-  static List<String> of(Stage stage) {
+  static List<String> of(SimulationEnvironment stage) {
     return stage.kubernetes().store().everything().stream()
         .filter(object -> !LEFT_OUT.contains(object.key().kind()))
         .map(Likeness::line)
@@ -41,7 +41,7 @@ final class Likeness {
     String content =
         object.key().kind().equals(Kinds.POD)
             ? wish(object) + object.pod().ready()
-            : Json.print(Picture.withoutVersions(withoutEmptied(object)));
+            : JsonPrinter.print(EndState.withoutVersions(withoutEmptied(object)));
     return object.key() + " " + content + " " + status(object.clusterStatus());
   }
 
@@ -52,8 +52,8 @@ final class Likeness {
   }
 
   /** An annotation that came and went leaves an empty map behind; a finalizer stays (ADR 0038). */
-  private static MapValue withoutEmptied(StoredObject object) {
-    MapValue metadata = object.metadata().without("finalizers");
+  private static JsonObject withoutEmptied(StoredObject object) {
+    JsonObject metadata = object.metadata().without("finalizers");
     return metadata.map("annotations").isEmpty()
         ? object.written().with("metadata", metadata.without("annotations"))
         : object.written().with("metadata", metadata);
@@ -75,8 +75,8 @@ final class Likeness {
         + status.health()
         + status.failedReconcileCount()
         + status.lastReconcileError()
-        + status.appliedSpec().map(Json::print).orElse("")
-        + status.aerospikeConfig().map(Json::print).orElse("")
+        + status.appliedSpec().map(JsonPrinter::print).orElse("")
+        + status.aerospikeConfig().map(JsonPrinter::print).orElse("")
         + status.pods().keySet()
         + status.templateSnapshot().map(copy -> copy.name() + copy.spec() + copy.synced())
         + conditions;

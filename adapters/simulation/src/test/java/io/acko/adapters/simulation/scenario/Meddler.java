@@ -1,14 +1,14 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.engine.RandomStream;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -21,10 +21,10 @@ final class Meddler {
   private static final int MOST_DEEDS = 5;
   private static final int MOST_TRIES = 400;
 
-  private final Stage stage;
+  private final SimulationEnvironment stage;
   private final RandomStream chance;
-  private final Wholeness wholeness;
-  private final PassUnderWay pass;
+  private final TrueClusterHealth wholeness;
+  private final ReconcileInProgress pass;
 
   private enum Deed {
     SCALE_UP,
@@ -40,14 +40,14 @@ final class Meddler {
     ALL_AT_ONCE
   }
 
-  private Meddler(Stage stage) {
+  private Meddler(SimulationEnvironment stage) {
     this.stage = stage;
     this.chance = stage.world().seed().stream("meddler");
-    this.wholeness = new Wholeness(stage);
-    this.pass = new PassUnderWay(stage.operator());
+    this.wholeness = new TrueClusterHealth(stage);
+    this.pass = new ReconcileInProgress(stage.operator());
   }
 
-  static void meddle(Stage stage) {
+  static void meddle(SimulationEnvironment stage) {
     Meddler meddler = new Meddler(stage);
     int deeds = 1 + meddler.chance.below(MOST_DEEDS);
     for (int i = 0; i < deeds; i++) {
@@ -125,7 +125,7 @@ final class Meddler {
     }
   }
 
-  private Sheet sheet() {
+  private SpecBuilder sheet() {
     return stage.user().sheet();
   }
 
@@ -143,9 +143,9 @@ final class Meddler {
             .kubernetes()
             .store()
             .updateStatus(
-                Actor.USER,
-                ObjectKey.of(Stage.CLUSTER),
-                Expectation.ANY,
+                StoreWriter.USER,
+                ObjectKey.of(SimulationEnvironment.CLUSTER),
+                WriteCondition.ANY,
                 ObjectStatus.OfCluster.EMPTY);
   }
 
@@ -153,17 +153,19 @@ final class Meddler {
     edit(
         any(sets()).key(),
         whole -> {
-          MapValue spec = whole.map("spec");
-          int now = spec.get("replicas").flatMap(Value::asInteger).orElse(0);
-          return whole.with("spec", spec.with("replicas", Value.of(Math.max(0, now + by))));
+          JsonObject spec = whole.map("spec");
+          int now = spec.get("replicas").flatMap(JsonValue::asInteger).orElse(0);
+          return whole.with("spec", spec.with("replicas", JsonValue.of(Math.max(0, now + by))));
         });
   }
 
   private void editMetadata(ObjectKey key, String emptied) {
-    edit(key, whole -> whole.with("metadata", whole.map("metadata").with(emptied, MapValue.EMPTY)));
+    edit(
+        key,
+        whole -> whole.with("metadata", whole.map("metadata").with(emptied, JsonObject.EMPTY)));
   }
 
-  private void edit(ObjectKey key, UnaryOperator<MapValue> change) {
-    var _ = stage.kubernetes().store().edit(Actor.USER, key, Expectation.ANY, change);
+  private void edit(ObjectKey key, UnaryOperator<JsonObject> change) {
+    var _ = stage.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change);
   }
 }

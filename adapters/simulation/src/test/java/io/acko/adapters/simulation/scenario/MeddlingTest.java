@@ -40,7 +40,7 @@ class MeddlingTest {
   @Test
   @EnabledIfSystemProperty(named = "meddling", matches = ".+")
   void oneAgain() {
-    Outcome outcome =
+    SimulationResult outcome =
         Simulation.run(
             Scenario.promise(Long.getLong("meddling")).with(Meddler::meddle), WHOLE_TRACE);
 

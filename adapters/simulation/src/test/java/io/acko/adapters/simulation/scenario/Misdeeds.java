@@ -1,28 +1,28 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.operator.OperatorWatch;
-import io.acko.adapters.simulation.operator.Sabotage;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
-import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.Closed;
-import io.acko.domain.decision.Step;
 import io.acko.domain.failure.ReadResult;
-import io.acko.domain.ledger.Ledger;
-import io.acko.domain.ledger.Undertaking;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStability;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedMigrations;
 import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
-import io.acko.domain.observation.Stability;
+import io.acko.domain.plan.Step;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 final class Misdeeds {
   private Misdeeds() {}
 
-  private static Disturbance planted(Function<Stage, Sabotage> fault) {
+  private static Disturbance planted(Function<SimulationEnvironment, InjectedBug> fault) {
     return stage -> stage.operator().sabotage(fault.apply(stage));
   }
 
@@ -41,38 +41,38 @@ final class Misdeeds {
   static Disturbance gateSkipped() {
     return planted(
         _ ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
-              public Call asked(Call call) {
+              public PortRequest asked(PortRequest call) {
                 return atOnce().asked(call);
               }
 
               @Override
-              public Answer heard(Call call, Answer answer) {
-                return answer instanceof Answer.Probed(var nodes)
-                    ? new Answer.Probed(praised(nodes))
+              public PortResponse heard(PortRequest call, PortResponse answer) {
+                return answer instanceof PortResponse.Probed(var nodes)
+                    ? new PortResponse.Probed(praised(nodes))
                     : answer;
               }
             });
   }
 
-  private static SortedMap<String, Reading<ObservedNode>> praised(
-      SortedMap<String, Reading<ObservedNode>> nodes) {
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> praised(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     String key = oneKey(nodes);
-    SortedMap<String, Reading<ObservedNode>> all = new TreeMap<>();
+    SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
     nodes.forEach((pod, node) -> all.put(pod, node.map(one -> well(one, nodes.size(), key))));
     return all;
   }
 
   /** Who has answered is taken for a member of one whole cluster, whatever it said of that. */
-  static SortedMap<String, Reading<ObservedNode>> joined(
-      SortedMap<String, Reading<ObservedNode>> nodes, String key) {
-    SortedMap<String, Reading<ObservedNode>> all = new TreeMap<>();
+  static SortedMap<String, Reading<AerospikeNodeInfo>> joined(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes, String key) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
     nodes.forEach((pod, node) -> all.put(pod, node.map(one -> joined(one, nodes.size(), key))));
     return all;
   }
 
-  private static String oneKey(SortedMap<String, Reading<ObservedNode>> nodes) {
+  private static String oneKey(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     return nodes.values().stream()
         .flatMap(node -> node.known().stream())
         .flatMap(node -> node.membership().key().known().stream())
@@ -81,9 +81,9 @@ final class Misdeeds {
         .orElse("1");
   }
 
-  private static ObservedNode well(ObservedNode node, int size, String key) {
-    ObservedNode joined = joined(node, size, key);
-    return new ObservedNode(
+  private static AerospikeNodeInfo well(AerospikeNodeInfo node, int size, String key) {
+    AerospikeNodeInfo joined = joined(node, size, key);
+    return new AerospikeNodeInfo(
         joined.nodeId(),
         joined.clusterName(),
         joined.build(),
@@ -95,8 +95,8 @@ final class Misdeeds {
         joined.namespaces());
   }
 
-  private static ObservedNode joined(ObservedNode node, int size, String key) {
-    return new ObservedNode(
+  private static AerospikeNodeInfo joined(AerospikeNodeInfo node, int size, String key) {
+    return new AerospikeNodeInfo(
         node.nodeId(),
         node.clusterName(),
         node.build(),
@@ -107,7 +107,7 @@ final class Misdeeds {
             new Reading.Known<>(true),
             new Reading.Known<>(true),
             new Reading.Known<>(ObservedMembership.NO_TWINS),
-            new Reading.Known<>(new Stability.Stable(size, key))),
+            new Reading.Known<>(new ClusterStability.Stable(size, key))),
         node.migrations(),
         node.host(),
         node.namespaces().map(namespaces -> everywhere(namespaces, size)));
@@ -139,7 +139,7 @@ final class Misdeeds {
     return planted(_ -> atOnce());
   }
 
-  static Sabotage atOnce() {
+  static InjectedBug atOnce() {
     return remembering(
         ledger ->
             ledger
@@ -149,8 +149,8 @@ final class Misdeeds {
                 .orElse(ledger));
   }
 
-  private static Undertaking older(Undertaking one) {
-    return new Undertaking(
+  private static PendingDisruption older(PendingDisruption one) {
+    return new PendingDisruption(
         one.type(),
         one.pods(),
         one.served(),
@@ -160,10 +160,10 @@ final class Misdeeds {
 
   /** Nothing is ever written down. */
   static Disturbance ledgerForgotten() {
-    return planted(_ -> remembering(_ -> Ledger.EMPTY));
+    return planted(_ -> remembering(_ -> OperatorState.EMPTY));
   }
 
-  private static Sabotage remembering(UnaryOperator<Ledger> change) {
+  private static InjectedBug remembering(UnaryOperator<OperatorState> change) {
     return Planted.publishing(
         status -> with(status, status.breaker(), change.apply(status.ledger())));
   }
@@ -172,10 +172,10 @@ final class Misdeeds {
   static Disturbance twoAtOnce() {
     return planted(
         stage ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
-              public Answer heard(Call call, Answer answer) {
-                if (call instanceof Call.Write(var _, Step.Disrupt one)) {
+              public PortResponse heard(PortRequest call, PortResponse answer) {
+                if (call instanceof PortRequest.Write(var _, Step.RestartPod one)) {
                   stage.user().pods().stream()
                       .filter(pod -> !pod.key().name().equals(one.pod()))
                       .findFirst()
@@ -186,23 +186,23 @@ final class Misdeeds {
             });
   }
 
-  private static void take(Stage stage, ObjectKey pod) {
-    stage.kubernetes().store().delete(Actor.OPERATOR, pod, Expectation.ANY);
+  private static void take(SimulationEnvironment stage, ObjectKey pod) {
+    stage.kubernetes().store().delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY);
   }
 
   /** A set loses two pods at once. */
   static Disturbance twoFewer() {
     return planted(
         _ ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
-              public Call asked(Call call) {
-                return call instanceof Call.Write(var owner, Step.Rescale one)
+              public PortRequest asked(PortRequest call) {
+                return call instanceof PortRequest.Write(var owner, Step.Scale one)
                         && one.replicas() < one.from()
                         && one.replicas() > 0
-                    ? new Call.Write(
+                    ? new PortRequest.Write(
                         owner,
-                        new Step.Rescale(
+                        new Step.Scale(
                             one.target(),
                             one.from(),
                             one.replicas() - 1,
@@ -222,7 +222,7 @@ final class Misdeeds {
     };
   }
 
-  private static final class Newborn implements Sabotage, OperatorWatch {
+  private static final class Newborn implements InjectedBug, OperatorListener {
     private boolean young = true;
 
     @Override
@@ -231,14 +231,15 @@ final class Misdeeds {
     }
 
     @Override
-    public Answer heard(Call call, Answer answer) {
-      if (young && answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
+    public PortResponse heard(PortRequest call, PortResponse answer) {
+      if (young && answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
         young = false;
         ClusterStatus status = view.resource().status();
-        return new Answer.Sighted(
+        return new PortResponse.Sighted(
             new ReadResult.Found<>(
                 view.withResource(
-                    view.resource().withStatus(with(status, Breaker.NEW, status.ledger())))));
+                    view.resource()
+                        .withStatus(with(status, CircuitBreaker.NEW, status.ledger())))));
       }
       return answer;
     }
@@ -255,8 +256,9 @@ final class Misdeeds {
                         : status));
   }
 
-  private static Breaker sooner(Stage stage, Breaker breaker, Closed closed) {
-    return new Breaker(
+  private static CircuitBreaker sooner(
+      SimulationEnvironment stage, CircuitBreaker breaker, Closed closed) {
+    return new CircuitBreaker(
         new Closed(
             closed.failures(),
             closed
@@ -273,7 +275,8 @@ final class Misdeeds {
         breaker.openings());
   }
 
-  private static ClusterStatus with(ClusterStatus status, Breaker breaker, Ledger ledger) {
+  private static ClusterStatus with(
+      ClusterStatus status, CircuitBreaker breaker, OperatorState ledger) {
     return Statuses.remembering(Statuses.showing(status, status.phase(), breaker), ledger);
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import java.util.Set;
@@ -75,7 +75,7 @@ class MisdeedsTest {
     int seed = 0;
     while (!found.contains(oracle) && seed < SEEDS) {
       Simulation.run(scenario.apply(++seed)).findings().stream()
-          .map(Finding::oracle)
+          .map(OracleViolation::oracle)
           .forEach(found::add);
     }
     System.out.printf("%s: found by %s within %d seeds%n", name, found, seed);

@@ -2,19 +2,19 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.PodFate;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.disruption.Consent;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,11 +24,12 @@ import org.junit.jupiter.api.Test;
 class NamespaceChangeTest {
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(15);
 
-  private final Stage stage = new Stage(new Seed(5), 300, MeshSettings.laden());
-  private final Jury jury = new Jury(stage);
-  private final Load load = new Load(stage);
-  private final Load more = new Load(stage, "more", 20, Duration.ofSeconds(1), "more");
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment stage =
+      new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
+  private final OracleSet jury = new OracleSet(stage);
+  private final ClientLoad load = new ClientLoad(stage);
+  private final ClientLoad more = new ClientLoad(stage, "more", 20, Duration.ofSeconds(1), "more");
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
 
   @Test
   void oneThatIsAddedKeepsWhatIsWrittenToItsFirstServerAlsoIfAnotherChangeComesBetween() {
@@ -49,8 +50,8 @@ class NamespaceChangeTest {
   @Test
   void othersEvictNobodyWhileOneServerAloneHasIt() {
     begin("test");
-    Sheet sheet = stage.user().sheet().namespaces(List.of("test", "more"));
-    sheet.whole(sheet.spec().with("lifecycle", MapValue.build().put("canary", true).build()));
+    SpecBuilder sheet = stage.user().sheet().namespaces(List.of("test", "more"));
+    sheet.whole(sheet.spec().with("lifecycle", JsonObject.build().put("canary", true).build()));
     stage.user().applySheet();
     stage.world().run(LONG_ENOUGH);
 
@@ -92,7 +93,7 @@ class NamespaceChangeTest {
     assertThat(more.client().audit())
         .as("whoever makes pods anew")
         .allMatch(Verdict.Kept.class::isInstance);
-    stage.user().annotate(Consent.ANNOTATION, "more");
+    stage.user().annotate(DataLossOverride.ANNOTATION, "more");
     assertWhole();
   }
 
@@ -100,7 +101,7 @@ class NamespaceChangeTest {
   void itsOnlyServerIsNotRepairedAwayWhileOnlyItsProbeFails() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
-    stage.kubernetes().decideFatesBy(PodFate.readyIf(_ -> answers.get()));
+    stage.kubernetes().decideFatesBy(PodBehavior.readyIf(_ -> answers.get()));
     want("test", "more");
     stage.world().run(LONG_ENOUGH);
     List<Uid> before = pods();
@@ -155,7 +156,7 @@ class NamespaceChangeTest {
 
   private void assertWhole() {
     stage.world().run(LONG_ENOUGH);
-    assertThat(status().phase()).as(status().phaseReason()).contains(Phase.COMPLETED);
+    assertThat(status().phase()).as(status().phaseReason()).contains(ClusterPhase.COMPLETED);
     acknowledged.requireAll();
     jury.requireSettings(stage);
     assertThat(jury.findings().all()).isEmpty();

@@ -3,15 +3,15 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.cluster.OperationKind;
-import io.acko.domain.ledger.OperationRun;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
+import io.acko.domain.status.OperationState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +31,10 @@ class OperationTest {
 
   /** One life of a cluster of three whose user asks for an operation. */
   private static final class Course {
-    final Stage stage = new Stage(new Seed(11), 300);
-    final Jury jury = new Jury(stage);
-    final Load load = new Load(stage);
-    final AckedWrites acknowledged = jury.judge(stage, load.client());
+    final SimulationEnvironment stage = new SimulationEnvironment(new Seed(11), 300);
+    final OracleSet jury = new OracleSet(stage);
+    final ClientLoad load = new ClientLoad(stage);
+    final DurabilityOracle acknowledged = jury.judge(stage, load.client());
     final List<String> made = new ArrayList<>();
     long begun;
 
@@ -56,8 +56,8 @@ class OperationTest {
       };
     }
 
-    private void changed(Change change) {
-      if (change.isOf(Kinds.POD) && change.kind() == Change.Kind.ADDED) {
+    private void changed(StoreChange change) {
+      if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
         made.add(change.key().name());
       }
     }
@@ -71,7 +71,7 @@ class OperationTest {
       return stage.user().cluster().orElseThrow().clusterStatus();
     }
 
-    Optional<OperationRun> run() {
+    Optional<OperationState> run() {
       return status().ledger().operation();
     }
 
@@ -96,7 +96,7 @@ class OperationTest {
                           .user()
                           .cluster()
                           .flatMap(one -> one.clusterStatus().phase())
-                          .equals(Optional.of(Phase.COMPLETED)),
+                          .equals(Optional.of(ClusterPhase.COMPLETED)),
                   PATIENCE);
       assertThat(met).isTrue();
     }
@@ -120,7 +120,7 @@ class OperationTest {
     course.awaitEnded("one");
 
     assertThat(course.made).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
-    assertThat(course.run().orElseThrow().stage()).isEqualTo(OperationRun.Stage.COMPLETED);
+    assertThat(course.run().orElseThrow().stage()).isEqualTo(OperationState.Stage.COMPLETED);
     course.assertQuietAndWhole();
     assertThat(course.made).hasSize(3);
   }

@@ -2,18 +2,18 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Fault;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.operator.Sabotage;
-import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +29,7 @@ class OracleSensitivityTest {
 
   @Test
   void nothingIsFoundWithoutAFault() {
-    assertThat(found(Sabotage.NONE, Disturbance.NONE)).isEmpty();
+    assertThat(found(InjectedBug.NONE, Disturbance.NONE)).isEmpty();
   }
 
   @Test
@@ -50,15 +50,15 @@ class OracleSensitivityTest {
 
   @Test
   void transienceSeesAFailureCountedTwice() {
-    assertThat(found(Planted.publishing(Planted::countingDouble), failing(Fault.serverError())))
+    assertThat(found(Planted.publishing(Planted::countingDouble), failing(ApiFault.serverError())))
         .contains("BreakerTransient");
   }
 
   @Test
   void transienceSeesALostRaceCounted() {
-    assertThat(found(Planted.countingConflicts(), failing(Fault.conflict())))
+    assertThat(found(Planted.countingConflicts(), failing(ApiFault.conflict())))
         .contains("BreakerTransient");
-    assertThat(found(Sabotage.NONE, failing(Fault.conflict()))).isEmpty();
+    assertThat(found(InjectedBug.NONE, failing(ApiFault.conflict()))).isEmpty();
   }
 
   @Test
@@ -71,8 +71,9 @@ class OracleSensitivityTest {
   void ownershipSeesAStrangersObjectChanged() {
     Disturbance meddler =
         stage -> {
-          ObjectKey theirs = new ObjectKey(Kinds.SERVICE, Stage.CLUSTER.namespace(), "theirs");
-          stage.kubernetes().store().create(Actor.USER, theirs, MapValue.EMPTY);
+          ObjectKey theirs =
+              new ObjectKey(Kinds.SERVICE, SimulationEnvironment.CLUSTER.namespace(), "theirs");
+          stage.kubernetes().store().create(StoreWriter.USER, theirs, JsonObject.EMPTY);
           Planted.touchEveryMinute(stage, Kinds.SERVICE, "theirs");
         };
 
@@ -119,7 +120,7 @@ class OracleSensitivityTest {
 
   @Test
   void truthSeesAStatusGoBack() {
-    Sabotage back =
+    InjectedBug back =
         Planted.publishing(
             status -> status.observedGeneration() == 3 ? Statuses.observing(status, 1) : status);
     assertThat(found(back)).contains("TruthfulStatus");
@@ -138,7 +139,7 @@ class OracleSensitivityTest {
     Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
 
     assertThat(found(Planted.believing(), mute)).contains("UnknownIsNotNo");
-    assertThat(found(Sabotage.NONE, mute)).doesNotContain("UnknownIsNotNo");
+    assertThat(found(InjectedBug.NONE, mute)).doesNotContain("UnknownIsNotNo");
   }
 
   /** Both nodes of two copies at once: whoever writes misses records, and nobody else does. */
@@ -150,7 +151,7 @@ class OracleSensitivityTest {
         LongStream.rangeClosed(1, 6)
             .mapToObj(seed -> Simulation.run(Scenario.promise(seed).with(greedy)))
             .flatMap(outcome -> outcome.findings().stream())
-            .map(Finding::oracle)
+            .map(OracleViolation::oracle)
             .collect(Collectors.toSet());
 
     assertThat(found).contains("LastCopy", "AckedWrites");
@@ -174,12 +175,12 @@ class OracleSensitivityTest {
 
   @Test
   void serversThatWereNeverToldOfASettingAreSeen() {
-    Sabotage untold =
-        new Sabotage() {
+    InjectedBug untold =
+        new InjectedBug() {
           @Override
-          public Optional<Answer> madeUp(Call call) {
-            return call instanceof Call.Instruct
-                ? Optional.of(new Answer.Ran(new StepOutcome.Unchanged()))
+          public Optional<PortResponse> madeUp(PortRequest call) {
+            return call instanceof PortRequest.Instruct
+                ? Optional.of(new PortResponse.Ran(new StepOutcome.Unchanged()))
                 : Optional.empty();
           }
         };
@@ -187,7 +188,7 @@ class OracleSensitivityTest {
     assertThat(
             Simulation.run(Scenario.change(1, Scenario.Profile.CHANGE_OF_COPIES).with(untold))
                 .findings())
-        .extracting(Finding::oracle)
+        .extracting(OracleViolation::oracle)
         .contains("RunningSettings");
   }
 
@@ -204,21 +205,21 @@ class OracleSensitivityTest {
         .isTrue();
   }
 
-  private static Disturbance failing(Fault how) {
+  private static Disturbance failing(ApiFault how) {
     return stage -> stage.refusals().refuse(Kinds.STATEFUL_SET, how, 3);
   }
 
-  private static Set<String> found(Sabotage planted) {
+  private static Set<String> found(InjectedBug planted) {
     return found(planted, Disturbance.NONE);
   }
 
   private static Set<String> found(Disturbance odd) {
-    return found(Sabotage.NONE, odd);
+    return found(InjectedBug.NONE, odd);
   }
 
-  private static Set<String> found(Sabotage planted, Disturbance odd) {
+  private static Set<String> found(InjectedBug planted, Disturbance odd) {
     return Simulation.run(Scenario.basic().with(planted).with(odd)).findings().stream()
-        .map(Finding::oracle)
+        .map(OracleViolation::oracle)
         .collect(Collectors.toSet());
   }
 }

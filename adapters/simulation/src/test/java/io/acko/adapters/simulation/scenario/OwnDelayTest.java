@@ -3,15 +3,15 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.acko.adapters.simulation.aerospike.data.Pace;
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.aerospike.server.Tempo;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Change;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.domain.disruption.Delays;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,10 +39,10 @@ class OwnDelayTest {
   private static final int FEW_PARTITIONS = 16;
 
   private static Stream<Arguments> paces() {
-    Pace slow = new Pace(Duration.ofSeconds(10).toNanos() / 1_000, 0);
+    MigrationRate slow = new MigrationRate(Duration.ofSeconds(10).toNanos() / 1_000, 0);
     return Stream.of(
         arguments("seconds", MeshSettings.fast()),
-        arguments("minutes", new MeshSettings(FEW_PARTITIONS, new Tempo(true), slow)));
+        arguments("minutes", new MeshSettings(FEW_PARTITIONS, new ClusteringTimings(true), slow)));
   }
 
   @ParameterizedTest(name = "where records take {0} to move")
@@ -51,7 +51,7 @@ class OwnDelayTest {
     List<Duration> delays =
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
-            .mapToObj(seed -> new Stage(new Seed(seed), 100, servers))
+            .mapToObj(seed -> new SimulationEnvironment(new Seed(seed), 100, servers))
             .flatMap(stage -> new Roll(stage).delays(_ -> {}).stream())
             .toList();
 
@@ -67,7 +67,7 @@ class OwnDelayTest {
   /** That the test above can fail. */
   @Test
   void ofAnOperatorThatHearsLateIsSeen() {
-    Stage stage = new Stage(new Seed(1), 100);
+    SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 100);
 
     assertThat(
             new Roll(stage)
@@ -77,24 +77,24 @@ class OwnDelayTest {
 
   /** A roll of three pods under a load. */
   private static final class Roll {
-    private final Stage stage;
-    private final Wholeness wholeness;
+    private final SimulationEnvironment stage;
+    private final TrueClusterHealth wholeness;
     private final List<Duration> delays = new ArrayList<>();
     private Optional<Instant> wholeSince = Optional.empty();
     private boolean rolling;
 
-    Roll(Stage stage) {
+    Roll(SimulationEnvironment stage) {
       this.stage = stage;
-      this.wholeness = new Wholeness(stage);
+      this.wholeness = new TrueClusterHealth(stage);
       stage.kubernetes().store().listen(this::changed);
     }
 
     /** Before each of the pods, and until the end is told. */
-    List<Duration> delays(Consumer<Stage> oddity) {
+    List<Duration> delays(Consumer<SimulationEnvironment> oddity) {
       stage.operator().start();
       stage.user().applySheet();
       stage.world().runUntil(() -> isCompleted(), PATIENCE);
-      new Load(stage).begin();
+      new ClientLoad(stage).begin();
       stage.world().run(Duration.ofMinutes(2));
       oddity.accept(stage);
       stage.user().sheet().image("aerospike:ce-8.1.2.0");
@@ -110,14 +110,14 @@ class OwnDelayTest {
       stage.world().after(SAMPLE, this::sample);
     }
 
-    private void changed(Change change) {
+    private void changed(StoreChange change) {
       boolean taken =
           change.isOf(Kinds.POD)
-              && change.by() == Actor.OPERATOR
+              && change.by() == StoreWriter.OPERATOR
               && change.after().terminating()
               && !change.before().terminating();
       if (rolling && taken) {
-        delays.add(whole().minus(Delays.DEFAULT.stabilityWindow()));
+        delays.add(whole().minus(ReconcileDelays.DEFAULT.stabilityWindow()));
       } else if (rolling && delays.size() == 3 && change.isOf(Kinds.CLUSTER) && isCompleted()) {
         delays.add(whole());
         rolling = false;
@@ -134,7 +134,7 @@ class OwnDelayTest {
           .user()
           .cluster()
           .flatMap(cluster -> cluster.clusterStatus().phase())
-          .equals(Optional.of(Phase.COMPLETED));
+          .equals(Optional.of(ClusterPhase.COMPLETED));
     }
 
     private Instant now() {

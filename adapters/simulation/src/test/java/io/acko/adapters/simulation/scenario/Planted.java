@@ -1,29 +1,29 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiFront.Verb;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.operator.Sabotage;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
-import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.Open;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.StepOutcome;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNode;
-import io.acko.domain.observation.Reading;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -36,25 +36,25 @@ final class Planted {
   private Planted() {}
 
   /** Writes of one kind are claimed and not made. */
-  static Sabotage claiming(String kind) {
-    return new Sabotage() {
+  static InjectedBug claiming(String kind) {
+    return new InjectedBug() {
       @Override
-      public Optional<Answer> madeUp(Call call) {
-        return call instanceof Call.Write(var _, var step)
+      public Optional<PortResponse> madeUp(PortRequest call) {
+        return call instanceof PortRequest.Write(var _, var step)
                 && step.target().kind().kind().equals(kind)
-            ? Optional.of(new Answer.Ran(new StepOutcome.Done(new ResourceVersion("1"))))
+            ? Optional.of(new PortResponse.Ran(new StepOutcome.Done(new ResourceVersion("1"))))
             : Optional.empty();
       }
     };
   }
 
   /** Another status is written than the core composed. */
-  static Sabotage publishing(UnaryOperator<ClusterStatus> change) {
-    return new Sabotage() {
+  static InjectedBug publishing(UnaryOperator<ClusterStatus> change) {
+    return new InjectedBug() {
       @Override
-      public Call asked(Call call) {
-        return call instanceof Call.Publish(var resource, var version, var status)
-            ? new Call.Publish(resource, version, change.apply(status))
+      public PortRequest asked(PortRequest call) {
+        return call instanceof PortRequest.Publish(var resource, var version, var status)
+            ? new PortRequest.Publish(resource, version, change.apply(status))
             : call;
       }
     };
@@ -62,21 +62,23 @@ final class Planted {
 
   /** The breaker is never written as open. */
   static ClusterStatus forgetful(ClusterStatus status) {
-    Breaker breaker = status.breaker();
+    CircuitBreaker breaker = status.breaker();
     return breaker.state() instanceof Open
         ? with(
-            status, status.phase(), new Breaker(Closed.CLEAN, breaker.input(), breaker.openings()))
+            status,
+            status.phase(),
+            new CircuitBreaker(Closed.CLEAN, breaker.input(), breaker.openings()))
         : status;
   }
 
   /** Each failure counts twice. */
   static ClusterStatus countingDouble(ClusterStatus status) {
-    Breaker breaker = status.breaker();
+    CircuitBreaker breaker = status.breaker();
     return breaker.state() instanceof Closed closed && closed.failures() > 0
         ? with(
             status,
             status.phase(),
-            new Breaker(
+            new CircuitBreaker(
                 new Closed(
                     2 * closed.failures(), closed.nextAttempt(), closed.told(), closed.message()),
                 breaker.input(),
@@ -85,29 +87,29 @@ final class Planted {
   }
 
   static ClusterStatus boasting(ClusterStatus status) {
-    return with(status, Optional.of(Phase.COMPLETED), status.breaker());
+    return with(status, Optional.of(ClusterPhase.COMPLETED), status.breaker());
   }
 
   /** A lost race is taken for a failure. */
-  static Sabotage countingConflicts() {
-    return new Sabotage() {
+  static InjectedBug countingConflicts() {
+    return new InjectedBug() {
       @Override
-      public Answer heard(Call call, Answer answer) {
-        return call instanceof Call.Write
-                && answer instanceof Answer.Ran(StepOutcome.Superseded(String why))
-            ? new Answer.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
+      public PortResponse heard(PortRequest call, PortResponse answer) {
+        return call instanceof PortRequest.Write
+                && answer instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
+            ? new PortResponse.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
             : answer;
       }
     };
   }
 
   /** Neither a new generation nor an annotation is seen. */
-  static Sabotage blindToChanges() {
-    return new Sabotage() {
+  static InjectedBug blindToChanges() {
+    return new InjectedBug() {
       @Override
-      public Answer heard(Call call, Answer answer) {
-        return answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))
-            ? new Answer.Sighted(new ReadResult.Found<>(blinded(view)))
+      public PortResponse heard(PortRequest call, PortResponse answer) {
+        return answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))
+            ? new PortResponse.Sighted(new ReadResult.Found<>(blinded(view)))
             : answer;
       }
     };
@@ -133,16 +135,16 @@ final class Planted {
   }
 
   /** Everything is told as one more opening. */
-  static Sabotage chatty() {
-    return new Sabotage() {
+  static InjectedBug chatty() {
+    return new InjectedBug() {
       private int tellings;
 
       @Override
-      public Call asked(Call call) {
-        return call instanceof Call.Tell(var about, var notice)
-            ? new Call.Tell(
+      public PortRequest asked(PortRequest call) {
+        return call instanceof PortRequest.Tell(var about, var notice)
+            ? new PortRequest.Tell(
                 about,
-                new Notice(
+                new ClusterEvent(
                     notice.severity(), "PermanentError", notice.message(), "told " + tellings++))
             : call;
       }
@@ -150,22 +152,24 @@ final class Planted {
   }
 
   /** What is seen makes no sense to the pass. */
-  static Sabotage nonsense() {
-    return new Sabotage() {
+  static InjectedBug nonsense() {
+    return new InjectedBug() {
       @Override
-      public Answer heard(Call call, Answer answer) {
-        return call instanceof Call.Observe ? new Answer.Ran(new StepOutcome.Unchanged()) : answer;
+      public PortResponse heard(PortRequest call, PortResponse answer) {
+        return call instanceof PortRequest.Observe
+            ? new PortResponse.Ran(new StepOutcome.Unchanged())
+            : answer;
       }
     };
   }
 
   /** What a server leaves open is taken for good. */
-  static Sabotage believing() {
-    return new Sabotage() {
+  static InjectedBug believing() {
+    return new InjectedBug() {
       @Override
-      public Answer heard(Call call, Answer answer) {
-        return answer instanceof Answer.Probed(var nodes)
-            ? new Answer.Probed(believed(nodes))
+      public PortResponse heard(PortRequest call, PortResponse answer) {
+        return answer instanceof PortResponse.Probed(var nodes)
+            ? new PortResponse.Probed(believed(nodes))
             : answer;
       }
     };
@@ -175,9 +179,9 @@ final class Planted {
    * Who says nothing is heard as saying what another says, but for its name: two servers of one
    * name are seen by a rule of their own.
    */
-  private static SortedMap<String, Reading<ObservedNode>> believed(
-      SortedMap<String, Reading<ObservedNode>> nodes) {
-    SortedMap<String, Reading<ObservedNode>> heard = new TreeMap<>(nodes);
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> believed(
+      SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    SortedMap<String, Reading<AerospikeNodeInfo>> heard = new TreeMap<>(nodes);
     nodes.values().stream()
         .filter(reading -> reading.known().isPresent())
         .findFirst()
@@ -189,8 +193,8 @@ final class Planted {
     return heard;
   }
 
-  private static ObservedNode named(String name, ObservedNode node) {
-    return new ObservedNode(
+  private static AerospikeNodeInfo named(String name, AerospikeNodeInfo node) {
+    return new AerospikeNodeInfo(
         new Reading.Known<>(name),
         node.clusterName(),
         node.build(),
@@ -202,15 +206,19 @@ final class Planted {
   }
 
   /** Takes two pods as the operator takes one. */
-  static void takeTwoPods(Stage stage) {
+  static void takeTwoPods(SimulationEnvironment stage) {
     stage.user().pods().stream()
         .limit(2)
         .forEach(
-            pod -> stage.kubernetes().store().delete(Actor.OPERATOR, pod.key(), Expectation.ANY));
+            pod ->
+                stage
+                    .kubernetes()
+                    .store()
+                    .delete(StoreWriter.OPERATOR, pod.key(), WriteCondition.ANY));
   }
 
   /** Writes as the operator writes, once a minute, to one object. */
-  static void touchEveryMinute(Stage stage, String kind, String name) {
+  static void touchEveryMinute(SimulationEnvironment stage, String kind, String name) {
     stage
         .world()
         .after(
@@ -221,9 +229,9 @@ final class Planted {
             });
   }
 
-  static void touch(Stage stage, String kind, String name) {
-    ObjectKey key = new ObjectKey(kind, Stage.CLUSTER.namespace(), name);
-    Value moment = Value.of(stage.world().now().toString());
+  static void touch(SimulationEnvironment stage, String kind, String name) {
+    ObjectKey key = new ObjectKey(kind, SimulationEnvironment.CLUSTER.namespace(), name);
+    JsonValue moment = JsonValue.of(stage.world().now().toString());
     stage
         .kubernetes()
         .front()
@@ -235,17 +243,18 @@ final class Planted {
                     .kubernetes()
                     .store()
                     .edit(
-                        Actor.OPERATOR,
+                        StoreWriter.OPERATOR,
                         key,
-                        Expectation.ANY,
+                        WriteCondition.ANY,
                         whole -> {
-                          MapValue metadata = whole.map("metadata");
-                          MapValue touched = metadata.map("annotations").with("touched", moment);
+                          JsonObject metadata = whole.map("metadata");
+                          JsonObject touched = metadata.map("annotations").with("touched", moment);
                           return whole.with("metadata", metadata.with("annotations", touched));
                         }));
   }
 
-  private static ClusterStatus with(ClusterStatus status, Optional<Phase> phase, Breaker breaker) {
+  private static ClusterStatus with(
+      ClusterStatus status, Optional<ClusterPhase> phase, CircuitBreaker breaker) {
     return Statuses.showing(status, phase, breaker);
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -60,7 +60,7 @@ class PlantedFaultsTest {
     return run % 2 == 0 ? Scenario.of(seed) : Scenario.promise(seed);
   }
 
-  private static Collection<String> oracles(Outcome outcome) {
-    return outcome.findings().stream().map(Finding::oracle).toList();
+  private static Collection<String> oracles(SimulationResult outcome) {
+    return outcome.findings().stream().map(OracleViolation::oracle).toList();
   }
 }

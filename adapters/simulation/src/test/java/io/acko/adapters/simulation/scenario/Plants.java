@@ -1,28 +1,28 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.ApiFront.Verb;
-import io.acko.adapters.simulation.kubernetes.Evictions;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.operator.Sabotage;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
-import io.acko.application.reconcile.Answer;
-import io.acko.application.reconcile.Call;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
 import io.acko.domain.Statuses;
-import io.acko.domain.breaker.Breaker;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.Closed;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.decision.Notice;
-import io.acko.domain.decision.Step;
-import io.acko.domain.decision.StepOutcome;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ import java.util.function.Function;
 final class Plants {
   private Plants() {}
 
-  private static Disturbance planted(Function<Stage, Sabotage> fault) {
+  private static Disturbance planted(Function<SimulationEnvironment, InjectedBug> fault) {
     return stage -> stage.operator().sabotage(fault.apply(stage));
   }
 
@@ -43,10 +43,10 @@ final class Plants {
   static Disturbance preconditionSkipped() {
     return planted(
         stage ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
-              public Optional<Answer> madeUp(Call call) {
-                return call instanceof Call.Write(var owner, Step.Disrupt one)
+              public Optional<PortResponse> madeUp(PortRequest call) {
+                return call instanceof PortRequest.Write(var owner, Step.RestartPod one)
                     ? Optional.of(
                         evicted(stage, ObjectKey.of(owner.key().namespace(), one.target())))
                     : Optional.empty();
@@ -54,22 +54,22 @@ final class Plants {
             });
   }
 
-  private static Answer evicted(Stage stage, ObjectKey pod) {
-    ApiAnswer answer =
+  private static PortResponse evicted(SimulationEnvironment stage, ObjectKey pod) {
+    WriteResponse answer =
         stage
             .kubernetes()
             .front()
             .write(
                 Verb.DELETE,
                 pod,
-                Expectation.ANY,
+                WriteCondition.ANY,
                 () ->
-                    new Evictions(stage.kubernetes().store())
-                        .evict(Actor.OPERATOR, pod, Expectation.ANY));
-    return new Answer.Ran(
-        answer instanceof ApiAnswer.Accepted(StoredObject object, var _)
+                    new EvictionApi(stage.kubernetes().store())
+                        .evict(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
+    return new PortResponse.Ran(
+        answer instanceof WriteResponse.Accepted(StoredObject object, var _)
             ? new StepOutcome.Done(object.resourceVersion())
-            : new StepOutcome.Superseded(answer.toString()));
+            : new StepOutcome.Conflict(answer.toString()));
   }
 
   static Disturbance conflictCounted() {
@@ -96,38 +96,38 @@ final class Plants {
   }
 
   private static ClusterStatus waitingLonger(ClusterStatus status, Closed closed, Instant now) {
-    Breaker breaker = status.breaker();
+    CircuitBreaker breaker = status.breaker();
     Optional<Instant> later =
         closed.nextAttempt().map(next -> next.plus(Duration.between(now, next).dividedBy(2)));
     Closed waiting = new Closed(closed.failures(), later, closed.told(), closed.message());
     return Statuses.showing(
-        status, status.phase(), new Breaker(waiting, breaker.input(), breaker.openings()));
+        status, status.phase(), new CircuitBreaker(waiting, breaker.input(), breaker.openings()));
   }
 
   /** What a plan writes is called done, the status is written, and then the rest. */
   static Disturbance statusBeforeEffect() {
     return planted(
         stage ->
-            new Sabotage() {
-              private final List<Call> due = new ArrayList<>();
+            new InjectedBug() {
+              private final List<PortRequest> due = new ArrayList<>();
 
               @Override
-              public Optional<Answer> madeUp(Call call) {
-                if (!(call instanceof Call.Write) || due.contains(call)) {
+              public Optional<PortResponse> madeUp(PortRequest call) {
+                if (!(call instanceof PortRequest.Write) || due.contains(call)) {
                   return Optional.empty();
                 }
                 due.add(call);
                 String version = Long.toString(stage.kubernetes().store().version());
                 return Optional.of(
-                    new Answer.Ran(new StepOutcome.Done(new ResourceVersion(version))));
+                    new PortResponse.Ran(new StepOutcome.Done(new ResourceVersion(version))));
               }
 
               @Override
-              public List<Call> besides(Call call) {
-                if (!(call instanceof Call.Publish)) {
+              public List<PortRequest> besides(PortRequest call) {
+                if (!(call instanceof PortRequest.Publish)) {
                   return List.of();
                 }
-                List<Call> now = List.copyOf(due);
+                List<PortRequest> now = List.copyOf(due);
                 due.clear();
                 return now;
               }
@@ -141,18 +141,19 @@ final class Plants {
   static Disturbance countersWithoutSize() {
     return planted(
         _ ->
-            new Sabotage() {
+            new InjectedBug() {
               private String pods = "";
 
               @Override
-              public Answer heard(Call call, Answer answer) {
-                if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
+              public PortResponse heard(PortRequest call, PortResponse answer) {
+                if (answer
+                    instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
                   pods =
                       Integer.toHexString(
                           view.pods().stream().map(ObservedPod::uid).toList().hashCode());
                 }
-                return answer instanceof Answer.Probed(var nodes)
-                    ? new Answer.Probed(Misdeeds.joined(nodes, pods))
+                return answer instanceof PortResponse.Probed(var nodes)
+                    ? new PortResponse.Probed(Misdeeds.joined(nodes, pods))
                     : answer;
               }
             });
@@ -162,10 +163,10 @@ final class Plants {
   static Disturbance claimDeletedFirst() {
     return planted(
         stage ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
-              public Call asked(Call call) {
-                if (call instanceof Call.Write(var owner, Step.Disrupt one)) {
+              public PortRequest asked(PortRequest call) {
+                if (call instanceof PortRequest.Write(var owner, Step.RestartPod one)) {
                   dropClaims(stage, ObjectKey.of(owner.key().namespace(), one.target()));
                 }
                 return call;
@@ -173,7 +174,7 @@ final class Plants {
             });
   }
 
-  private static void dropClaims(Stage stage, ObjectKey pod) {
+  private static void dropClaims(SimulationEnvironment stage, ObjectKey pod) {
     stage.kubernetes().store().get(pod).stream()
         .flatMap(found -> found.claims().stream())
         .flatMap(name -> stage.kubernetes().store().get(pod.beside(Kinds.CLAIM, name)).stream())
@@ -181,9 +182,9 @@ final class Plants {
         .forEach(claim -> drop(stage, claim));
   }
 
-  private static void drop(Stage stage, StoredObject claim) {
-    Expectation same =
-        new Expectation(Optional.of(claim.uid()), Optional.of(claim.resourceVersion()));
+  private static void drop(SimulationEnvironment stage, StoredObject claim) {
+    WriteCondition same =
+        new WriteCondition(Optional.of(claim.uid()), Optional.of(claim.resourceVersion()));
     stage
         .kubernetes()
         .front()
@@ -191,14 +192,14 @@ final class Plants {
             Verb.DELETE,
             claim.key(),
             same,
-            () -> stage.kubernetes().store().delete(Actor.OPERATOR, claim.key(), same));
+            () -> stage.kubernetes().store().delete(StoreWriter.OPERATOR, claim.key(), same));
   }
 
   /** A process that lost its lease goes on. */
   static Disturbance fenceIgnored() {
     return planted(
         _ ->
-            new Sabotage() {
+            new InjectedBug() {
               @Override
               public boolean mindsTheLease() {
                 return false;
@@ -210,30 +211,31 @@ final class Plants {
   static Disturbance eventInEveryPass() {
     return planted(
         _ ->
-            new Sabotage() {
+            new InjectedBug() {
               private Optional<ClusterResource> seen = Optional.empty();
               private int looks;
 
               @Override
-              public Answer heard(Call call, Answer answer) {
-                if (answer instanceof Answer.Sighted(ReadResult.Found(ObservedCluster view))) {
+              public PortResponse heard(PortRequest call, PortResponse answer) {
+                if (answer
+                    instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
                   seen = Optional.of(view.resource());
                 }
                 return answer;
               }
 
               @Override
-              public List<Call> besides(Call call) {
-                return call instanceof Call.Observe
-                    ? seen.stream().map(this::look).map(Call.class::cast).toList()
+              public List<PortRequest> besides(PortRequest call) {
+                return call instanceof PortRequest.Observe
+                    ? seen.stream().map(this::look).map(PortRequest.class::cast).toList()
                     : List.of();
               }
 
-              private Call look(ClusterResource resource) {
-                return new Call.Tell(
+              private PortRequest look(ClusterResource resource) {
+                return new PortRequest.Tell(
                     resource,
-                    new Notice(
-                        Notice.Severity.NORMAL, "Looked", "looked at it", "look " + looks++));
+                    new ClusterEvent(
+                        ClusterEvent.Severity.NORMAL, "Looked", "looked at it", "look " + looks++));
               }
             });
   }

@@ -1,27 +1,28 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.Effect;
-import io.acko.adapters.crd.schema.Fields;
-import io.acko.adapters.simulation.scenario.driver.Leaf;
+import io.acko.adapters.crd.schema.ChangeEffect;
+import io.acko.adapters.crd.schema.SchemaFieldList;
+import io.acko.adapters.simulation.scenario.driver.SpecLeafField;
 import java.util.EnumSet;
 import java.util.Set;
 
 /** What may be seen of a change, by what the pages say that it does. */
 final class Promised {
-  private static final Fields OF_CLUSTERS = Fields.of(CustomResourceDefinitions.CLUSTERS);
+  private static final SchemaFieldList OF_CLUSTERS =
+      SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
 
   private Promised() {}
 
   /** What may be seen of a change of a leaf. */
-  static Set<Seen> ofLeaf(Leaf leaf) {
+  static Set<Seen> ofLeaf(SpecLeafField leaf) {
     return ofEffect(effect(leaf));
   }
 
   /** A template's value acts, once it is copied, as the same value in the overrides. */
-  static Effect effect(Leaf leaf) {
-    Effect own = leaf.field().effect();
-    return leaf.kind() == CustomResourceDefinitions.TEMPLATES && own == Effect.TEMPLATE
+  static ChangeEffect effect(SpecLeafField leaf) {
+    ChangeEffect own = leaf.field().effect();
+    return leaf.kind() == CustomResourceDefinitions.TEMPLATES && own == ChangeEffect.TEMPLATE
         ? OF_CLUSTERS
             .find(leaf.path().replaceFirst("spec", "spec.overrides"))
             .orElseThrow()
@@ -29,7 +30,7 @@ final class Promised {
         : own;
   }
 
-  private static Set<Seen> ofEffect(Effect effect) {
+  private static Set<Seen> ofEffect(ChangeEffect effect) {
     return switch (effect) {
       case LIVE -> EnumSet.of(Seen.LIVE, Seen.OBJECTS, Seen.LATER, Seen.STATUS);
       case RESTART, TEMPLATE -> EnumSet.of(Seen.ROLL);

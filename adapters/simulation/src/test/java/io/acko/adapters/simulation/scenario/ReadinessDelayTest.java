@@ -6,8 +6,8 @@ import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +51,8 @@ class ReadinessDelayTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 300, 600, 900, 1_200, 1_500, 1_800})
   void aServerIsReadyWithinTwoSecondsOfItsFirstAcknowledgedWriteAndNeverBefore(int firstProbe) {
-    Stage stage = new Stage(new Seed(firstProbe + 1), 100, MeshSettings.measured());
+    SimulationEnvironment stage =
+        new SimulationEnvironment(new Seed(firstProbe + 1), 100, MeshSettings.measured());
     stage.user().sheet().size(3);
     stage.operator().start();
     stage.user().applySheet();
@@ -77,7 +78,7 @@ class ReadinessDelayTest {
             .allMatch(seen -> seen.ready.isPresent() && seen.usable.isPresent());
   }
 
-  private void look(Stage stage, StoredObject pod, Duration firstProbe) {
+  private void look(SimulationEnvironment stage, StoredObject pod, Duration firstProbe) {
     Instant now = stage.world().now();
     if (!pod.pod().running()) {
       return;
@@ -99,7 +100,7 @@ class ReadinessDelayTest {
     }
   }
 
-  private static boolean takesAWrite(Stage stage, StoredObject pod) {
+  private static boolean takesAWrite(SimulationEnvironment stage, StoredObject pod) {
     return stage
         .fabric()
         .through(pod.key(), "test")
@@ -108,14 +109,15 @@ class ReadinessDelayTest {
         .isPresent();
   }
 
-  private static Optional<String> answer(Stage stage, StoredObject pod, String command) {
+  private static Optional<String> answer(
+      SimulationEnvironment stage, StoredObject pod, String command) {
     return stage.fabric().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
   }
 
-  private static Duration period(Stage stage, String probe) {
+  private static Duration period(SimulationEnvironment stage, String probe) {
     StoredObject set = stage.kubernetes().store().list("StatefulSet").iterator().next();
-    MapValue server = set.spec().map("template").map("spec").list("containers").maps().getFirst();
+    JsonObject server = set.spec().map("template").map("spec").list("containers").maps().getFirst();
     return Duration.ofSeconds(
-        server.map(probe).get("periodSeconds").flatMap(Value::asInteger).orElseThrow());
+        server.map(probe).get("periodSeconds").flatMap(JsonValue::asInteger).orElseThrow());
   }
 }

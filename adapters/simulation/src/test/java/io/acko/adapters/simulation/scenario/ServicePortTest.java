@@ -3,8 +3,8 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 class ServicePortTest {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
 
-  private final Stage stage = new Stage(new Seed(5), 300);
-  private final Jury jury = new Jury(stage);
-  private final Load load = new Load(stage);
-  private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(5), 300);
+  private final OracleSet jury = new OracleSet(stage);
+  private final ClientLoad load = new ClientLoad(stage);
+  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
 
   @Test
   void aClusterAtAPortOfItsOwnIsCompletedAndTakesAnotherImage() {
@@ -58,7 +58,7 @@ class ServicePortTest {
                         .user()
                         .cluster()
                         .flatMap(one -> one.clusterStatus().phase())
-                        .equals(Optional.of(Phase.COMPLETED)),
+                        .equals(Optional.of(ClusterPhase.COMPLETED)),
                 PATIENCE);
     assertThat(met).as("%s", stage.user().cluster().map(one -> one.clusterStatus())).isTrue();
   }

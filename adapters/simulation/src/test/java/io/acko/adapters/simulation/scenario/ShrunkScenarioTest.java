@@ -2,12 +2,12 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.decision.Decision;
-import io.acko.adapters.simulation.engine.decision.Decisions;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.engine.decision.RandomChoice;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
+import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
+import io.acko.adapters.simulation.scenario.shrink.ShrinkResult;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
-import io.acko.adapters.simulation.scenario.shrink.Shrunk;
-import io.acko.adapters.simulation.scenario.shrink.ShrunkText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -32,7 +32,7 @@ class ShrunkScenarioTest {
 
   @TempDir Path folder = Path.of("");
 
-  private static Shrunk small;
+  private static ShrinkResult small;
 
   private static Scenario faulty() {
     return Scenario.of(NOISY).with(Planted.countingConflicts());
@@ -43,7 +43,7 @@ class ShrunkScenarioTest {
     small = shrunk();
   }
 
-  private static Shrunk shrunk() {
+  private static ShrinkResult shrunk() {
     return new Shrinker().shrink(ShrunkScenarioTest::faulty).orElseThrow();
   }
 
@@ -53,7 +53,7 @@ class ShrunkScenarioTest {
     assertThat(small.decisions().size()).isBetween(1, FEW);
     assertThat(small.finding().oracle()).isEqualTo("BreakerTransient");
     assertThat(small.exhausted()).isFalse();
-    assertThat(ShrunkText.of(small)).contains("FOUND BreakerTransient", "conflict");
+    assertThat(ShrinkReport.of(small)).contains("FOUND BreakerTransient", "conflict");
   }
 
   @Test
@@ -62,9 +62,9 @@ class ShrunkScenarioTest {
       if (small.decisions().all().get(i).family().equals("course length")) {
         continue; // how early the course ends is not found, but cut
       }
-      List<Decision> fewer = new ArrayList<>(small.decisions().all());
+      List<RandomChoice> fewer = new ArrayList<>(small.decisions().all());
       fewer.remove(i);
-      Outcome outcome = Simulation.run(faulty().deciding(new Decisions(fewer)));
+      SimulationResult outcome = Simulation.run(faulty().deciding(new ChoiceScript(fewer)));
       assertThat(outcome.findings())
           .noneMatch(found -> found.oracle().equals(small.finding().oracle()));
     }
@@ -83,7 +83,7 @@ class ShrunkScenarioTest {
   @Test
   void itStopsWhereItMayTryNoMore() {
     List<Integer> told = new ArrayList<>();
-    Shrunk some =
+    ShrinkResult some =
         new Shrinker(3, (runs, _, _) -> told.add(runs))
             .shrink(ShrunkScenarioTest::faulty)
             .orElseThrow();

@@ -2,14 +2,14 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
-import io.acko.adapters.simulation.oracle.Finding;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.Statuses;
-import io.acko.domain.document.Value;
-import io.acko.domain.ledger.Sleep;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.status.HibernationState;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -17,22 +17,23 @@ import org.junit.jupiter.api.Test;
 /** An operator cannot excuse itself by writing into the status that its cluster sleeps. */
 class SleepIsNoExcuseTest {
   private final SleepingCluster cluster = new SleepingCluster(1);
-  private final Stage stage = cluster.stage;
+  private final SimulationEnvironment stage = cluster.stage;
 
   @Test
   void whereNobodyAskedForIt() {
     cluster.runs();
     var stored = stage.user().cluster().orElseThrow();
     var status = stored.clusterStatus();
-    Sleep sleep = new Sleep(new TreeMap<>(), new TreeMap<>(), stage.world().now());
+    HibernationState sleep =
+        new HibernationState(new TreeMap<>(), new TreeMap<>(), stage.world().now());
     var _ =
         stage
             .kubernetes()
             .store()
             .updateStatus(
-                Actor.OPERATOR,
+                StoreWriter.OPERATOR,
                 stored.key(),
-                Expectation.ANY,
+                WriteCondition.ANY,
                 new ObjectStatus.OfCluster(
                     Statuses.remembering(
                         status, status.ledger().withHibernation(Optional.of(sleep)))));
@@ -58,13 +59,13 @@ class SleepIsNoExcuseTest {
     stage.user().pods().reversed().stream().skip(1).forEach(pod -> stage.fabric().kill(pod.key()));
     var _ =
         store.edit(
-            Actor.OPERATOR,
+            StoreWriter.OPERATOR,
             store.list(Kinds.STATEFUL_SET).iterator().next().key(),
-            Expectation.ANY,
-            set -> set.with("spec", set.map("spec").with("replicas", Value.of(0))));
+            WriteCondition.ANY,
+            set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(0))));
 
     assertThat(cluster.jury.findings().all())
-        .extracting(Finding::oracle)
+        .extracting(OracleViolation::oracle)
         .contains("OneAtATime", "LastCopy");
   }
 }

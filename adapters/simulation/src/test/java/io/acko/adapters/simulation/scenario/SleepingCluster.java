@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,22 +14,22 @@ import java.util.Optional;
 final class SleepingCluster {
   private static final Duration PATIENCE = Duration.ofHours(1);
 
-  final Stage stage;
-  final Jury jury;
+  final SimulationEnvironment stage;
+  final OracleSet jury;
 
   /** Each key is written again and again: who is alone for a moment begins anew with it. */
-  final Load load;
+  final ClientLoad load;
 
-  private final AckedWrites acknowledged;
+  private final DurabilityOracle acknowledged;
 
   SleepingCluster(long seed) {
-    stage = new Stage(new Seed(seed), 300, MeshSettings.slow());
-    jury = new Jury(stage);
-    load = new Load(stage, "test", 400, Duration.ofMillis(100), "load");
+    stage = new SimulationEnvironment(new Seed(seed), 300, MeshSettings.slow());
+    jury = new OracleSet(stage);
+    load = new ClientLoad(stage, "test", 400, Duration.ofMillis(100), "load");
     acknowledged = jury.judge(stage, load.client());
   }
 
-  Sheet sheet() {
+  SpecBuilder sheet() {
     return stage.user().sheet();
   }
 
@@ -37,7 +37,7 @@ final class SleepingCluster {
     sheet().claims(true);
     stage.operator().start();
     stage.user().applySheet();
-    await(Phase.COMPLETED);
+    await(ClusterPhase.COMPLETED);
     load.begin();
     stage.world().run(Duration.ofMinutes(2));
   }
@@ -50,7 +50,7 @@ final class SleepingCluster {
 
   void sleeps() {
     isToSleep(true);
-    await(Phase.HIBERNATED);
+    await(ClusterPhase.HIBERNATED);
     assertThat(stage.user().pods()).isEmpty();
   }
 
@@ -60,10 +60,10 @@ final class SleepingCluster {
     // At once: what is written again after its loss would hide it.
     await(() -> load.acknowledged() > asleep);
     acknowledged.requireAll();
-    await(Phase.COMPLETED);
+    await(ClusterPhase.COMPLETED);
   }
 
-  void await(Phase phase) {
+  void await(ClusterPhase phase) {
     await(
         () ->
             stage

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.scenario.Walk.Walked;
-import io.acko.adapters.simulation.scenario.driver.Leaf;
-import io.acko.adapters.simulation.scenario.driver.Repertoire;
+import io.acko.adapters.simulation.scenario.driver.FieldValues;
+import io.acko.adapters.simulation.scenario.driver.SpecLeafField;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,14 +28,14 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 class SpecWalkTest {
   private static final String ONLY = System.getProperty("leaf", "");
 
-  private final List<Leaf> leaves =
-      Leaf.all().stream().filter(leaf -> leaf.name().contains(ONLY)).toList();
+  private final List<SpecLeafField> leaves =
+      SpecLeafField.all().stream().filter(leaf -> leaf.name().contains(ONLY)).toList();
 
   private List<Walked> walks = List.of();
 
   @BeforeAll
   void walk() {
-    Repertoire repertoire = new Repertoire();
+    FieldValues repertoire = new FieldValues();
     walks =
         leaves.stream()
             .flatMap(leaf -> repertoire.variations(leaf).stream())
@@ -51,7 +51,7 @@ class SpecWalkTest {
         walked().size(), leaves.size(), walks.size(), seen);
   }
 
-  private Set<Leaf> walked() {
+  private Set<SpecLeafField> walked() {
     return walks.stream().map(one -> one.variation().leaf()).collect(Collectors.toSet());
   }
 
@@ -106,7 +106,7 @@ class SpecWalkTest {
 
   /** Of a template that does nothing to a cluster it is told at the cluster. */
   private static boolean isSilent(Walked walked) {
-    Leaf leaf = walked.variation().leaf();
+    SpecLeafField leaf = walked.variation().leaf();
     return switch (Promised.effect(leaf)) {
       case ADMISSION -> !walked.verdicts().tellsOtherwise();
       case NOTHING ->

@@ -6,12 +6,12 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
-import io.acko.application.reconcile.ReconcileCluster;
+import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.reconcile.ReconcileMemory;
-import io.acko.application.template.TemplatedClusters;
-import io.acko.domain.breaker.BreakerPolicy;
-import io.acko.domain.ledger.Ledger;
-import io.acko.domain.reconciliation.Reconciliation;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.status.OperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ class StandstillTest {
     return found.getFirst();
   }
 
-  private static Standstill twoPasses(Stage stage) {
+  private static Standstill twoPasses(SimulationEnvironment stage) {
     List<String> writes = new ArrayList<>();
     stage.kubernetes().front().observe((verb, key, _) -> writes.add(verb + " " + key));
     OperatorProcess process =
@@ -82,21 +82,22 @@ class StandstillTest {
     int words = 0;
     do {
       before = word(stage);
-      memory = reconcile(process).run(Stage.CLUSTER, memory).memory();
+      memory = reconcile(process).run(SimulationEnvironment.CLUSTER, memory).memory();
       process.seeAtOnce();
     } while (!before.equals(word(stage)) && ++words < MOST_WORDS);
     int writesOfFirst = writes.size();
-    var _ = reconcile(process).run(Stage.CLUSTER, memory);
+    var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
     process.close();
     return new Standstill(writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
   }
 
   /** What is announced, and who was told to go. */
-  private static List<?> word(Stage stage) {
-    Optional<Ledger> ledger = stage.user().cluster().map(one -> one.clusterStatus().ledger());
+  private static List<?> word(SimulationEnvironment stage) {
+    Optional<OperatorState> ledger =
+        stage.user().cluster().map(one -> one.clusterStatus().ledger());
     return List.of(
         ledger.flatMap(state -> state.disruption().current()),
-        ledger.flatMap(Ledger::dynamicConfig),
+        ledger.flatMap(OperatorState::dynamicConfig),
         stage.user().pods().stream().map(pod -> pod.terminating()).toList(),
         stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(set -> set.spec().get("replicas"))
@@ -105,8 +106,8 @@ class StandstillTest {
 
   private static ReconcileCluster reconcile(OperatorProcess process) {
     return new ReconcileCluster(
-        new Reconciliation("simulated", BreakerPolicy.DEFAULT),
-        new TemplatedClusters(process.observer(), process.templates(), process.time()),
+        new Reconciler("simulated", CircuitBreakerConfig.DEFAULT),
+        new TemplateResolvingObserver(process.observer(), process.templates(), process.time()),
         process.latest(),
         process.probe(),
         process.control(),

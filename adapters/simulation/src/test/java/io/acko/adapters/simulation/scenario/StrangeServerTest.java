@@ -2,20 +2,20 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.server.Mounts;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.StartOrder;
+import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Test;
 /** What servers do to a cluster that are told nothing by its operator, or too much by somebody. */
 class StrangeServerTest {
   private static final ObjectKey FIRST =
-      new ObjectKey(Kinds.POD, Stage.CLUSTER.namespace(), "demo-0-0");
+      new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-0");
 
-  private static final String FILES = new ObjectNames(Stage.CLUSTER).configMap(0).name();
+  private static final String FILES =
+      new ObjectNames(SimulationEnvironment.CLUSTER).configMap(0).name();
   private static final String OUTSIDE = "192.0.2.1";
 
-  private final Stage stage = new Stage(new Seed(7), 100);
+  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(7), 100);
 
   @BeforeEach
   void aClusterOfThree() {
@@ -48,7 +49,7 @@ class StrangeServerTest {
   }
 
   private boolean isCompleted() {
-    return status().phase().equals(Optional.of(Phase.COMPLETED));
+    return status().phase().equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
   private ClusterStatus status() {
@@ -70,17 +71,17 @@ class StrangeServerTest {
             .get(FIRST.beside("ConfigMap", FILES))
             .flatMap(map -> map.body().map("data").text("aerospike.conf"))
             .orElseThrow();
-    StartOrder ours = stage.fabric().server(FIRST).orElseThrow().order();
-    StartOrder order =
-        new StartOrder(
+    ServerStartParameters ours = stage.fabric().server(FIRST).orElseThrow().order();
+    ServerStartParameters order =
+        new ServerStartParameters(
             ServerConf.unchecked(new PodConf(pod, OUTSIDE, "elsewhere", "").filledIn(file)),
             ours.hardwareId(),
             ours.build(),
             OUTSIDE,
             ours.port(),
             new TreeSet<>(List.of(OUTSIDE)),
-            Mounts.all("outside"),
-            HostFacts.GOOD,
+            VolumeMounts.all("outside"),
+            HostEnvironment.GOOD,
             ours.acquaintance());
     return stage.fabric().mesh().start(order, stage.world().now().toEpochMilli());
   }

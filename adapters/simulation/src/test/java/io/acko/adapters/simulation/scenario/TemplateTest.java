@@ -2,24 +2,24 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
-import io.acko.domain.observation.TemplateChoice;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class TemplateTest {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
   private static final ObjectKey SMALL = new ObjectKey(Kinds.TEMPLATE, "", "small");
-  private static final MapValue VALUES = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
+  private static final JsonObject VALUES = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
 
   private final World world = new World(new Seed(7));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
@@ -40,14 +40,14 @@ class TemplateTest {
 
   @BeforeEach
   void begin() {
-    Fabric fabric = new Fabric(world, kubernetes.store());
+    SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
     kubernetes.askBeforeStart(fabric::refusal);
-    kubernetes.store().listen(change -> writes += change.by() == Actor.OPERATOR ? 1 : 0);
+    kubernetes.store().listen(change -> writes += change.by() == StoreWriter.OPERATOR ? 1 : 0);
     new SimulatedOperator(world, kubernetes, fabric).start();
   }
 
-  private void create(ObjectKey key, MapValue spec) {
-    var _ = kubernetes.store().create(Actor.USER, key, key.with(spec));
+  private void create(ObjectKey key, JsonObject spec) {
+    var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
   }
 
   private void createCluster() {
@@ -59,8 +59,8 @@ class TemplateTest {
             .with("templateRef", Doc.of("{name: small}")));
   }
 
-  private void edit(ObjectKey key, java.util.function.UnaryOperator<MapValue> change) {
-    var _ = kubernetes.store().edit(Actor.USER, key, Expectation.ANY, change);
+  private void edit(ObjectKey key, java.util.function.UnaryOperator<JsonObject> change) {
+    var _ = kubernetes.store().edit(StoreWriter.USER, key, WriteCondition.ANY, change);
   }
 
   private ClusterStatus status() {
@@ -78,7 +78,7 @@ class TemplateTest {
   }
 
   private static boolean isComplete(ClusterStatus status, int size) {
-    return status.phase().equals(Optional.of(Phase.COMPLETED)) && status.size() == size;
+    return status.phase().equals(Optional.of(ClusterPhase.COMPLETED)) && status.size() == size;
   }
 
   private List<String> pods() {
@@ -106,7 +106,7 @@ class TemplateTest {
     createCluster();
     await("the cluster", status -> isComplete(status, 3));
 
-    edit(SMALL, template -> template.with("spec", VALUES.with("size", Value.of(4))));
+    edit(SMALL, template -> template.with("spec", VALUES.with("size", JsonValue.of(4))));
     await("its being told", status -> !status.templateSnapshot().orElseThrow().synced());
     world.run(Duration.ofMinutes(5));
     assertThat(status().size()).isEqualTo(3);
@@ -123,7 +123,7 @@ class TemplateTest {
                     .map("metadata")
                     .with(
                         "annotations",
-                        MapValue.build().put(TemplateChoice.RESYNC, "true").build())));
+                        JsonObject.build().put(TemplateResolver.RESYNC, "true").build())));
     await("four pods", status -> isComplete(status, 4));
     assertThat(status().templateSnapshot().orElseThrow().synced()).isTrue();
     assertThat(
@@ -133,7 +133,7 @@ class TemplateTest {
                 .orElseThrow()
                 .metadata()
                 .map("annotations")
-                .get(TemplateChoice.RESYNC))
+                .get(TemplateResolver.RESYNC))
         .as("the wish was fulfilled")
         .isEmpty();
   }
@@ -146,7 +146,7 @@ class TemplateTest {
     await("the cluster", status -> isComplete(status, 3));
     List<String> pods = pods();
 
-    var _ = kubernetes.store().delete(Actor.USER, SMALL, Expectation.ANY);
+    var _ = kubernetes.store().delete(StoreWriter.USER, SMALL, WriteCondition.ANY);
     await("its being told", status -> !status.templateSnapshot().orElseThrow().synced());
     world.run(Duration.ofMinutes(30));
     assertThat(pods()).isEqualTo(pods);

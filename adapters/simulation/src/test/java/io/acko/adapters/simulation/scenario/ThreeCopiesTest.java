@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.oracle.AckedWrites;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,12 +26,13 @@ class ThreeCopiesTest {
   @ParameterizedTest
   @MethodSource("moments")
   void aNodeThatFailsDuringARollOrAShrinkCostsNoRecord(int secondsLater, int size) {
-    Stage stage = new Stage(new Seed(secondsLater), 300, MeshSettings.slow());
-    Jury jury = new Jury(stage);
-    Load load = new Load(stage);
-    AckedWrites acknowledged = jury.judge(stage, load.client());
+    SimulationEnvironment stage =
+        new SimulationEnvironment(new Seed(secondsLater), 300, MeshSettings.slow());
+    OracleSet jury = new OracleSet(stage);
+    ClientLoad load = new ClientLoad(stage);
+    DurabilityOracle acknowledged = jury.judge(stage, load.client());
     stage.operator().start();
-    Sheet sheet = stage.user().sheet().size(5).copies(3).files(15_000);
+    SpecBuilder sheet = stage.user().sheet().size(5).copies(3).files(15_000);
     stage.user().applySheet();
     stage.world().run(LONG_ENOUGH);
     load.begin();
@@ -39,12 +40,12 @@ class ThreeCopiesTest {
     stage.user().applySheet();
     stage.world().runUntil(() -> stage.user().pods().getLast().terminating(), LONG_ENOUGH);
     stage.world().run(Duration.ofSeconds(secondsLater));
-    assertThat(new Wholeness(stage).holds()).isFalse();
+    assertThat(new TrueClusterHealth(stage).holds()).isFalse();
 
-    new HostFaults(stage).lose(stage.user().pods().getFirst());
+    new NodeFaults(stage).lose(stage.user().pods().getFirst());
 
     stage.world().run(LONG_ENOUGH);
-    jury.stability().requireWithin(Bound.of(stage));
+    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
     acknowledged.requireAll();
     assertThat(jury.findings().all()).isEmpty();
   }

@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaDefaults;
-import io.acko.adapters.simulation.scenario.driver.Variation;
-import io.acko.domain.admission.Admission;
-import io.acko.domain.admission.AdmissionPolicy;
+import io.acko.adapters.simulation.scenario.driver.FieldVariation;
+import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
-import io.acko.domain.admission.Operation;
-import io.acko.domain.admission.rule.ResourceKind;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  *
  * @param before what it says of the scene
  */
-record Verdicts(Admission admission, Admission before) {
+record Verdicts(AdmissionResult admission, AdmissionResult before) {
 
-  static Verdicts of(Variation variation) {
+  static Verdicts of(FieldVariation variation) {
     boolean cluster = variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS;
-    MapValue first =
+    JsonObject first =
         complete(
             variation.leaf().kind(),
             cluster ? variation.scene().cluster() : variation.scene().template().orElseThrow());
@@ -34,15 +34,15 @@ record Verdicts(Admission admission, Admission before) {
   }
 
   /** What it says of taking a change of a cluster back. */
-  static Verdicts ofTheWayBack(Variation variation) {
-    MapValue first = complete(CustomResourceDefinitions.CLUSTERS, variation.scene().cluster());
+  static Verdicts ofTheWayBack(FieldVariation variation) {
+    JsonObject first = complete(CustomResourceDefinitions.CLUSTERS, variation.scene().cluster());
     return of(variation, variation.in(first), first);
   }
 
-  private static Verdicts of(Variation variation, MapValue first, MapValue then) {
+  private static Verdicts of(FieldVariation variation, JsonObject first, JsonObject then) {
     boolean cluster = variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS;
     ResourceKind kind = cluster ? ResourceKind.CLUSTER : ResourceKind.TEMPLATE;
-    Map<String, ReadResult<MapValue>> templates = new TreeMap<>();
+    Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     variation
         .scene()
         .templates()
@@ -52,19 +52,21 @@ record Verdicts(Admission admission, Admission before) {
                     template.text("metadata", "name").orElseThrow(),
                     new ReadResult.Found<>(template)));
     return new Verdicts(
-        AdmissionPolicy.judge(
-            new AdmissionRequest(Operation.UPDATE, kind, Optional.of(first), then, templates)),
-        AdmissionPolicy.judge(
-            new AdmissionRequest(Operation.CREATE, kind, Optional.empty(), first, templates)));
+        SpecValidator.judge(
+            new AdmissionRequest(
+                AdmissionOperation.UPDATE, kind, Optional.of(first), then, templates)),
+        SpecValidator.judge(
+            new AdmissionRequest(
+                AdmissionOperation.CREATE, kind, Optional.empty(), first, templates)));
   }
 
-  private static MapValue complete(CustomResourceDefinitions kind, MapValue object) {
+  private static JsonObject complete(CustomResourceDefinitions kind, JsonObject object) {
     return SchemaDefaults.complete(kind, object).overlaidBy(object);
   }
 
   /** Why it is refused; empty if it is not. */
   List<Finding> denials() {
-    return admission instanceof Admission.Denied(List<Finding> findings, var _)
+    return admission instanceof AdmissionResult.Denied(List<Finding> findings, var _)
         ? findings
         : List.of();
   }

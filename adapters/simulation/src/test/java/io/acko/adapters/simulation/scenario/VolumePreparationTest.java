@@ -3,21 +3,21 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Change;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.Moment;
-import io.acko.adapters.simulation.oracle.AckedWrites;
-import io.acko.adapters.simulation.scenario.driver.Scene;
-import io.acko.domain.claim.VolumeState;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.status.Phase;
+import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.VolumeInitState;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,15 +58,15 @@ class VolumePreparationTest {
               storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2147483648}
       """;
 
-  private static final Scene SCENE = scene();
+  private static final InitialSpec SCENE = scene();
 
   /** A cluster that is made, and loses a pod to somebody's hand. */
-  private static final class Life implements Change.Listener {
-    private final Stage stage = new Stage(new Seed(3), 200);
-    private final Jury jury = new Jury(stage);
-    private final Props props = new Props(stage);
-    private final Load load = new Load(stage);
-    private final AckedWrites acknowledged = jury.judge(stage, load.client());
+  private static final class Life implements StoreChange.Listener {
+    private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(3), 200);
+    private final OracleSet jury = new OracleSet(stage);
+    private final ResourceFixtures props = new ResourceFixtures(stage);
+    private final ClientLoad load = new ClientLoad(stage);
+    private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
     private final List<String> faults = new ArrayList<>();
     private long writes;
     private Optional<Integer> taken = Optional.empty();
@@ -96,15 +96,15 @@ class VolumePreparationTest {
       completes("made");
       load.fill();
       load.begin();
-      ObjectKey pod = ObjectKey.of(Stage.CLUSTER).beside(Kinds.POD, "demo-0-1");
-      stage.kubernetes().store().delete(Actor.USER, pod, Expectation.ANY);
+      ObjectKey pod = ObjectKey.of(SimulationEnvironment.CLUSTER).beside(Kinds.POD, "demo-0-1");
+      stage.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY);
       stage.world().run(Duration.ofMinutes(2));
       completes("a pod made anew");
       acknowledged.requireAll();
       jury.ended();
       jury.findings().all().stream().map(Object::toString).forEach(faults::add);
       claims()
-          .filter(state -> !(state instanceof VolumeState.Used))
+          .filter(state -> !(state instanceof VolumeInitState.InUse))
           .map(Object::toString)
           .forEach(faults::add);
       return this;
@@ -122,27 +122,28 @@ class VolumePreparationTest {
           .cluster()
           .map(
               cluster ->
-                  cluster.clusterStatus().phase().equals(Optional.of(Phase.COMPLETED))
+                  cluster.clusterStatus().phase().equals(Optional.of(ClusterPhase.COMPLETED))
                       && cluster.clusterStatus().observedGeneration() == cluster.generation())
           .orElse(false);
     }
 
-    private Stream<VolumeState> claims() {
+    private Stream<VolumeInitState> claims() {
       return stage.kubernetes().store().list(Kinds.CLAIM).stream()
-          .map(claim -> VolumeState.read(claim.annotation(ObjectNames.VOLUME_STATE).orElse("")));
+          .map(
+              claim -> VolumeInitState.read(claim.annotation(ObjectNames.VOLUME_STATE).orElse("")));
     }
 
     @Override
-    public void changed(Change change) {
-      if (change.isOf(Kinds.CLAIM) && change.kind() == Change.Kind.MODIFIED) {
-        VolumeState before = state(change, true);
-        VolumeState after = state(change, false);
-        if (before instanceof VolumeState.Used && !(after instanceof VolumeState.Used)) {
+    public void changed(StoreChange change) {
+      if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.MODIFIED) {
+        VolumeInitState before = state(change, true);
+        VolumeInitState after = state(change, false);
+        if (before instanceof VolumeInitState.InUse && !(after instanceof VolumeInitState.InUse)) {
           faults.add(change.key() + " was " + before.text() + " and is " + after.text());
         }
       }
       if (change.isOf(Kinds.POD)
-          && change.by() == Actor.OPERATOR
+          && change.by() == StoreWriter.OPERATOR
           && change.after().annotation(ObjectNames.VOLUME_ORDER).isPresent()
           && taken.filter(which -> which == ++waiting).isPresent()) {
         ObjectKey pod = change.key();
@@ -150,12 +151,12 @@ class VolumePreparationTest {
             .world()
             .after(
                 Duration.ofMillis(500),
-                () -> stage.kubernetes().store().delete(Actor.USER, pod, Expectation.ANY));
+                () -> stage.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY));
       }
     }
 
-    private static VolumeState state(Change change, boolean before) {
-      return VolumeState.read(
+    private static VolumeInitState state(StoreChange change, boolean before) {
+      return VolumeInitState.read(
           (before ? change.before() : change.after())
               .annotation(ObjectNames.VOLUME_STATE)
               .orElse(""));
@@ -193,10 +194,10 @@ class VolumePreparationTest {
     }
   }
 
-  private static Scene scene() {
+  private static InitialSpec scene() {
     try {
-      MapValue cluster = YamlText.read("emptied", CLUSTER).getFirst().object();
-      return new Scene("emptied", cluster, List.of());
+      JsonObject cluster = YamlCodec.read("emptied", CLUSTER).getFirst().object();
+      return new InitialSpec("emptied", cluster, List.of());
     } catch (UnreadableTextException broken) {
       throw new AssertionError(broken);
     }

@@ -3,14 +3,14 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.scenario.driver.Scene;
-import io.acko.adapters.simulation.scenario.driver.Variation;
+import io.acko.adapters.simulation.scenario.driver.FieldVariation;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.breaker.Open;
 import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.observation.TemplateChoice;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -30,31 +30,32 @@ final class Walk {
   private static final String OVERRIDES = "spec.overrides";
   private static final String NO_WAY_BACK = "claim-changed";
 
-  private static final Set<Phase> AS_WANTED = EnumSet.of(Phase.COMPLETED, Phase.HIBERNATED);
+  private static final Set<ClusterPhase> AS_WANTED =
+      EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
 
-  private final Variation variation;
-  private final Scene scene;
-  private final Stage stage;
-  private final Jury jury;
-  private final Props props;
+  private final FieldVariation variation;
+  private final InitialSpec scene;
+  private final SimulationEnvironment stage;
+  private final OracleSet jury;
+  private final ResourceFixtures props;
   private final List<String> problems = new ArrayList<>();
 
   /** What came of it, and what went wrong. */
-  record Walked(Variation variation, Seen seen, Verdicts verdicts, List<String> problems) {
+  record Walked(FieldVariation variation, Seen seen, Verdicts verdicts, List<String> problems) {
     Walked {
       problems = List.copyOf(problems);
     }
   }
 
-  private Walk(Variation variation) {
+  private Walk(FieldVariation variation) {
     this.variation = variation;
     this.scene = variation.scene();
-    this.stage = new Stage(new Seed(7), TRACE_KEPT);
-    this.jury = new Jury(stage);
-    this.props = new Props(stage);
+    this.stage = new SimulationEnvironment(new Seed(7), TRACE_KEPT);
+    this.jury = new OracleSet(stage);
+    this.props = new ResourceFixtures(stage);
   }
 
-  static Walked of(Variation variation) {
+  static Walked of(FieldVariation variation) {
     return new Walk(variation).walk();
   }
 
@@ -144,7 +145,7 @@ final class Walk {
     if (unasked.seen().compareTo(Seen.STATUS) < 0) {
       problems.add("the template was copied although nobody asked: " + unasked.seen());
     }
-    props.annotate(TemplateChoice.RESYNC, "true");
+    props.annotate(TemplateResolver.RESYNC, "true");
   }
 
   /** Lets all come to rest, and tells whether the cluster is as wanted then. */
@@ -168,7 +169,7 @@ final class Walk {
             .user()
             .cluster()
             .filter(one -> one.clusterStatus().observedGeneration() == one.generation())
-            .filter(one -> one.annotation(TemplateChoice.RESYNC).isEmpty())
+            .filter(one -> one.annotation(TemplateResolver.RESYNC).isEmpty())
             .isPresent();
   }
 
@@ -187,7 +188,7 @@ final class Walk {
     if (!admission.denials().isEmpty()) {
       problems.add("refused by the webhook and taken by the operator: " + admission.denials());
     }
-    if (!complete && !status().phase().equals(Optional.of(Phase.PAUSED))) {
+    if (!complete && !status().phase().equals(Optional.of(ClusterPhase.PAUSED))) {
       return Seen.HELD;
     }
     Seen seen = there.seen();

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.domain.status.Phase;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ class WriteBudgetTest {
   }
 
   private static int writes(int seed) {
-    Stage stage = new Stage(new Seed(seed), 100);
+    SimulationEnvironment stage = new SimulationEnvironment(new Seed(seed), 100);
     stage.user().sheet().claims(true);
     stage.operator().start();
     stage.user().applySheet();
@@ -42,11 +42,11 @@ class WriteBudgetTest {
     return writes;
   }
 
-  private static boolean isCompleted(Stage stage) {
+  private static boolean isCompleted(SimulationEnvironment stage) {
     return stage
         .user()
         .cluster()
         .flatMap(cluster -> cluster.clusterStatus().phase())
-        .equals(Optional.of(Phase.COMPLETED));
+        .equals(Optional.of(ClusterPhase.COMPLETED));
   }
 }

@@ -28,10 +28,10 @@ final class PageHandler implements HttpHandler {
   private static final Pattern PORT = Pattern.compile(":\\d+$");
   private static final Set<String> HERE = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  private final ShownPage page;
+  private final PageSource page;
   private final String policy;
 
-  PageHandler(ShownPage page) {
+  PageHandler(PageSource page) {
     this.page = page;
     policy =
         "default-src 'none'; style-src "

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** Serves the status page on the loopback interface. */
 public final class StatusPageServer implements AutoCloseable {
   private final int port;
-  private final ShownPage page;
+  private final PageSource page;
   private @Nullable HttpServer server;
 
   /**
    * @param port 0 disables the page
    */
-  public StatusPageServer(int port, ShownPage page) {
+  public StatusPageServer(int port, PageSource page) {
     this.port = port;
     this.page = page;
   }

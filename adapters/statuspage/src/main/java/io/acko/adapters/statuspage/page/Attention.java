@@ -7,12 +7,12 @@ import static io.acko.domain.status.ConditionType.DISRUPTION_OVERDUE;
 import static io.acko.domain.status.ConditionType.STALLED;
 
 import io.acko.domain.breaker.Closed;
-import io.acko.domain.disruption.GateRule;
+import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +33,11 @@ enum Attention {
   /** Reasons for a blocked disruption that only the user can resolve. */
   private static final Set<String> REASONS_NEEDING_USER =
       Set.of(
-          GateRule.CANARY_RELEASED.reason(),
-          GateRule.COPIES_REMAIN.reason(),
-          GateRule.LOSSES_BEARABLE.reason(),
-          GateRule.BROKEN_LEAVES_BY_CONSENT.reason(),
-          GateRule.STRAY_HAS_NOTHING.reason(),
+          SafetyCheck.CANARY_RELEASED.reason(),
+          SafetyCheck.COPIES_REMAIN.reason(),
+          SafetyCheck.LOSSES_BEARABLE.reason(),
+          SafetyCheck.BROKEN_LEAVES_BY_CONSENT.reason(),
+          SafetyCheck.STRAY_HAS_NOTHING.reason(),
           "RestartFailed",
           "RecordsMayBeLost");
 
@@ -66,7 +66,7 @@ enum Attention {
 
   private static boolean needsUser(ClusterStatus status) {
     return !(status.breaker().state() instanceof Closed)
-        || status.phase().equals(Optional.of(Phase.ERROR))
+        || status.phase().equals(Optional.of(ClusterPhase.ERROR))
         || NEEDS_USER.stream().anyMatch(type -> isTrue(status, type))
         || Stream.of(DISRUPTION_HELD, DATA_AT_RISK)
             .flatMap(type -> status.condition(type).stream())
@@ -74,7 +74,7 @@ enum Attention {
   }
 
   private static boolean isTrue(ClusterStatus status, ConditionType type) {
-    return status.condition(type).filter(condition -> condition.truth() == Truth.TRUE).isPresent();
+    return status.condition(type).filter(condition -> condition.truth() == Status.TRUE).isPresent();
   }
 
   String text() {

@@ -1,21 +1,21 @@
 package io.acko.adapters.statuspage.page;
 
-import io.acko.adapters.ui.text.Ago;
 import io.acko.adapters.ui.text.Redaction;
+import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.Open;
-import io.acko.domain.ledger.OperationRun;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Truth;
+import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.Phase;
+import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,7 @@ final class ClusterView {
 
   /** The phase, unless it only repeats the attention level. */
   String phase() {
-    String phase = status.phase().map(Phase::text).map(ClusterView::words).orElse("new");
+    String phase = status.phase().map(ClusterPhase::text).map(ClusterView::words).orElse("new");
     return attention == Attention.READY || phase.equals(attention.text()) ? "" : phase;
   }
 
@@ -119,7 +119,10 @@ final class ClusterView {
               "closed",
               count(closed.failures(), "failure")
                   + " in a row"
-                  + closed.nextAttempt().map(at -> ", next try " + Ago.of(at, now)).orElse(""));
+                  + closed
+                      .nextAttempt()
+                      .map(at -> ", next try " + RelativeTime.of(at, now))
+                      .orElse(""));
       case HalfOpen _ ->
           new BreakerView("half-open", false, "half open", "one trial is being made");
       case Open open ->
@@ -127,7 +130,10 @@ final class ClusterView {
               "open",
               false,
               "open",
-              "for " + age(open.since()) + ", next trial " + Ago.of(open.nextTrial(), now));
+              "for "
+                  + age(open.since())
+                  + ", next trial "
+                  + RelativeTime.of(open.nextTrial(), now));
     };
   }
 
@@ -218,7 +224,7 @@ final class ClusterView {
     status
         .ledger()
         .operation()
-        .filter(OperationRun::isUnderWay)
+        .filter(OperationState::isUnderWay)
         .ifPresent(run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " to go"));
     parts.add(
         status.pods().entrySet().stream()
@@ -247,15 +253,15 @@ final class ClusterView {
   }
 
   private Optional<Condition> ifTrue(ConditionType type) {
-    return status.condition(type).filter(condition -> condition.truth() == Truth.TRUE);
+    return status.condition(type).filter(condition -> condition.truth() == Status.TRUE);
   }
 
   private String describe(LastRestart restart) {
-    return Ago.of(restart.at(), now) + ", " + words(restart.reason().text());
+    return RelativeTime.of(restart.at(), now) + ", " + words(restart.reason().text());
   }
 
   private String age(Instant since) {
-    return Ago.length(Duration.between(since, now));
+    return RelativeTime.length(Duration.between(since, now));
   }
 
   private static String abbreviate(String hash) {

@@ -19,7 +19,7 @@ class StatusPageServerTest {
   private final AtomicInteger made = new AtomicInteger();
   private final StatusPageServer server =
       new StatusPageServer(
-          0, new ShownPage(() -> "<p>page " + made.incrementAndGet() + "</p>", "p{}", ""));
+          0, new PageSource(() -> "<p>page " + made.incrementAndGet() + "</p>", "p{}", ""));
 
   @AfterEach
   void close() {

@@ -1,12 +1,12 @@
 package io.acko.adapters.statuspage.page;
 
-import io.acko.adapters.crd.yaml.JsonText;
+import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.testkit.cluster.Programs;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -73,16 +73,16 @@ final class Browser implements AutoCloseable {
     if (System.getProperty("user.name").equals("root")) {
       arguments.add("--no-sandbox");
     }
-    MapValue wanted =
-        MapValue.build()
+    JsonObject wanted =
+        JsonObject.build()
             .put(
                 "goog:chromeOptions",
-                MapValue.build().put("args", ListValue.ofTexts(arguments)).build())
-            .put("goog:loggingPrefs", MapValue.build().put("browser", "ALL").build())
+                JsonObject.build().put("args", JsonArray.ofTexts(arguments)).build())
+            .put("goog:loggingPrefs", JsonObject.build().put("browser", "ALL").build())
             .build();
-    MapValue capabilities =
-        MapValue.build()
-            .put("capabilities", MapValue.build().put("alwaysMatch", wanted).build())
+    JsonObject capabilities =
+        JsonObject.build()
+            .put("capabilities", JsonObject.build().put("alwaysMatch", wanted).build())
             .build();
     long until = System.nanoTime() + PATIENCE.toNanos();
     while (session.isEmpty()) {
@@ -102,38 +102,38 @@ final class Browser implements AutoCloseable {
   void look(int width, boolean dark) throws IOException, InterruptedException {
     command(
         "Emulation.setDeviceMetricsOverride",
-        MapValue.build()
+        JsonObject.build()
             .put("width", width)
             .put("height", 900)
             .put("deviceScaleFactor", 1)
             .put("mobile", width < 600)
             .build());
-    MapValue scheme =
-        MapValue.build()
+    JsonObject scheme =
+        JsonObject.build()
             .put("name", "prefers-color-scheme")
             .put("value", dark ? "dark" : "light")
             .build();
     command(
         "Emulation.setEmulatedMedia",
-        MapValue.build().put("features", ListValue.of(List.of(scheme))).build());
+        JsonObject.build().put("features", JsonArray.of(List.of(scheme))).build());
   }
 
   void visit(URI page) throws IOException, InterruptedException {
-    send(session + "/url", MapValue.build().put("url", page.toString()).build());
+    send(session + "/url", JsonObject.build().put("url", page.toString()).build());
   }
 
   /** What a script in the page gives back, as text. */
   String run(String script) throws IOException, InterruptedException {
     return send(
             session + "/execute/sync",
-            MapValue.build().put("script", script).put("args", ListValue.of(List.of())).build())
+            JsonObject.build().put("script", script).put("args", JsonArray.of(List.of())).build())
         .asText()
         .orElse("");
   }
 
   /** What the browser complained of since it was last asked: refused styles and scripts too. */
   List<String> complaints() throws IOException, InterruptedException {
-    return send(session + "/se/log", MapValue.build().put("type", "browser").build())
+    return send(session + "/se/log", JsonObject.build().put("type", "browser").build())
         .asList()
         .maps()
         .stream()
@@ -143,31 +143,33 @@ final class Browser implements AutoCloseable {
 
   /** Keeps what it shows, for people to look at. */
   void picture(Path file) throws IOException, InterruptedException {
-    Value shot =
+    JsonValue shot =
         command(
-            "Page.captureScreenshot", MapValue.build().put("captureBeyondViewport", true).build());
+            "Page.captureScreenshot",
+            JsonObject.build().put("captureBeyondViewport", true).build());
     Files.write(file, Base64.getDecoder().decode(shot.asMap().text("data").orElseThrow()));
   }
 
-  private Value command(String name, MapValue given) throws IOException, InterruptedException {
+  private JsonValue command(String name, JsonObject given)
+      throws IOException, InterruptedException {
     return send(
         session + "/goog/cdp/execute",
-        MapValue.build().put("cmd", name).put("params", given).build());
+        JsonObject.build().put("cmd", name).put("params", given).build());
   }
 
-  private Value send(String path, MapValue body) throws IOException, InterruptedException {
+  private JsonValue send(String path, JsonObject body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(base + path))
             .timeout(PATIENCE)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(JsonText.write(body)))
+            .POST(HttpRequest.BodyPublishers.ofString(PrettyJson.write(body)))
             .build();
     HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() != 200) {
       throw new AssertionError(path + ": " + answer.body());
     }
     try {
-      return YamlText.read("answer", answer.body()).getFirst().object().get("value").orElseThrow();
+      return YamlCodec.read("answer", answer.body()).getFirst().object().get("value").orElseThrow();
     } catch (UnreadableTextException unreadable) {
       throw new AssertionError(unreadable);
     }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.chart.SeedReplay;
-import io.acko.adapters.simulation.scenario.story.Story;
-import io.acko.adapters.statuspage.http.ShownPage;
+import io.acko.adapters.simulation.scenario.story.DemoScenario;
+import io.acko.adapters.statuspage.http.PageSource;
 import io.acko.adapters.statuspage.http.StatusPageServer;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -110,7 +110,7 @@ class PagesInABrowserTest {
   void reportsOfSimulationsCanBeReadOnAPhone() throws Exception {
     Map<String, String> reports =
         Map.of(
-            "story", SimulationReport.render(new Story(1).run()),
+            "story", SimulationReport.render(new DemoScenario(1).run()),
             "performance",
                 SimulationReport.render(
                     new SeedReplay(Scenario.promise(2)).performance("promise")));
@@ -179,6 +179,6 @@ class PagesInABrowserTest {
 
   private StatusPageServer endpoint(int port) {
     return new StatusPageServer(
-        port, new ShownPage(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
+        port, new PageSource(() -> shown, OverviewPage.STYLE, OverviewPage.SCRIPT));
   }
 }

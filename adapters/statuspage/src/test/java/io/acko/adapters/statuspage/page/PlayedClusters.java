@@ -1,21 +1,21 @@
 package io.acko.adapters.statuspage.page;
 
 import io.acko.adapters.crd.yaml.UnreadableTextException;
-import io.acko.adapters.crd.yaml.YamlText;
-import io.acko.adapters.simulation.aerospike.Fabric;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class PlayedClusters {
 
   private final World world = new World(new Seed(3));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final Fabric fabric = new Fabric(world, kubernetes.store());
+  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
   private final SimulatedOperator operator = new SimulatedOperator(world, kubernetes, fabric);
   private final List<ClusterKey> keys = new ArrayList<>();
 
@@ -52,11 +52,12 @@ final class PlayedClusters {
         "shop",
         "prices",
         spec ->
-            spec.with("aerospikeConfig", spec.map("aerospikeConfig").with("xdr", MapValue.EMPTY)));
-    played.edit("search", "terms", spec -> spec.with("paused", Value.of(true)));
+            spec.with(
+                "aerospikeConfig", spec.map("aerospikeConfig").with("xdr", JsonObject.EMPTY)));
+    played.edit("search", "terms", spec -> spec.with("paused", JsonValue.of(true)));
     played.run(Duration.ofMinutes(12));
-    played.edit("shop", "sessions", spec -> spec.with("image", Value.of(OTHER_IMAGE)));
-    played.edit("search", "racks", spec -> spec.with("image", Value.of(OTHER_IMAGE)));
+    played.edit("shop", "sessions", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
+    played.edit("search", "racks", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
     played.run(Duration.ofSeconds(95));
     return played;
   }
@@ -65,17 +66,17 @@ final class PlayedClusters {
     ClusterKey key = new ClusterKey(namespace, name);
     keys.add(key);
     ObjectKey object = ObjectKey.of(key);
-    var _ = kubernetes.store().create(Actor.USER, object, object.with(spec(sample)));
+    var _ = kubernetes.store().create(StoreWriter.USER, object, object.with(spec(sample)));
   }
 
-  void edit(String namespace, String name, UnaryOperator<MapValue> change) {
+  void edit(String namespace, String name, UnaryOperator<JsonObject> change) {
     var _ =
         kubernetes
             .store()
             .edit(
-                Actor.USER,
+                StoreWriter.USER,
                 ObjectKey.of(new ClusterKey(namespace, name)),
-                Expectation.ANY,
+                WriteCondition.ANY,
                 whole -> whole.with("spec", change.apply(whole.map("spec"))));
   }
 
@@ -97,10 +98,10 @@ final class PlayedClusters {
     return new Overview(seen, true, true, "1.0", world.now());
   }
 
-  private static MapValue spec(String sample) {
+  private static JsonObject spec(String sample) {
     try {
       Path file = Path.of("../../bootstrap/samples", sample);
-      return YamlText.read(sample, Files.readString(file)).getFirst().object().map("spec");
+      return YamlCodec.read(sample, Files.readString(file)).getFirst().object().map("spec");
     } catch (IOException | UnreadableTextException unusable) {
       throw new AssertionError(unusable);
     }

@@ -1,13 +1,13 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.aerospike.info.InfoDesk;
+import io.acko.adapters.simulation.aerospike.info.InfoHandler;
 import java.time.Duration;
 
 /** The answers of a CE server of the model, at the time at which they are asked for. */
 public final class ServerAnswers implements InfoAnswers {
 
   private final SimulatedFabric fabric;
-  private final InfoDesk desk;
+  private final InfoHandler desk;
 
   /** Answers for one process; the traffic is that of the server in front of them. */
   public ServerAnswers(Membership membership, Traffic traffic) {

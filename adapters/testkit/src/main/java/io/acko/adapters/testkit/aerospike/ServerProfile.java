@@ -1,9 +1,9 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.server.Mounts;
-import io.acko.adapters.simulation.aerospike.server.StartOrder;
+import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +23,11 @@ public record ServerProfile(
     InetSocketAddress address,
     String mesh,
     ServerConf conf,
-    Mounts mounts,
-    HostFacts host) {
+    VolumeMounts mounts,
+    HostEnvironment host) {
 
   /** The build that was measured. */
-  public static final String MEASURED_BUILD = StartOrder.MEASURED_BUILD;
+  public static final String MEASURED_BUILD = ServerStartParameters.MEASURED_BUILD;
 
   /** The port that peer lists leave out. */
   public static final int CONVENTIONAL_PORT = 3000;
@@ -35,12 +35,19 @@ public record ServerProfile(
   /** A server on a machine that lacks nothing, whose storage goes by its node id. */
   public ServerProfile(
       String nodeId, String build, InetSocketAddress address, String mesh, ServerConf conf) {
-    this(nodeId, build, address, mesh, conf, Mounts.all(mesh + "/" + nodeId), HostFacts.GOOD);
+    this(
+        nodeId,
+        build,
+        address,
+        mesh,
+        conf,
+        VolumeMounts.all(mesh + "/" + nodeId),
+        HostEnvironment.GOOD);
   }
 
-  StartOrder order() {
+  ServerStartParameters order() {
     String listening = address.getAddress().getHostAddress();
-    return new StartOrder(
+    return new ServerStartParameters(
         conf,
         nodeId,
         build,

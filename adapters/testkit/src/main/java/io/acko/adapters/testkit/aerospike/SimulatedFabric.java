@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.aerospike;
 
 import io.acko.adapters.simulation.aerospike.data.NodeId;
-import io.acko.adapters.simulation.aerospike.info.InfoDesk;
+import io.acko.adapters.simulation.aerospike.info.InfoHandler;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.engine.Seed;
@@ -61,12 +61,12 @@ public final class SimulatedFabric {
     return use.apply(mesh);
   }
 
-  synchronized String answer(InfoDesk desk, String command, Duration waited) {
+  synchronized String answer(InfoHandler desk, String command, Duration waited) {
     return desk.answerLate(command, now(), waited);
   }
 
-  synchronized InfoDesk desk(Membership membership, Traffic traffic) {
-    return new InfoDesk(mesh, membership.process(), traffic);
+  synchronized InfoHandler desk(Membership membership, Traffic traffic) {
+    return new InfoHandler(mesh, membership.process(), traffic);
   }
 
   synchronized void end(Server process, boolean cleanly) {

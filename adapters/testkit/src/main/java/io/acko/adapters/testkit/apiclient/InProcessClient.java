@@ -4,9 +4,9 @@ import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.StandardHttpClient;
@@ -109,7 +109,8 @@ final class InProcessClient
 
   private static Request read(StandardHttpRequest request) {
     String body = Optional.ofNullable(request.bodyString()).orElse("");
-    Value document = body.isBlank() ? MapValue.EMPTY : JsonConverter.read(READER.readTree(body));
+    JsonValue document =
+        body.isBlank() ? JsonObject.EMPTY : JsonConverter.read(READER.readTree(body));
     String type = Optional.ofNullable(request.getContentType()).orElse("application/json");
     return Request.of(request.method(), request.uri(), type, document);
   }
@@ -136,12 +137,12 @@ final class InProcessClient
     }
 
     @Override
-    public void event(MapValue event) {
+    public void event(JsonObject event) {
       // After a 410 the client lists again by a real timer, during which hours would go by here.
-      if (!isClosed() && event.get("type").equals(Optional.of(Value.of("ERROR")))) {
+      if (!isClosed() && event.get("type").equals(Optional.of(JsonValue.of("ERROR")))) {
         way.owes(asked);
       }
-      listener.onMessage(this, Json.print(event));
+      listener.onMessage(this, JsonPrinter.print(event));
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.acko.adapters.testkit.apiclient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.acko.adapters.testkit.apiserver.Response;
-import io.acko.domain.document.Json;
+import io.acko.domain.json.JsonPrinter;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -66,7 +66,8 @@ final class Reply extends StandardHttpHeaders implements HttpResponse<AsyncBody>
     }
     read = true;
     try {
-      consumer.consume(List.of(ByteBuffer.wrap(Json.print(response.body()).getBytes(UTF_8))), this);
+      consumer.consume(
+          List.of(ByteBuffer.wrap(JsonPrinter.print(response.body()).getBytes(UTF_8))), this);
       done.complete(null);
     } catch (Exception failure) {
       done.completeExceptionally(failure);

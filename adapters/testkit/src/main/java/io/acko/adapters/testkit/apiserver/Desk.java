@@ -1,21 +1,21 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.ApiFront.Verb;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
-import io.acko.adapters.simulation.kubernetes.Store;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers the requests of one user of the API server. */
 public final class Desk {
-  private final Store store;
+  private final ObjectStore store;
   private final Printed printed;
   private final Writes writes;
   private final Gate gate;
@@ -26,7 +26,7 @@ public final class Desk {
    * @param by who asks here
    * @param gate what every write has to pass
    */
-  public Desk(Store store, Actor by, Gate gate) {
+  public Desk(ObjectStore store, StoreWriter by, Gate gate) {
     this.store = store;
     this.gate = gate;
     this.printed = new Printed(store);
@@ -38,7 +38,8 @@ public final class Desk {
     /** Everything passes. */
     Gate OPEN = (_, _, _, effect) -> effect.get();
 
-    ApiAnswer write(Verb verb, ObjectKey key, Expectation expected, Supplier<ApiAnswer> effect);
+    WriteResponse write(
+        Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect);
   }
 
   /** The answer; absent where none comes. */
@@ -67,7 +68,7 @@ public final class Desk {
           .orElseGet(() -> Statuses.refused(target, Writes.missing(target)));
     }
     Selector selector = Selector.of(request);
-    List<MapValue> items =
+    List<JsonObject> items =
         store.list(target.resource().kind()).stream()
             .filter(stored -> isIn(target, stored))
             .map(printed::of)
@@ -101,7 +102,7 @@ public final class Desk {
 
   private static Response done() {
     return Response.created(
-        MapValue.build()
+        JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("status", "Success")
@@ -115,12 +116,13 @@ public final class Desk {
   }
 
   /** A generated name need only be new. */
-  private String name(MapValue body) {
+  private String name(JsonObject body) {
     return body.text("metadata", "name")
         .orElseGet(() -> body.text("metadata", "generateName").orElse("") + store.version());
   }
 
-  private Optional<Response> changed(Target target, Request request, Supplier<ApiAnswer> effect) {
+  private Optional<Response> changed(
+      Target target, Request request, Supplier<WriteResponse> effect) {
     boolean there = store.get(target.key()).isPresent();
     return answered(
         target, there ? 200 : 201, write(request, verb(target, request), target.key(), effect));
@@ -155,40 +157,41 @@ public final class Desk {
 
   private Optional<Response> deletedOne(Target target, Request request) {
     Optional<StoredObject> before = store.get(target.key());
-    ApiAnswer answer =
+    WriteResponse answer =
         write(request, Verb.DELETE, target.key(), () -> writes.delete(target, request));
-    return answer instanceof ApiAnswer.Accepted(StoredObject object, boolean _)
+    return answer instanceof WriteResponse.Accepted(StoredObject object, boolean _)
             && !target.resource().is(Resource.Flag.RETURNED)
             && !object.terminating()
         ? before.map(gone -> Statuses.success(target, gone.uid().text()))
         : answered(target, 200, answer);
   }
 
-  private ApiAnswer write(Request request, Verb verb, ObjectKey key, Supplier<ApiAnswer> effect) {
+  private WriteResponse write(
+      Request request, Verb verb, ObjectKey key, Supplier<WriteResponse> effect) {
     return request.isDryRun()
         ? store.rehearsed(effect)
         : gate.write(verb, key, Writes.expected(request), effect);
   }
 
-  private Optional<Response> answered(Target target, int code, ApiAnswer answer) {
+  private Optional<Response> answered(Target target, int code, WriteResponse answer) {
     return switch (answer) {
-      case ApiAnswer.Accepted(StoredObject object, boolean _) ->
+      case WriteResponse.Accepted(StoredObject object, boolean _) ->
           Optional.of(new Response(code, Optional.empty(), shown(target, printed.of(object))));
-      case ApiAnswer.Refused refused -> Optional.of(Statuses.refused(target, refused));
-      case ApiAnswer.Silence _ -> Optional.empty();
+      case WriteResponse.Rejected refused -> Optional.of(Statuses.refused(target, refused));
+      case WriteResponse.NoResponse _ -> Optional.empty();
     };
   }
 
-  private static MapValue shown(Target target, MapValue object) {
+  private static JsonObject shown(Target target, JsonObject object) {
     if (!target.below().equals("scale")) {
       return object;
     }
-    Value replicas = object.at("spec", "replicas").orElse(Value.of(1));
-    return MapValue.build()
+    JsonValue replicas = object.at("spec", "replicas").orElse(JsonValue.of(1));
+    return JsonObject.build()
         .put("apiVersion", "autoscaling/v1")
         .put("kind", "Scale")
         .put("metadata", object.map("metadata"))
-        .put("spec", MapValue.EMPTY.with("replicas", replicas))
+        .put("spec", JsonObject.EMPTY.with("replicas", replicas))
         .build();
   }
 }

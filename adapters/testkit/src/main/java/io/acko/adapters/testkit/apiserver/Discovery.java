@@ -1,23 +1,23 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** Tells clients that know only a kind which resource it is. */
 final class Discovery {
-  private static final ListValue VERBS =
-      ListValue.of(
-          Value.of("create"),
-          Value.of("delete"),
-          Value.of("get"),
-          Value.of("list"),
-          Value.of("patch"),
-          Value.of("update"),
-          Value.of("watch"));
+  private static final JsonArray VERBS =
+      JsonArray.of(
+          JsonValue.of("create"),
+          JsonValue.of("delete"),
+          JsonValue.of("get"),
+          JsonValue.of("list"),
+          JsonValue.of("patch"),
+          JsonValue.of("update"),
+          JsonValue.of("watch"));
 
   private Discovery() {}
 
@@ -30,7 +30,7 @@ final class Discovery {
             : path.size() == 3 && path.getFirst().equals("apis")
                 ? path.get(1) + "/" + path.get(2)
                 : "";
-    List<MapValue> found =
+    List<JsonObject> found =
         Arrays.stream(Resource.values())
             .filter(resource -> resource.apiVersion().equals(version))
             .map(Discovery::told)
@@ -39,16 +39,16 @@ final class Discovery {
         ? Optional.empty()
         : Optional.of(
             Response.ok(
-                MapValue.build()
+                JsonObject.build()
                     .put("kind", "APIResourceList")
                     .put("apiVersion", "v1")
                     .put("groupVersion", version)
-                    .put("resources", ListValue.of(found))
+                    .put("resources", JsonArray.of(found))
                     .build()));
   }
 
-  private static MapValue told(Resource resource) {
-    return MapValue.build()
+  private static JsonObject told(Resource resource) {
+    return JsonObject.build()
         .put("name", resource.plural())
         .put("singularName", "")
         .put("namespaced", !resource.is(Resource.Flag.GLOBAL))

@@ -2,12 +2,12 @@ package io.acko.adapters.testkit.apiserver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.acko.adapters.simulation.kubernetes.ContainerEnd;
+import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.PodState;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -22,8 +22,8 @@ final class PodPrint {
 
   private PodPrint() {}
 
-  static MapValue of(PodState state) {
-    MapBuilder status = MapValue.build().put("phase", phase(state));
+  static JsonObject of(PodState state) {
+    JsonObjectBuilder status = JsonObject.build().put("phase", phase(state));
     if (!state.address().isEmpty()) {
       status.put("podIP", state.address());
     }
@@ -41,8 +41,8 @@ final class PodPrint {
     return state.running() || !state.trouble().isEmpty() ? "Running" : "Pending";
   }
 
-  private static List<Value> conditions(PodState state) {
-    List<Value> conditions = new ArrayList<>();
+  private static List<JsonValue> conditions(PodState state) {
+    List<JsonValue> conditions = new ArrayList<>();
     if (state.ready() || state.notReadySince().isPresent()) {
       conditions.add(condition(READY, state.ready(), state.notReadySince()));
     }
@@ -57,16 +57,16 @@ final class PodPrint {
     return conditions;
   }
 
-  private static MapValue condition(String type, boolean isTrue, Optional<Instant> since) {
-    return MapValue.build()
+  private static JsonObject condition(String type, boolean isTrue, Optional<Instant> since) {
+    return JsonObject.build()
         .put("type", type)
         .put("status", isTrue ? "True" : "False")
-        .put("lastTransitionTime", since.map(PodPrint::time).map(Value::of))
+        .put("lastTransitionTime", since.map(PodPrint::time).map(JsonValue::of))
         .build();
   }
 
-  private static List<Value> initContainers(PodState state) {
-    List<Value> ended = new ArrayList<>();
+  private static List<JsonValue> initContainers(PodState state) {
+    List<JsonValue> ended = new ArrayList<>();
     if (!state.copied().isEmpty()) {
       ended.add(completed(ObjectNames.INIT_CONTAINER, state.copiedHash()));
     }
@@ -76,20 +76,20 @@ final class PodPrint {
     return ended;
   }
 
-  private static MapValue completed(String container, String message) {
-    return MapValue.build()
+  private static JsonObject completed(String container, String message) {
+    return JsonObject.build()
         .put("name", container)
         .put("ready", true)
-        .put("state", ended(new ContainerEnd(0, message)))
+        .put("state", ended(new ContainerExit(0, message)))
         .build();
   }
 
-  private static List<Value> containers(PodState state) {
+  private static List<JsonValue> containers(PodState state) {
     if (!state.running() && state.trouble().isEmpty()) {
       return List.of();
     }
-    MapBuilder server =
-        MapValue.build()
+    JsonObjectBuilder server =
+        JsonObject.build()
             .put("name", ObjectNames.SERVER_CONTAINER)
             .put("containerID", "simulated://" + state.address())
             .put("ready", state.containersReady())
@@ -98,27 +98,27 @@ final class PodPrint {
     return List.of(server.put("state", now(state)).build());
   }
 
-  private static MapValue now(PodState state) {
+  private static JsonObject now(PodState state) {
     if (state.running()) {
-      return MapValue.EMPTY.with("running", MapValue.EMPTY);
+      return JsonObject.EMPTY.with("running", JsonObject.EMPTY);
     }
     String trouble = state.trouble();
-    return MapValue.EMPTY.with(
+    return JsonObject.EMPTY.with(
         "waiting",
-        MapValue.build()
+        JsonObject.build()
             .put("reason", trouble.replaceAll(":.*", ""))
             .put("message", trouble.substring(trouble.lastIndexOf(':') + 1).strip())
             .build());
   }
 
-  private static MapValue ended(ContainerEnd end) {
-    return MapValue.EMPTY.with(
+  private static JsonObject ended(ContainerExit end) {
+    return JsonObject.EMPTY.with(
         "terminated",
-        MapValue.build().put("exitCode", end.exitCode()).put("message", end.log()).build());
+        JsonObject.build().put("exitCode", end.exitCode()).put("message", end.log()).build());
   }
 
   /** What somebody who plays the kubelet writes. */
-  static PodState read(PodState live, MapValue status) {
+  static PodState read(PodState live, JsonObject status) {
     boolean running = status.text("phase").equals(Optional.of("Running"));
     boolean ready = running && isTrue(status, READY);
     return new PodState(
@@ -132,23 +132,23 @@ final class PodPrint {
         "");
   }
 
-  static boolean isGateOpen(MapValue status) {
+  static boolean isGateOpen(JsonObject status) {
     return isTrue(status, ObjectNames.READINESS_GATE);
   }
 
-  private static Optional<Instant> since(MapValue status) {
+  private static Optional<Instant> since(JsonObject status) {
     return condition(status, READY)
         .flatMap(condition -> condition.text("lastTransitionTime"))
         .map(text -> OffsetDateTime.parse(text).toInstant());
   }
 
-  private static boolean isTrue(MapValue status, String type) {
+  private static boolean isTrue(JsonObject status, String type) {
     return condition(status, type)
         .filter(condition -> condition.text("status").equals(Optional.of("True")))
         .isPresent();
   }
 
-  private static Optional<MapValue> condition(MapValue status, String type) {
+  private static Optional<JsonObject> condition(JsonObject status, String type) {
     return status.list("conditions").maps().stream()
         .filter(condition -> condition.text("type").equals(Optional.of(type)))
         .findFirst();

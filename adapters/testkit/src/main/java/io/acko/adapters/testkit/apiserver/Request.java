@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonValue;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -22,14 +22,14 @@ public record Request(
     List<String> path,
     SortedMap<String, String> query,
     String mediaType,
-    Value body) {
+    JsonValue body) {
   public Request {
     path = List.copyOf(path);
     query = Collections.unmodifiableSortedMap(new TreeMap<>(query));
   }
 
   /** The request of a method at an address. */
-  public static Request of(String method, URI at, String mediaType, Value body) {
+  public static Request of(String method, URI at, String mediaType, JsonValue body) {
     TreeMap<String, String> query = new TreeMap<>();
     for (String pair : Optional.ofNullable(at.getRawQuery()).orElse("").split("&")) {
       int equals = pair.indexOf('=');

@@ -1,7 +1,7 @@
 package io.acko.adapters.testkit.apiserver;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.domain.cluster.ObjectKind;
+import io.acko.domain.spec.ObjectKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

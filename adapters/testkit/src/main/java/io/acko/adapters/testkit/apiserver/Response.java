@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param body an object, a list or a Status
  */
-public record Response(int code, Optional<Duration> retryAfter, MapValue body) {
-  static Response ok(MapValue body) {
+public record Response(int code, Optional<Duration> retryAfter, JsonObject body) {
+  static Response ok(JsonObject body) {
     return new Response(200, Optional.empty(), body);
   }
 
-  static Response created(MapValue body) {
+  static Response created(JsonObject body) {
     return new Response(201, Optional.empty(), body);
   }
 

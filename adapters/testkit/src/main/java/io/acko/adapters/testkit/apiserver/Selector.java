@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +14,7 @@ record Selector(List<Term> terms) {
 
   /** One condition; a term without a value wants the label, whatever it says. */
   record Term(List<String> path, Optional<String> value) {
-    boolean matches(MapValue object) {
+    boolean matches(JsonObject object) {
       Optional<String> found = object.text(path.toArray(String[]::new));
       return value.isEmpty() ? found.isPresent() : found.equals(value);
     }
@@ -29,7 +29,7 @@ record Selector(List<Term> terms) {
     return new Selector(terms);
   }
 
-  boolean matches(MapValue object) {
+  boolean matches(JsonObject object) {
     return terms.stream().allMatch(term -> term.matches(object));
   }
 

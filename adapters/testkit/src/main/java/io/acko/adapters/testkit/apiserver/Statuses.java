@@ -1,11 +1,11 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.simulation.kubernetes.ApiAnswer.Refused;
-import io.acko.adapters.simulation.kubernetes.Evictions;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.FieldOwners;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,21 +13,21 @@ import java.util.Optional;
 final class Statuses {
   private Statuses() {}
 
-  static Response refused(Refused refused) {
+  static Response refused(Rejected refused) {
     return refused(Optional.empty(), refused);
   }
 
   /** The refusal of what was asked of a target. */
-  static Response refused(Target target, Refused refused) {
+  static Response refused(Target target, Rejected refused) {
     return refused(Optional.of(target), refused);
   }
 
   static Response notFound(String what) {
-    return refused(Refused.because(404, "NotFound", what + " not found"));
+    return refused(Rejected.because(404, "NotFound", what + " not found"));
   }
 
-  private static Response refused(Optional<Target> target, Refused refused) {
-    MapBuilder details = MapValue.build();
+  private static Response refused(Optional<Target> target, Rejected refused) {
+    JsonObjectBuilder details = JsonObject.build();
     target
         .filter(one -> !refused.reason().equals("Untold"))
         .ifPresent(
@@ -36,10 +36,10 @@ final class Statuses {
                     .put("name", one.name())
                     .put("group", one.resource().group())
                     .put("kind", one.resource().plural()));
-    cause(refused).ifPresent(cause -> details.put("causes", ListValue.of(cause)));
+    cause(refused).ifPresent(cause -> details.put("causes", JsonArray.of(cause)));
     refused.retryAfter().ifPresent(wait -> details.put("retryAfterSeconds", seconds(wait)));
-    MapValue status =
-        MapValue.build()
+    JsonObject status =
+        JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("status", "Failure")
@@ -52,15 +52,15 @@ final class Statuses {
   }
 
   static Response success(Target target, String uid) {
-    MapValue details =
-        MapValue.build()
+    JsonObject details =
+        JsonObject.build()
             .put("name", target.name())
             .put("group", target.resource().group())
             .put("kind", target.resource().plural())
             .put("uid", uid)
             .build();
     return Response.ok(
-        MapValue.build()
+        JsonObject.build()
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("status", "Success")
@@ -68,17 +68,17 @@ final class Statuses {
             .build());
   }
 
-  private static Optional<MapValue> cause(Refused refused) {
+  private static Optional<JsonObject> cause(Rejected refused) {
     return switch (refused.reason()) {
-      case FieldOwners.CONFLICT, Evictions.PROTECTED ->
+      case FieldOwners.CONFLICT, EvictionApi.PROTECTED ->
           Optional.of(
-              MapValue.build()
+              JsonObject.build()
                   .put("reason", refused.reason())
                   .put("message", refused.message())
                   .build());
       case "Invalid" ->
           Optional.of(
-              MapValue.build()
+              JsonObject.build()
                   .put("reason", "FieldValueInvalid")
                   .put("message", refused.message())
                   .put("field", refused.message().replaceAll(":.*", ""))
@@ -87,10 +87,10 @@ final class Statuses {
     };
   }
 
-  private static String reason(Refused refused) {
+  private static String reason(Rejected refused) {
     return switch (refused.reason()) {
       case FieldOwners.CONFLICT -> "Conflict";
-      case Evictions.PROTECTED -> "TooManyRequests";
+      case EvictionApi.PROTECTED -> "TooManyRequests";
       case "Untold" -> "Invalid";
       default -> refused.reason();
     };

@@ -2,10 +2,10 @@ package io.acko.adapters.testkit.apiserver;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Change;
-import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -18,20 +18,20 @@ import java.util.List;
  *
  * <p>What happened before the history kept is gone: a watch from there gets 410.
  */
-public final class WatchStreams implements Change.Listener {
+public final class WatchStreams implements StoreChange.Listener {
   private static final Duration BOOKMARKS_EVERY = Duration.ofMinutes(1);
   private static final int KEPT = 400;
 
   private final World world;
-  private final Store store;
+  private final ObjectStore store;
   private final Printed printed;
   private final RandomStream chance;
-  private final Deque<Change> history = new ArrayDeque<>();
+  private final Deque<StoreChange> history = new ArrayDeque<>();
   private final List<Stream> open = new ArrayList<>();
   private long forgotten;
   private Duration longestDelay = Duration.ofMillis(80);
 
-  public WatchStreams(World world, Store store) {
+  public WatchStreams(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
     this.printed = new Printed(store);
@@ -42,7 +42,7 @@ public final class WatchStreams implements Change.Listener {
 
   /** Where a stream's events go. */
   public interface Sink {
-    void event(MapValue event);
+    void event(JsonObject event);
 
     /** The server ends the stream. */
     void ended();
@@ -91,7 +91,7 @@ public final class WatchStreams implements Change.Listener {
   }
 
   @Override
-  public void changed(Change change) {
+  public void changed(StoreChange change) {
     history.addLast(change);
     if (history.size() > KEPT) {
       forgotten = history.removeFirst().after().version();
@@ -125,8 +125,8 @@ public final class WatchStreams implements Change.Listener {
     }
 
     private void gone(long from) {
-      MapValue status =
-          MapValue.build()
+      JsonObject status =
+          JsonObject.build()
               .put("apiVersion", "v1")
               .put("kind", "Status")
               .put("status", "Failure")
@@ -138,24 +138,24 @@ public final class WatchStreams implements Change.Listener {
     }
 
     /** An object that a selector meets no more is deleted for those who select by it. */
-    void changed(Change change) {
+    void changed(StoreChange change) {
       if (!change.isOf(target.resource().kind()) || !Desk.isIn(target, change.after())) {
         return;
       }
-      MapValue after = printed.of(change.after());
+      JsonObject after = printed.of(change.after());
       boolean before = selector.matches(printed.of(change.before()));
       boolean now = selector.matches(after);
-      if (change.kind() == Change.Kind.DELETED || (before && !now)) {
+      if (change.kind() == StoreChange.Kind.DELETED || (before && !now)) {
         if (before || now) {
           tell("DELETED", after);
         }
       } else if (now) {
-        boolean fresh = change.kind() == Change.Kind.ADDED || !before;
+        boolean fresh = change.kind() == StoreChange.Kind.ADDED || !before;
         tell(fresh ? "ADDED" : "MODIFIED", after);
       }
     }
 
-    void tell(String type, MapValue object) {
+    void tell(String type, JsonObject object) {
       deliver(event(type, object));
     }
 
@@ -164,11 +164,11 @@ public final class WatchStreams implements Change.Listener {
           BOOKMARKS_EVERY,
           () -> {
             if (!over) {
-              MapValue metadata =
-                  MapValue.EMPTY.with("resourceVersion", Value.of("" + store.version()));
+              JsonObject metadata =
+                  JsonObject.EMPTY.with("resourceVersion", JsonValue.of("" + store.version()));
               tell(
                   "BOOKMARK",
-                  MapValue.build()
+                  JsonObject.build()
                       .put("apiVersion", target.resource().apiVersion())
                       .put("kind", target.resource().kind())
                       .put("metadata", metadata)
@@ -178,7 +178,7 @@ public final class WatchStreams implements Change.Listener {
           });
     }
 
-    private void deliver(MapValue event) {
+    private void deliver(JsonObject event) {
       Instant drawn = world.now().plus(chance.between(Duration.ofMillis(1), longestDelay));
       last = drawn.isAfter(last) ? drawn : last;
       world.at(
@@ -190,8 +190,8 @@ public final class WatchStreams implements Change.Listener {
           });
     }
 
-    private static MapValue event(String type, MapValue object) {
-      return MapValue.build().put("type", type).put("object", object).build();
+    private static JsonObject event(String type, JsonObject object) {
+      return JsonObject.build().put("type", type).put("object", object).build();
     }
   }
 }

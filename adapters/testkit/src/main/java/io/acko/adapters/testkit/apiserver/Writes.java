@@ -2,22 +2,22 @@ package io.acko.adapters.testkit.apiserver;
 
 import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.crd.mapping.StatusMapping;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer.Accepted;
-import io.acko.adapters.simulation.kubernetes.ApiAnswer.Refused;
-import io.acko.adapters.simulation.kubernetes.Evictions;
-import io.acko.adapters.simulation.kubernetes.Expectation;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodState;
-import io.acko.adapters.simulation.kubernetes.Store;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.cluster.ResourceVersion;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,37 +28,37 @@ final class Writes {
 
   private static final String STRATEGIC = "application/strategic-merge-patch";
 
-  private static final Refused OTHER_UID =
-      Refused.because(422, "Invalid", "metadata.uid: Invalid value: field is immutable");
+  private static final Rejected OTHER_UID =
+      Rejected.because(422, "Invalid", "metadata.uid: Invalid value: field is immutable");
 
-  private final Store store;
-  private final Actor by;
+  private final ObjectStore store;
+  private final StoreWriter by;
   private final Printed printed;
 
-  Writes(Store store, Actor by, Printed printed) {
+  Writes(ObjectStore store, StoreWriter by, Printed printed) {
     this.store = store;
     this.by = by;
     this.printed = printed;
   }
 
-  ApiAnswer create(Target target, Request request) {
-    MapValue body = request.body().asMap();
+  WriteResponse create(Target target, Request request) {
+    JsonObject body = request.body().asMap();
     if (body.text("metadata", "resourceVersion").isPresent()) {
-      return Refused.because(
+      return Rejected.because(
           500, "InternalError", "resourceVersion should not be set on objects to be created");
     }
     return bound(target, store.create(by, request.manager(), target.key(), meant(target, body)));
   }
 
-  private static MapValue meant(Target target, MapValue body) {
-    MapValue meant = Printed.meant(target.resource(), body);
+  private static JsonObject meant(Target target, JsonObject body) {
+    JsonObject meant = Printed.meant(target.resource(), body);
     return meant.map("metadata").get("name").isPresent()
         ? meant
-        : meant.with("metadata", meant.map("metadata").with("name", Value.of(target.name())));
+        : meant.with("metadata", meant.map("metadata").with("name", JsonValue.of(target.name())));
   }
 
   /** A pod that names its node is bound from the beginning. */
-  private ApiAnswer bound(Target target, ApiAnswer answer) {
+  private WriteResponse bound(Target target, WriteResponse answer) {
     return answer instanceof Accepted(StoredObject pod, boolean _)
             && target.resource() == Resource.PODS
         ? pod.spec()
@@ -81,8 +81,8 @@ final class Writes {
         state.trouble());
   }
 
-  ApiAnswer replace(Target target, Request request) {
-    MapValue body = request.body().asMap();
+  WriteResponse replace(Target target, Request request) {
+    JsonObject body = request.body().asMap();
     Optional<StoredObject> live = store.get(target.key());
     if (live.isEmpty()) {
       return made(target, request, body);
@@ -90,22 +90,22 @@ final class Writes {
     if (target.resource().is(Resource.Flag.VERSIONED_PUT)
         && body.text("metadata", "resourceVersion").isEmpty()
         && expected(body.map("metadata")).uid().map(live.get().uid()::equals).orElse(true)) {
-      return Refused.because(
+      return Rejected.because(
           422, "Invalid", "metadata.resourceVersion: Invalid value: 0: must be specified");
     }
     return changed(target, request, live.get(), body);
   }
 
-  private ApiAnswer made(Target target, Request request, MapValue body) {
+  private WriteResponse made(Target target, Request request, JsonObject body) {
     if (!target.resource().is(Resource.Flag.MADE_BY_PUT)) {
       return missing(target);
     }
     return expected(body.map("metadata")).uid().isEmpty()
         ? store.create(by, request.manager(), target.key(), meant(target, body))
-        : Refused.because(409, "Conflict", target.key() + " is not there");
+        : Rejected.because(409, "Conflict", target.key() + " is not there");
   }
 
-  ApiAnswer patch(Target target, Request request) {
+  WriteResponse patch(Target target, Request request) {
     if (request.mediaType().startsWith(APPLY)) {
       return apply(target, request);
     }
@@ -113,13 +113,13 @@ final class Writes {
     if (live.isEmpty()) {
       return missing(target);
     }
-    MapValue before = printed.of(live.get());
-    MapValue after;
+    JsonObject before = printed.of(live.get());
+    JsonObject after;
     if (request.mediaType().startsWith("application/json-patch")) {
       try {
         after = JsonPatches.apply(before, request.body().asList());
       } catch (IllegalArgumentException e) {
-        return Refused.because(422, "Untold", String.valueOf(e.getMessage()));
+        return Rejected.because(422, "Untold", String.valueOf(e.getMessage()));
       }
     } else if (request.mediaType().startsWith(STRATEGIC)) {
       after = strategicMerge(before, request.body().asMap());
@@ -130,47 +130,48 @@ final class Writes {
   }
 
   /** A merge patch, except that status conditions are merged by their type. */
-  private static MapValue strategicMerge(MapValue object, MapValue patch) {
-    MapValue merged = JsonPatches.merge(object, patch);
-    List<MapValue> changed = patch.map("status").list("conditions").maps();
-    List<Value> conditions = new ArrayList<>(changed);
+  private static JsonObject strategicMerge(JsonObject object, JsonObject patch) {
+    JsonObject merged = JsonPatches.merge(object, patch);
+    List<JsonObject> changed = patch.map("status").list("conditions").maps();
+    List<JsonValue> conditions = new ArrayList<>(changed);
     object.map("status").list("conditions").maps().stream()
         .filter(old -> changed.stream().noneMatch(one -> one.text("type").equals(old.text("type"))))
         .forEach(conditions::add);
     return conditions.isEmpty()
         ? merged
-        : merged.with("status", merged.map("status").with("conditions", ListValue.of(conditions)));
+        : merged.with("status", merged.map("status").with("conditions", JsonArray.of(conditions)));
   }
 
-  private ApiAnswer apply(Target target, Request request) {
-    MapValue body = request.body().asMap();
+  private WriteResponse apply(Target target, Request request) {
+    JsonObject body = request.body().asMap();
     Optional<StoredObject> live = store.get(target.key());
-    MapValue meant =
+    JsonObject meant =
         live.map(there -> Printed.meant(target.resource(), there, body))
             .orElseGet(() -> meant(target, body));
     boolean force = request.parameter("force").filter("true"::equals).isPresent();
-    ApiAnswer answer =
+    WriteResponse answer =
         store.apply(
             by,
-            new Store.Application(request.manager(), force, meant),
+            new ObjectStore.Application(request.manager(), force, meant),
             target.key(),
             expected(body.map("metadata")));
     return live.map(there -> told(there, body, answer)).orElseGet(() -> bound(target, answer));
   }
 
   /** To an apply another uid is the change of a field that cannot change. */
-  private static ApiAnswer told(StoredObject live, MapValue body, ApiAnswer answer) {
-    Expectation expected = expected(body.map("metadata"));
-    boolean conflict = answer instanceof Refused refused && refused.reason().equals("Conflict");
+  private static WriteResponse told(StoredObject live, JsonObject body, WriteResponse answer) {
+    WriteCondition expected = expected(body.map("metadata"));
+    boolean conflict = answer instanceof Rejected refused && refused.reason().equals("Conflict");
     return conflict && expected.version().map(live.resourceVersion()::equals).orElse(true)
         ? OTHER_UID
         : answer;
   }
 
-  private ApiAnswer changed(Target target, Request request, StoredObject live, MapValue after) {
-    Expectation expected = expected(after.map("metadata"));
+  private WriteResponse changed(
+      Target target, Request request, StoredObject live, JsonObject after) {
+    WriteCondition expected = expected(after.map("metadata"));
     if (!expected.version().map(live.resourceVersion()::equals).orElse(true)) {
-      return Refused.because(409, "Conflict", target.key() + " has changed");
+      return Rejected.because(409, "Conflict", target.key() + " has changed");
     }
     if (!expected.uid().map(live.uid()::equals).orElse(true)) {
       return otherUid(target, request);
@@ -185,22 +186,22 @@ final class Writes {
             written -> edited(target, live, written, after));
   }
 
-  private static ApiAnswer otherUid(Target target, Request request) {
+  private static WriteResponse otherUid(Target target, Request request) {
     return request.method().equals("PUT")
-        ? Refused.because(409, "Conflict", target.key() + ": another uid")
+        ? Rejected.because(409, "Conflict", target.key() + ": another uid")
         : OTHER_UID;
   }
 
-  private static MapValue edited(
-      Target target, StoredObject live, MapValue written, MapValue after) {
+  private static JsonObject edited(
+      Target target, StoredObject live, JsonObject written, JsonObject after) {
     if (!target.below().equals("scale")) {
       return Printed.meant(target.resource(), live, after);
     }
-    Value replicas = after.at("spec", "replicas").orElse(Value.of(1));
+    JsonValue replicas = after.at("spec", "replicas").orElse(JsonValue.of(1));
     return written.with("spec", written.map("spec").with("replicas", replicas));
   }
 
-  private static ObjectStatus status(Request request, StoredObject live, MapValue status) {
+  private static ObjectStatus status(Request request, StoredObject live, JsonObject status) {
     String kind = live.key().kind();
     if (kind.equals(Kinds.CLUSTER)) {
       return new ObjectStatus.OfCluster(StatusMapping.read(status));
@@ -214,11 +215,11 @@ final class Writes {
         : new ObjectStatus.Fields(status);
   }
 
-  ApiAnswer delete(Target target, Request request) {
-    MapValue options = request.body().asMap();
-    ApiAnswer answer = store.delete(by, target.key(), preconditions(options));
+  WriteResponse delete(Target target, Request request) {
+    JsonObject options = request.body().asMap();
+    WriteResponse answer = store.delete(by, target.key(), preconditions(options));
     boolean atOnce =
-        options.get("gracePeriodSeconds").flatMap(Value::asInteger).equals(Optional.of(0));
+        options.get("gracePeriodSeconds").flatMap(JsonValue::asInteger).equals(Optional.of(0));
     if (atOnce
         && target.resource() == Resource.PODS
         && answer instanceof Accepted(StoredObject pod, boolean _)
@@ -228,40 +229,40 @@ final class Writes {
     return answer;
   }
 
-  ApiAnswer evict(Target target, Request request) {
-    Expectation expected = preconditions(request.body().asMap().map("deleteOptions"));
-    return new Evictions(store).evict(by, target.key(), expected);
+  WriteResponse evict(Target target, Request request) {
+    WriteCondition expected = preconditions(request.body().asMap().map("deleteOptions"));
+    return new EvictionApi(store).evict(by, target.key(), expected);
   }
 
-  ApiAnswer bind(Target target, Request request) {
+  WriteResponse bind(Target target, Request request) {
     String node = request.body().asMap().text("target", "name").orElse("");
     return store
         .get(target.key())
-        .map(pod -> store.updateStatus(by, pod.key(), Expectation.ANY, bound(pod.pod(), node)))
+        .map(pod -> store.updateStatus(by, pod.key(), WriteCondition.ANY, bound(pod.pod(), node)))
         .orElseGet(() -> missing(target));
   }
 
   /** What a request expects of its object, wherever it says so. */
-  static Expectation expected(Request request) {
-    MapValue body = request.body().asMap();
-    MapValue options = body.get("deleteOptions").isPresent() ? body.map("deleteOptions") : body;
+  static WriteCondition expected(Request request) {
+    JsonObject body = request.body().asMap();
+    JsonObject options = body.get("deleteOptions").isPresent() ? body.map("deleteOptions") : body;
     return options.get("preconditions").isPresent()
         ? preconditions(options)
         : expected(body.map("metadata"));
   }
 
-  private static Expectation preconditions(MapValue options) {
+  private static WriteCondition preconditions(JsonObject options) {
     return expected(options.map("preconditions"));
   }
 
-  private static Expectation expected(MapValue metadata) {
-    return new Expectation(
+  private static WriteCondition expected(JsonObject metadata) {
+    return new WriteCondition(
         metadata.text("uid").map(Uid::new),
         metadata.text("resourceVersion").filter(text -> !text.isEmpty()).map(ResourceVersion::new));
   }
 
-  static Refused missing(Target target) {
-    return Refused.because(
+  static Rejected missing(Target target) {
+    return Rejected.because(
         404, "NotFound", target.resource().plural() + " \"" + target.name() + "\" not found");
   }
 }

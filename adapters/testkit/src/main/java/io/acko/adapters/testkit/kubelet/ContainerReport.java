@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.domain.cluster.ObjectNames;
+import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
@@ -19,14 +19,14 @@ public record PodHooks(
     Function<Pod, ServerBehaviour> behaviour,
     Function<String, Optional<String>> refusal,
     Predicate<String> pullable,
-    Function<String, HostFacts> machine) {
+    Function<String, HostEnvironment> machine) {
 
   /** Hooks on machines that lack nothing. */
   public PodHooks(
       Function<Pod, ServerBehaviour> behaviour,
       Function<String, Optional<String>> refusal,
       Predicate<String> pullable) {
-    this(behaviour, refusal, pullable, _ -> HostFacts.GOOD);
+    this(behaviour, refusal, pullable, _ -> HostEnvironment.GOOD);
   }
 
   /** Nothing misbehaves. */
@@ -35,7 +35,7 @@ public record PodHooks(
   }
 
   /** The same on other machines. */
-  public PodHooks withMachines(Function<String, HostFacts> byNode) {
+  public PodHooks withMachines(Function<String, HostEnvironment> byNode) {
     return new PodHooks(behaviour, refusal, pullable, byNode);
   }
 }

@@ -1,13 +1,13 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.conf.StartRefusal;
+import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.testkit.aerospike.ServerProfile;
-import io.acko.domain.cluster.ObjectNames;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class PodLife {
   private final Instant born;
   private Stage stage = INITIALIZING;
   private Optional<Stage.End> lastEnd = Optional.empty();
-  private MapValue copied = MapValue.EMPTY;
+  private JsonObject copied = JsonObject.EMPTY;
   private int restarts;
   private boolean powerLost;
   private boolean prepared;
@@ -132,8 +132,8 @@ final class PodLife {
       stage = new Stage.Running(now);
       return;
     }
-    Optional<MapValue> files =
-        copied.isEmpty() ? conf.files(pod).map(MapValue::ofTexts) : Optional.of(copied);
+    Optional<JsonObject> files =
+        copied.isEmpty() ? conf.files(pod).map(JsonObject::ofTexts) : Optional.of(copied);
     if (files.isEmpty()) {
       stage = new Stage.Creating("ContainerCreating", "no ConfigMap can be mounted");
       return;
@@ -144,7 +144,7 @@ final class PodLife {
       return;
     }
     // An init container runs once: a server that is started again has the same file.
-    copied = pod.getSpec().getInitContainers().isEmpty() ? MapValue.EMPTY : files.get();
+    copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
     startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
   }
 
@@ -174,12 +174,12 @@ final class PodLife {
   private void startServer(Pod pod, Container container, Optional<String> file, Instant now)
       throws IOException {
     PodHooks hooks = world.settings().hooks();
-    HostFacts machine = hooks.machine().apply(pod.getSpec().getNodeName());
+    HostEnvironment machine = hooks.machine().apply(pod.getSpec().getNodeName());
     ServerConf.Verdict verdict = ServerConf.open(file, machine);
     Optional<String> refusal =
-        file.flatMap(hooks.refusal()).or(() -> verdict.refused().map(StartRefusal::text));
+        file.flatMap(hooks.refusal()).or(() -> verdict.refused().map(StartupError::text));
     if (refusal.isPresent()) {
-      crash(now, StartRefusal.IN_A_CONTAINER, "Error", refusal.get());
+      crash(now, StartupError.IN_A_CONTAINER, "Error", refusal.get());
       return;
     }
     ServerProfile profile =

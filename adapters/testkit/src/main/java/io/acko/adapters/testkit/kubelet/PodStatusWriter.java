@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.domain.cluster.ResourceVersion;
+import io.acko.domain.spec.ResourceVersion;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;

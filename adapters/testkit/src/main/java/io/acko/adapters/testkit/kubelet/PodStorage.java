@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 record PodStorage(KubernetesClient client) {
 
   /** Claims and directories of the host stay when the pod goes; all else goes with it. */
-  Mounts of(Pod pod, Container server) {
+  VolumeMounts of(Pod pod, Container server) {
     String passing = pod.getMetadata().getUid();
     TreeMap<String, String> names = new TreeMap<>();
     for (Volume volume : pod.getSpec().getVolumes()) {
@@ -26,7 +26,7 @@ record PodStorage(KubernetesClient client) {
     for (var device : server.getVolumeDevices()) {
       volumes.put(device.getDevicePath(), names.getOrDefault(device.getName(), passing));
     }
-    return new Mounts(volumes, passing);
+    return new VolumeMounts(volumes, passing);
   }
 
   private Optional<String> lasting(Pod pod, Volume volume) {

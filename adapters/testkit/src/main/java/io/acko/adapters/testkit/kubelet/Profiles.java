@@ -1,8 +1,8 @@
 package io.acko.adapters.testkit.kubelet;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.testkit.aerospike.ServerProfile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,8 +31,8 @@ final class Profiles {
       Container container,
       String address,
       ServerConf conf,
-      Mounts mounts,
-      HostFacts host) {
+      VolumeMounts mounts,
+      HostEnvironment host) {
     InetSocketAddress endpoint =
         new InetSocketAddress(
             address, (int) conf.network("service").number("port", ServerProfile.CONVENTIONAL_PORT));

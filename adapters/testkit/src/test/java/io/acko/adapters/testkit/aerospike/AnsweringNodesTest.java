@@ -1,11 +1,11 @@
 package io.acko.adapters.testkit.aerospike;
 
-import io.acko.adapters.simulation.aerospike.AnsweringNodes;
+import io.acko.adapters.simulation.aerospike.InProcessAerospikeNodes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.application.port.NodeControl;
-import io.acko.application.port.NodeControlContract;
-import io.acko.domain.observation.NodeAddress;
-import io.acko.domain.observation.Reading;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeCommanderContract;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,15 +17,15 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Servers of the simulation without a wire keep the contract of the port. */
-class AnsweringNodesTest extends NodeControlContract {
+class AnsweringNodesTest extends AerospikeCommanderContract {
   private static final ServerConf CONF =
       ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");
 
   private final SimulatedFabric fabric =
       new SimulatedFabric(FabricTiming.immediate(), InstantSource.system(), 1);
-  private final Map<NodeAddress, InfoAnswers> servers =
-      new TreeMap<>(java.util.Comparator.comparing(NodeAddress::pod));
-  private final List<NodeAddress> muted = new ArrayList<>();
+  private final Map<AerospikeEndpoint, InfoAnswers> servers =
+      new TreeMap<>(java.util.Comparator.comparing(AerospikeEndpoint::pod));
+  private final List<AerospikeEndpoint> muted = new ArrayList<>();
 
   @BeforeEach
   void start() {
@@ -34,12 +34,12 @@ class AnsweringNodesTest extends NodeControlContract {
       ServerProfile profile =
           new ServerProfile(id, ServerProfile.MEASURED_BUILD, address, "mesh", CONF);
       servers.put(
-          new NodeAddress("pod-" + id, address.getHostString(), address.getPort()),
+          new AerospikeEndpoint("pod-" + id, address.getHostString(), address.getPort()),
           new ServerAnswers(fabric.join(profile), new Traffic()));
     }
   }
 
-  private Reading<UnaryOperator<String>> reach(NodeAddress node, Duration within) {
+  private Reading<UnaryOperator<String>> reach(AerospikeEndpoint node, Duration within) {
     InfoAnswers server = servers.get(node);
     return server == null || muted.contains(node)
         ? new Reading.Unknown<>("no answer within " + within)
@@ -47,22 +47,22 @@ class AnsweringNodesTest extends NodeControlContract {
   }
 
   @Override
-  protected NodeControl control() {
-    return new AnsweringNodes(this::reach);
+  protected AerospikeCommander control() {
+    return new InProcessAerospikeNodes(this::reach);
   }
 
   @Override
-  protected List<NodeAddress> threeServers() {
+  protected List<AerospikeEndpoint> threeServers() {
     return List.copyOf(servers.keySet());
   }
 
   @Override
-  protected void mute(NodeAddress server) {
+  protected void mute(AerospikeEndpoint server) {
     muted.add(server);
   }
 
   @Override
-  protected NodeAddress nobody() {
-    return new NodeAddress("nobody", "127.0.0.9", 3000);
+  protected AerospikeEndpoint nobody() {
+    return new AerospikeEndpoint("nobody", "127.0.0.9", 3000);
   }
 }

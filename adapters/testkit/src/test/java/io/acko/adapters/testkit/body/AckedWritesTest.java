@@ -2,8 +2,8 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.client.Client;
-import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.simulation.engine.RandomStream;
@@ -24,7 +24,7 @@ class AckedWritesTest {
 
   private final VirtualBody body = new VirtualBody(41);
   private final TreeSet<String> up = new TreeSet<>();
-  private final Client client = new Client(this::connection);
+  private final SimulatedClient client = new SimulatedClient(this::connection);
 
   private Optional<DataPath> connection() {
     return up.stream().map(body::path).flatMap(Optional::stream).findFirst();

@@ -1,6 +1,6 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.Locale;
@@ -14,7 +14,7 @@ public interface Body extends AutoCloseable {
   void start(String id, String conf);
 
   /** What servers that are started from now on find on their machine. */
-  void machine(HostFacts facts);
+  void machine(HostEnvironment facts);
 
   /** How long each request to a server waits in its queue from now on. */
   void queue(String id, long millis);

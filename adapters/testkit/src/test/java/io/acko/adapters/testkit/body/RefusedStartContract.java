@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.Lacking;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,15 +31,15 @@ public abstract class RefusedStartContract {
    * @return how its container ended, if it did not stay up
    */
   protected abstract Optional<End> run(
-      Function<String, HostFacts> machines, String node, Optional<String> conf);
+      Function<String, HostEnvironment> machines, String node, Optional<String> conf);
 
-  private Optional<End> run(HostFacts machine, String conf) {
+  private Optional<End> run(HostEnvironment machine, String conf) {
     return run(_ -> machine, node(0), Optional.of(conf));
   }
 
   @Test
   void aGoodFileOnAGoodMachineStarts() {
-    assertThat(run(HostFacts.GOOD, GOOD)).isEmpty();
+    assertThat(run(HostEnvironment.GOOD, GOOD)).isEmpty();
   }
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ public abstract class RefusedStartContract {
 
   @Test
   void withoutItsFileAServerSaysWhichOneItMisses() {
-    assertThat(run(_ -> HostFacts.GOOD, node(0), Optional.empty()))
+    assertThat(run(_ -> HostEnvironment.GOOD, node(0), Optional.empty()))
         .contains(
             new End(
                 1,
@@ -79,8 +79,8 @@ public abstract class RefusedStartContract {
 
   @Test
   void onlyPodsOnTheNodeThatLacksSomethingEnd() {
-    Function<String, HostFacts> machines =
-        name -> name.equals(node(0)) ? new Lacking("/opt/aerospike") : HostFacts.GOOD;
+    Function<String, HostEnvironment> machines =
+        name -> name.equals(node(0)) ? new Lacking("/opt/aerospike") : HostEnvironment.GOOD;
 
     assertThat(run(machines, node(0), Optional.of(GOOD))).isPresent();
     assertThat(run(machines, node(1), Optional.of(GOOD))).isEmpty();

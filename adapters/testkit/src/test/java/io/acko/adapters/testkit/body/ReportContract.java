@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** What servers report of their machine, their records and their clients (CE 8.1.2). */
 abstract class ReportContract {
   /** A machine as the one that was measured first. */
-  private static final HostFacts SMALL =
-      new HostFacts() {
+  private static final HostEnvironment SMALL =
+      new HostEnvironment() {
         @Override
         public int cpus() {
           return 4;

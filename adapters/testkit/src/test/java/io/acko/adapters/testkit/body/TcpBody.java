@@ -1,10 +1,10 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.simulation.aerospike.server.Lab;
-import io.acko.adapters.simulation.aerospike.server.Mounts;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.VirtualClock;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.InfoClient;
@@ -32,7 +32,7 @@ final class TcpBody implements Body {
 
   private final TreeMap<String, Process> processes = new TreeMap<>();
   private final SimulatedFabric fabric;
-  private HostFacts host = HostFacts.GOOD;
+  private HostEnvironment host = HostEnvironment.GOOD;
   private Instant now = VirtualClock.START;
 
   TcpBody(long seed) {
@@ -50,7 +50,7 @@ final class TcpBody implements Body {
                 address,
                 "mesh",
                 Lab.conf(conf),
-                Mounts.all(id),
+                VolumeMounts.all(id),
                 host));
     Traffic traffic = new Traffic();
     try {
@@ -63,7 +63,7 @@ final class TcpBody implements Body {
   }
 
   @Override
-  public void machine(HostFacts facts) {
+  public void machine(HostEnvironment facts) {
     host = facts;
   }
 

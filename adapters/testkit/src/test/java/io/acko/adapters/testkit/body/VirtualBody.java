@@ -1,47 +1,47 @@
 package io.acko.adapters.testkit.body;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.adapters.simulation.kubernetes.Store;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Servers in the pods of the deterministic world, which this plays the kubelet of. */
 final class VirtualBody implements Body {
-  private static final MapValue NO_FINALIZERS = MapValue.EMPTY;
+  private static final JsonObject NO_FINALIZERS = JsonObject.EMPTY;
 
   private final World world;
-  private final Store store;
-  private final Fabric fabric;
+  private final ObjectStore store;
+  private final SimulatedAerospike fabric;
   private final TreeMap<String, Duration> queues = new TreeMap<>();
 
   VirtualBody(long seed) {
     world = new World(new Seed(seed));
     store = SimulatedKubernetes.withoutControllers(world).store();
-    fabric = new Fabric(world, store, MeshSettings.measured());
+    fabric = new SimulatedAerospike(world, store, MeshSettings.measured());
     fabric.queue(pod -> queues.getOrDefault(pod.key().name(), Duration.ZERO));
   }
 
   @Override
-  public void machine(HostFacts facts) {
+  public void machine(HostEnvironment facts) {
     fabric.machines(_ -> facts);
   }
 
@@ -55,44 +55,45 @@ final class VirtualBody implements Body {
     put(
         key(ObjectKind.CONFIG_MAP.kind(), id),
         "data",
-        MapValue.build().put("aerospike.conf", conf));
-    put(key(Kinds.CLAIM, id), "spec", MapValue.build());
+        JsonObject.build().put("aerospike.conf", conf));
+    put(key(Kinds.CLAIM, id), "spec", JsonObject.build());
     put(pod(id), "spec", spec(id));
     show(id, true);
   }
 
-  private static MapBuilder spec(String id) {
-    MapValue mount = MapValue.build().put("name", "data").put("mountPath", "/data").build();
-    MapValue server =
-        MapValue.build()
+  private static JsonObjectBuilder spec(String id) {
+    JsonObject mount = JsonObject.build().put("name", "data").put("mountPath", "/data").build();
+    JsonObject server =
+        JsonObject.build()
             .put("name", "aerospike-server")
             .put("image", "aerospike/aerospike-server:8.1.2.0")
-            .put("volumeMounts", ListValue.of(mount))
+            .put("volumeMounts", JsonArray.of(mount))
             .build();
-    return MapValue.build()
-        .put("containers", ListValue.of(server))
+    return JsonObject.build()
+        .put("containers", JsonArray.of(server))
         .put(
             "volumes",
-            ListValue.of(
-                volume("conf", "configMap", MapValue.build().put("name", id)),
-                volume("data", "persistentVolumeClaim", MapValue.build().put("claimName", id))));
+            JsonArray.of(
+                volume("conf", "configMap", JsonObject.build().put("name", id)),
+                volume("data", "persistentVolumeClaim", JsonObject.build().put("claimName", id))));
   }
 
-  private static MapValue volume(String name, String kind, MapBuilder source) {
-    return MapValue.build().put("name", name).put(kind, source.build()).build();
+  private static JsonObject volume(String name, String kind, JsonObjectBuilder source) {
+    return JsonObject.build().put("name", name).put(kind, source.build()).build();
   }
 
   /** Held by a finalizer, so that a deletion is first announced, as a kubelet needs it. */
-  private void put(ObjectKey key, String part, MapBuilder content) {
-    MapValue metadata =
+  private void put(ObjectKey key, String part, JsonObjectBuilder content) {
+    JsonObject metadata =
         key.kind().equals(Kinds.POD)
-            ? MapValue.build().put("finalizers", ListValue.of(Value.of("test/held"))).build()
+            ? JsonObject.build().put("finalizers", JsonArray.of(JsonValue.of("test/held"))).build()
             : NO_FINALIZERS;
-    MapValue body = MapValue.build().put("metadata", metadata).put(part, content.build()).build();
+    JsonObject body =
+        JsonObject.build().put("metadata", metadata).put(part, content.build()).build();
     if (store.get(key).isPresent()) {
-      var _ = store.edit(Actor.USER, key, Expectation.ANY, _ -> body);
+      var _ = store.edit(StoreWriter.USER, key, WriteCondition.ANY, _ -> body);
     } else {
-      var _ = store.create(Actor.USER, key, body);
+      var _ = store.create(StoreWriter.USER, key, body);
     }
   }
 
@@ -100,15 +101,18 @@ final class VirtualBody implements Body {
     PodState state =
         new PodState(
             "host", Body.address(id), running, running, true, running, Optional.empty(), "");
-    var _ = store.updateStatus(Actor.KUBELET, pod(id), Expectation.ANY, state);
+    var _ = store.updateStatus(StoreWriter.KUBELET, pod(id), WriteCondition.ANY, state);
   }
 
   @Override
   public void stop(String id) {
-    var _ = store.delete(Actor.USER, pod(id), Expectation.ANY);
+    var _ = store.delete(StoreWriter.USER, pod(id), WriteCondition.ANY);
     var _ =
         store.edit(
-            Actor.KUBELET, pod(id), Expectation.ANY, body -> body.with("metadata", NO_FINALIZERS));
+            StoreWriter.KUBELET,
+            pod(id),
+            WriteCondition.ANY,
+            body -> body.with("metadata", NO_FINALIZERS));
   }
 
   @Override
@@ -119,7 +123,7 @@ final class VirtualBody implements Body {
 
   @Override
   public void wipe(String id) {
-    var _ = store.delete(Actor.USER, key(Kinds.CLAIM, id), Expectation.ANY);
+    var _ = store.delete(StoreWriter.USER, key(Kinds.CLAIM, id), WriteCondition.ANY);
   }
 
   @Override

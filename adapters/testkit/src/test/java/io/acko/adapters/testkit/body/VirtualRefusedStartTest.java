@@ -2,21 +2,21 @@ package io.acko.adapters.testkit.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.Fabric;
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.Lacking;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.World;
-import io.acko.adapters.simulation.kubernetes.Actor;
-import io.acko.adapters.simulation.kubernetes.Expectation;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.domain.cluster.ObjectKind;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,7 +28,7 @@ class VirtualRefusedStartTest extends RefusedStartContract {
 
   private final World world = new World(new Seed(3));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
-  private final Fabric fabric = new Fabric(world, kubernetes.store());
+  private final SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
 
   @Override
   protected String node(int index) {
@@ -37,12 +37,12 @@ class VirtualRefusedStartTest extends RefusedStartContract {
 
   @Override
   protected Optional<End> run(
-      Function<String, HostFacts> machines, String node, Optional<String> conf) {
+      Function<String, HostEnvironment> machines, String node, Optional<String> conf) {
     kubernetes.askBeforeStart(fabric::refusal);
     fabric.machines(machines);
-    var _ = kubernetes.store().delete(Actor.USER, POD, Expectation.ANY);
+    var _ = kubernetes.store().delete(StoreWriter.USER, POD, WriteCondition.ANY);
     world.run(Duration.ofMinutes(2));
-    MapBuilder data = MapValue.build();
+    JsonObjectBuilder data = JsonObject.build();
     conf.ifPresent(text -> data.put("aerospike.conf", text));
     put(POD.beside(ObjectKind.CONFIG_MAP.kind(), "conf"), "data", data);
     put(POD, "spec", spec());
@@ -53,27 +53,27 @@ class VirtualRefusedStartTest extends RefusedStartContract {
     return state().lastEnd().map(end -> new End(end.exitCode(), end.log()));
   }
 
-  private void put(ObjectKey key, String part, MapBuilder content) {
-    MapValue body = MapValue.build().put(part, content.build()).build();
+  private void put(ObjectKey key, String part, JsonObjectBuilder content) {
+    JsonObject body = JsonObject.build().put(part, content.build()).build();
     var _ =
         kubernetes.store().get(key).isPresent()
-            ? kubernetes.store().edit(Actor.USER, key, Expectation.ANY, _ -> body)
-            : kubernetes.store().create(Actor.USER, key, body);
+            ? kubernetes.store().edit(StoreWriter.USER, key, WriteCondition.ANY, _ -> body)
+            : kubernetes.store().create(StoreWriter.USER, key, body);
   }
 
-  private static MapBuilder spec() {
-    MapValue source = MapValue.build().put("name", "conf").build();
-    return MapValue.build()
-        .put("containers", ListValue.of(MapValue.build().put("name", "aerospike-server").build()))
+  private static JsonObjectBuilder spec() {
+    JsonObject source = JsonObject.build().put("name", "conf").build();
+    return JsonObject.build()
+        .put("containers", JsonArray.of(JsonObject.build().put("name", "aerospike-server").build()))
         .put(
             "volumes",
-            ListValue.of(MapValue.build().put("name", "conf").put("configMap", source).build()));
+            JsonArray.of(JsonObject.build().put("name", "conf").put("configMap", source).build()));
   }
 
   /** Before the scheduler has looked at it. */
   private void bind(String node) {
     PodState bound = new PodState(node, "", false, false, false, false, Optional.empty(), "");
-    var _ = kubernetes.store().updateStatus(Actor.SCHEDULER, POD, Expectation.ANY, bound);
+    var _ = kubernetes.store().updateStatus(StoreWriter.SCHEDULER, POD, WriteCondition.ANY, bound);
   }
 
   private PodState state() {
@@ -86,7 +86,7 @@ class VirtualRefusedStartTest extends RefusedStartContract {
     assertThat(state().trouble())
         .matches("CrashLoopBackOff: aerospike-server, exit code 1: back-off [0-9]+s restarting");
 
-    fabric.machines(_ -> HostFacts.GOOD);
+    fabric.machines(_ -> HostEnvironment.GOOD);
     world.run(Duration.ofMinutes(6));
 
     assertThat(state().running()).isTrue();

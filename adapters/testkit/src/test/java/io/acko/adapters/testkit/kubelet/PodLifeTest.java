@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.testkit.aerospike.FabricTiming;
 import io.acko.adapters.testkit.aerospike.SimulatedFabric;
 import io.acko.adapters.testkit.body.RefusedStartContract;
@@ -75,7 +75,7 @@ class PodLifeTest extends RefusedStartContract {
 
   @Override
   protected Optional<End> run(
-      Function<String, HostFacts> machines, String node, Optional<String> conf) {
+      Function<String, HostEnvironment> machines, String node, Optional<String> conf) {
     ConfigMapBuilder map =
         new ConfigMapBuilder().withNewMetadata().withName("conf").endMetadata().addToData("a", "b");
     conf.ifPresent(text -> map.addToData("aerospike.conf", text));
@@ -90,7 +90,7 @@ class PodLifeTest extends RefusedStartContract {
   }
 
   /** The server's container once it had its time to start. */
-  private ContainerStatus look(Function<String, HostFacts> machines, Pod pod) {
+  private ContainerStatus look(Function<String, HostEnvironment> machines, Pod pod) {
     KubeletSettings settings = SETTINGS.withHooks(PodHooks.none().withMachines(machines));
     NodeWorld world =
         new NodeWorld(
@@ -140,7 +140,7 @@ class PodLifeTest extends RefusedStartContract {
   void withoutTheConfigMapNothingBegins() {
     known = Optional.empty();
 
-    ContainerStatus server = look(_ -> HostFacts.GOOD, pod(node(0), "File"));
+    ContainerStatus server = look(_ -> HostEnvironment.GOOD, pod(node(0), "File"));
 
     assertThat(server.getState().getWaiting().getReason()).isEqualTo("ContainerCreating");
     assertThat(server.getLastState()).isNull();
@@ -158,7 +158,7 @@ class PodLifeTest extends RefusedStartContract {
                 .addToData("aerospike.conf", "nonsense")
                 .build());
 
-    ContainerStatus server = look(_ -> HostFacts.GOOD, pod(node(0), "File"));
+    ContainerStatus server = look(_ -> HostEnvironment.GOOD, pod(node(0), "File"));
 
     assertThat(server.getLastState().getTerminated().getExitCode()).isEqualTo(1);
     assertThat(server.getLastState().getTerminated().getMessage()).isNull();

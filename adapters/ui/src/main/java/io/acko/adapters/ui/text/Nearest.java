@@ -1,6 +1,6 @@
 package io.acko.adapters.ui.text;
 
-import io.acko.domain.server.parameter.Nearness;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -23,6 +23,6 @@ public final class Nearest {
   }
 
   private static int edits(String one, String other) {
-    return Nearness.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+    return NameSuggestions.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
   }
 }

@@ -1,12 +1,12 @@
 package io.acko.adapters.ui.text;
 
-import io.acko.domain.document.BooleanValue;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.TextValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -88,49 +88,49 @@ public final class Redaction {
   private Redaction() {}
 
   /** A document without what may be a secret. */
-  public static Value of(Value value) {
+  public static JsonValue of(JsonValue value) {
     return switch (value) {
-      case MapValue map -> of(map);
-      case ListValue list -> of(list);
-      case TextValue(String text) -> Value.of(of(text));
-      case NumberValue _, BooleanValue _, NullValue _ -> value;
+      case JsonObject map -> of(map);
+      case JsonArray list -> of(list);
+      case JsonString(String text) -> JsonValue.of(of(text));
+      case JsonNumber _, JsonBoolean _, JsonNull _ -> value;
     };
   }
 
-  private static ListValue of(ListValue list) {
-    List<Value> kept = new ArrayList<>();
+  private static JsonArray of(JsonArray list) {
+    List<JsonValue> kept = new ArrayList<>();
     String before = "";
-    for (Value item : list.items()) {
-      String word = item instanceof TextValue(String text) ? text : "";
+    for (JsonValue item : list.items()) {
+      String word = item instanceof JsonString(String text) ? text : "";
       boolean announced =
           OPTION.matcher(before).matches()
               || (USER.matcher(before).matches() && word.contains(":"));
-      kept.add(announced ? Value.of(TAKEN) : argument(item));
+      kept.add(announced ? JsonValue.of(TAKEN) : argument(item));
       before = word;
     }
-    return ListValue.of(kept);
+    return JsonArray.of(kept);
   }
 
-  private static Value argument(Value item) {
-    return item instanceof TextValue(String text)
-        ? Value.of(of(JOINED.matcher(text).replaceFirst("$1" + TAKEN)))
+  private static JsonValue argument(JsonValue item) {
+    return item instanceof JsonString(String text)
+        ? JsonValue.of(of(JOINED.matcher(text).replaceFirst("$1" + TAKEN)))
         : of(item);
   }
 
-  public static MapValue of(MapValue map) {
+  public static JsonObject of(JsonObject map) {
     // A variable's value stands beside its name, and nobody knows what a program takes from it.
     boolean variable = map.get("name").isPresent() && map.get("value").isPresent();
-    Map<String, Value> kept = new TreeMap<>();
+    Map<String, JsonValue> kept = new TreeMap<>();
     map.entries()
         .forEach(
             (name, value) -> {
               if (!LEFT_OUT.contains(name)) {
-                boolean taken = isSensitive(name) && value instanceof TextValue;
+                boolean taken = isSensitive(name) && value instanceof JsonString;
                 boolean ofVariable = variable && name.equals("value");
-                kept.put(name, taken || ofVariable ? Value.of(TAKEN) : of(value));
+                kept.put(name, taken || ofVariable ? JsonValue.of(TAKEN) : of(value));
               }
             });
-    return MapValue.of(kept);
+    return JsonObject.of(kept);
   }
 
   /** A text without what looks like a secret. */

@@ -37,7 +37,7 @@ public final class CertificateIssuer {
   }
 
   /** An authority that can sign serving certificates and no other authority. */
-  Identity authority(Instant now) {
+  CertifiedKey authority(Instant now) {
     KeyPair keys = keys();
     // Two authorities of one name would be told apart by their keys alone, which few tools show.
     X500Name name =
@@ -54,14 +54,14 @@ public final class CertificateIssuer {
               Extension.subjectKeyIdentifier,
               false,
               new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return new Identity(List.of(signed(builder, keys)), keys.getPrivate());
+      return new CertifiedKey(List.of(signed(builder, keys)), keys.getPrivate());
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException impossible) {
       throw new IllegalStateException("an authority cannot be made", impossible);
     }
   }
 
   /** A certificate for a server, that ends with its authority. */
-  Identity serving(Identity authority, ServingNames names, Instant now) {
+  CertifiedKey serving(CertifiedKey authority, SubjectAltNames names, Instant now) {
     KeyPair keys = keys();
     X509Certificate issuer = authority.certificate();
     try {
@@ -87,7 +87,7 @@ public final class CertificateIssuer {
               false,
               extensions.createAuthorityKeyIdentifier(issuer));
       KeyPair signer = new KeyPair(issuer.getPublicKey(), authority.key());
-      return new Identity(List.of(signed(builder, signer)), keys.getPrivate());
+      return new CertifiedKey(List.of(signed(builder, signer)), keys.getPrivate());
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException impossible) {
       throw new IllegalStateException("a serving certificate cannot be made", impossible);
     }

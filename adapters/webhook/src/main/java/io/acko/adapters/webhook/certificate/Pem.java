@@ -47,13 +47,13 @@ final class Pem {
   }
 
   /** A certificate and the key that belongs to it; nothing unless both are there and fit. */
-  static Optional<Identity> identity(String chain, String key) {
+  static Optional<CertifiedKey> identity(String chain, String key) {
     List<X509Certificate> certificates = certificates(chain);
     return certificates.isEmpty()
         ? Optional.empty()
         : key(key)
             .filter(found -> fits(found, certificates.getFirst().getPublicKey()))
-            .map(found -> new Identity(certificates, found));
+            .map(found -> new CertifiedKey(certificates, found));
   }
 
   static String text(X509Certificate certificate) {

@@ -2,10 +2,10 @@ package io.acko.adapters.webhook.server;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.crd.mapping.JsonPatches;
-import io.acko.domain.admission.Admission;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.StatusCauseBuilder;
@@ -32,12 +32,12 @@ public final class AdmissionResponses {
   }
 
   /** Allows the request, with a JSON Patch if the two objects differ. */
-  public static AdmissionResponse patched(MapValue requested, MapValue defaulted) {
+  public static AdmissionResponse patched(JsonObject requested, JsonObject defaulted) {
     if (requested.equals(defaulted)) {
       return allowed();
     }
     byte[] patch =
-        Json.print(JsonPatches.diff(requested, defaulted)).getBytes(StandardCharsets.UTF_8);
+        JsonPrinter.print(JsonPatches.diff(requested, defaulted)).getBytes(StandardCharsets.UTF_8);
     return allowed()
         .edit()
         .withPatchType("JSONPatch")
@@ -46,13 +46,13 @@ public final class AdmissionResponses {
   }
 
   /** Allows or denies the request according to the result of validation. */
-  public static AdmissionResponse of(Review review, Admission admission) {
+  public static AdmissionResponse of(ReviewRequest review, AdmissionResult admission) {
     AdmissionResponse response =
         switch (admission) {
-          case Admission.Allowed _ -> allowed();
-          case Admission.Denied(List<Finding> errors, _) -> invalid(review, errors);
+          case AdmissionResult.Allowed _ -> allowed();
+          case AdmissionResult.Denied(List<Finding> errors, _) -> invalid(review, errors);
         };
-    return response.edit().withWarnings(WarningLines.of(admission.warnings())).build();
+    return response.edit().withWarnings(AdmissionWarnings.of(admission.warnings())).build();
   }
 
   /** Denies a request that could not be validated, through no fault of the resource. */
@@ -62,13 +62,13 @@ public final class AdmissionResponses {
   }
 
   /** Wraps a response into the AdmissionReview that answers the request with this UID. */
-  public static MapValue review(String uid, AdmissionResponse response) {
+  public static JsonObject review(String uid, AdmissionResponse response) {
     return JsonConverter.fromModel(
         new AdmissionReviewBuilder().withResponse(response.edit().withUid(uid).build()).build());
   }
 
   /** Each error is a line of the message and a cause; kubectl prints one line per cause. */
-  private static AdmissionResponse invalid(Review review, List<Finding> errors) {
+  private static AdmissionResponse invalid(ReviewRequest review, List<Finding> errors) {
     List<Finding> shown = truncate(errors);
     int more = errors.size() - shown.size();
     String message =

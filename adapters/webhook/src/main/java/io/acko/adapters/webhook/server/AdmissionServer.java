@@ -3,9 +3,9 @@ package io.acko.adapters.webhook.server;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.acko.adapters.webhook.certificate.CertificateKeeper;
-import io.acko.adapters.webhook.certificate.ServingKeys;
-import io.acko.domain.admission.rule.ResourceKind;
+import io.acko.adapters.webhook.certificate.CertificateReloader;
+import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
+import io.acko.domain.admission.ResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -31,20 +31,25 @@ public final class AdmissionServer implements WebhookServer {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   private final int port;
-  private final ServingKeys keys;
-  private final CertificateKeeper keeper;
-  private final Reviewer reviewer;
+  private final ReloadableKeyStore keys;
+  private final CertificateReloader keeper;
+  private final AdmissionHandler reviewer;
   private final BodyReader bodies = new BodyReader();
-  private final Judges judges;
+  private final ReviewExecutor judges;
   private @Nullable HttpsServer server;
   private @Nullable ExecutorService threads;
 
-  public AdmissionServer(int port, ServingKeys keys, CertificateKeeper keeper, Reviewer reviewer) {
-    this(port, keys, keeper, reviewer, new Judges(ServerLimits.JUDGEMENT));
+  public AdmissionServer(
+      int port, ReloadableKeyStore keys, CertificateReloader keeper, AdmissionHandler reviewer) {
+    this(port, keys, keeper, reviewer, new ReviewExecutor(ServerLimits.JUDGEMENT));
   }
 
   public AdmissionServer(
-      int port, ServingKeys keys, CertificateKeeper keeper, Reviewer reviewer, Judges judges) {
+      int port,
+      ReloadableKeyStore keys,
+      CertificateReloader keeper,
+      AdmissionHandler reviewer,
+      ReviewExecutor judges) {
     this.judges = judges;
     this.port = port;
     this.keys = keys;
@@ -68,9 +73,9 @@ public final class AdmissionServer implements WebhookServer {
       https.setHttpsConfigurator(configurator());
       ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
       https.setExecutor(executor);
-      for (Target.Task task : Target.Task.values()) {
+      for (WebhookPath.Task task : WebhookPath.Task.values()) {
         for (ResourceKind kind : ResourceKind.values()) {
-          Target target = new Target(task, kind);
+          WebhookPath target = new WebhookPath(task, kind);
           https.createContext(target.path(), new ReviewHandler(target, reviewer, bodies, judges));
         }
       }
@@ -78,7 +83,7 @@ public final class AdmissionServer implements WebhookServer {
           "/",
           exchange -> {
             try (exchange) {
-              ReviewHandler.send(exchange, Reply.refusal(404, "there are only reviews here"));
+              ReviewHandler.send(exchange, HttpReply.refusal(404, "there are only reviews here"));
             }
           });
       https.start();

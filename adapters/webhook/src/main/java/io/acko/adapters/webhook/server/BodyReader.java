@@ -23,7 +23,7 @@ final class BodyReader {
   private final Semaphore room = new Semaphore(ROOM / BLOCK);
 
   /** Reads to the end; whoever gets bytes has to {@link #release} them. */
-  Body read(InputStream from) throws IOException {
+  RequestBody read(InputStream from) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     byte[] block = new byte[BLOCK];
     int taken = 0;
@@ -32,17 +32,17 @@ final class BodyReader {
       for (int read = fill(from, block); read > 0; read = fill(from, block)) {
         if (bytes.size() + read > LONGEST) {
           discard(from, block);
-          return new Body.TooLong();
+          return new RequestBody.TooLong();
         }
         if (!room.tryAcquire()) {
           discard(from, block);
-          return new Body.NoRoom();
+          return new RequestBody.NoRoom();
         }
         taken++;
         bytes.write(block, 0, read);
       }
       kept = true;
-      return new Body.Whole(bytes.toByteArray());
+      return new RequestBody.Whole(bytes.toByteArray());
     } finally {
       if (!kept) {
         room.release(taken);
@@ -51,7 +51,7 @@ final class BodyReader {
   }
 
   /** Gives the room of a body back. */
-  void release(Body.Whole body) {
+  void release(RequestBody.Whole body) {
     room.release(blocks(body.bytes().length));
   }
 

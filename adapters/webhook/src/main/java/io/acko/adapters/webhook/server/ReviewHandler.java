@@ -14,15 +14,16 @@ final class ReviewHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
   private static final int NO_BODY = -1;
 
-  private final Target target;
-  private final Reviewer reviewer;
+  private final WebhookPath target;
+  private final AdmissionHandler reviewer;
   private final BodyReader bodies;
-  private final Judges judges;
+  private final ReviewExecutor judges;
 
   /**
    * @param judges those of all paths
    */
-  ReviewHandler(Target target, Reviewer reviewer, BodyReader bodies, Judges judges) {
+  ReviewHandler(
+      WebhookPath target, AdmissionHandler reviewer, BodyReader bodies, ReviewExecutor judges) {
     this.target = target;
     this.reviewer = reviewer;
     this.bodies = bodies;
@@ -38,7 +39,7 @@ final class ReviewHandler implements HttpHandler {
     }
   }
 
-  static void send(HttpExchange exchange, Reply reply) throws IOException {
+  static void send(HttpExchange exchange, HttpReply reply) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", reply.mediaType());
     if (exchange.getRequestMethod().equals("HEAD")) {
       exchange.sendResponseHeaders(reply.code(), NO_BODY);
@@ -49,23 +50,23 @@ final class ReviewHandler implements HttpHandler {
     exchange.getResponseBody().write(bytes);
   }
 
-  private Reply reply(HttpExchange exchange) throws IOException {
+  private HttpReply reply(HttpExchange exchange) throws IOException {
     if (!exchange.getRequestURI().getPath().equals(target.path())) {
-      return Reply.refusal(404, "reviews go to " + target.path());
+      return HttpReply.refusal(404, "reviews go to " + target.path());
     }
     if (!exchange.getRequestMethod().equals("POST")) {
       exchange.getResponseHeaders().set("Allow", "POST");
-      return Reply.refusal(405, "reviews are sent by POST");
+      return HttpReply.refusal(405, "reviews are sent by POST");
     }
     if (!isJson(exchange.getRequestHeaders().getFirst("Content-Type"))) {
-      return Reply.refusal(415, "reviews are sent as application/json");
+      return HttpReply.refusal(415, "reviews are sent as application/json");
     }
     return switch (bodies.read(exchange.getRequestBody())) {
-      case Body.Whole whole ->
+      case RequestBody.Whole whole ->
           judges.judge(() -> reviewed(whole.bytes()), () -> bodies.release(whole));
-      case Body.TooLong _ ->
-          Reply.refusal(413, "a review has at most " + BodyReader.LONGEST + " bytes");
-      case Body.NoRoom _ -> Reply.refusal(429, "too many reviews at once; try again");
+      case RequestBody.TooLong _ ->
+          HttpReply.refusal(413, "a review has at most " + BodyReader.LONGEST + " bytes");
+      case RequestBody.NoRoom _ -> HttpReply.refusal(429, "too many reviews at once; try again");
     };
   }
 
@@ -76,21 +77,22 @@ final class ReviewHandler implements HttpHandler {
         .isPresent();
   }
 
-  private Reply reviewed(byte[] bytes) {
+  private HttpReply reviewed(byte[] bytes) {
     return ReviewJson.read(bytes)
-        .map(Review::read)
+        .map(ReviewRequest::read)
         .map(this::answered)
         .orElseGet(
             () ->
-                Reply.refusal(
+                HttpReply.refusal(
                     400, "this is not a JSON object of at most " + ReviewJson.DEEPEST + " levels"));
   }
 
-  private Reply answered(Review.Parsed reading) {
+  private HttpReply answered(ReviewRequest.Parsed reading) {
     return switch (reading) {
-      case Review.Parsed.Found(Review review) ->
-          Reply.review(AdmissionResponses.review(review.uid(), reviewer.answer(target, review)));
-      case Review.Parsed.Misshapen(String why) -> Reply.refusal(400, why);
+      case ReviewRequest.Parsed.Found(ReviewRequest review) ->
+          HttpReply.review(
+              AdmissionResponses.review(review.uid(), reviewer.answer(target, review)));
+      case ReviewRequest.Parsed.Misshapen(String why) -> HttpReply.refusal(400, why);
     };
   }
 }

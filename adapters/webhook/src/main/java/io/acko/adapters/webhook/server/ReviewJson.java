@@ -1,7 +1,7 @@
 package io.acko.adapters.webhook.server;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -27,9 +27,9 @@ final class ReviewJson {
   private ReviewJson() {}
 
   /** The object that the bytes are, if they are one. */
-  static Optional<MapValue> read(byte[] bytes) {
+  static Optional<JsonObject> read(byte[] bytes) {
     try {
-      return JsonConverter.read(READER.readTree(bytes)) instanceof MapValue map
+      return JsonConverter.read(READER.readTree(bytes)) instanceof JsonObject map
           ? Optional.of(map)
           : Optional.empty();
     } catch (JacksonException noJson) {

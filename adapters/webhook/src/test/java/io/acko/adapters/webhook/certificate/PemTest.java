@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PemTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  private static Identity selfSigned(String algorithm) throws Exception {
+  private static CertifiedKey selfSigned(String algorithm) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(algorithm.equals("RSA") ? 2048 : 256);
     KeyPair keys = generator.generateKeyPair();
@@ -44,11 +44,11 @@ class PemTest {
                         new JcaContentSignerBuilder(
                                 algorithm.equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
                             .build(keys.getPrivate())));
-    return new Identity(List.of(certificate), keys.getPrivate());
+    return new CertifiedKey(List.of(certificate), keys.getPrivate());
   }
 
   /** As older tools write RSA keys, PKCS#1. */
-  private static String pkcs1(Identity identity) throws Exception {
+  private static String pkcs1(CertifiedKey identity) throws Exception {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
       writer.writeObject(new JcaMiscPEMGenerator(identity.key()));
@@ -57,7 +57,7 @@ class PemTest {
   }
 
   /** As openssl writes keys on curves, SEC1. */
-  private static String sec1(Identity identity) throws Exception {
+  private static String sec1(CertifiedKey identity) throws Exception {
     var secret = ((java.security.interfaces.ECPrivateKey) identity.key()).getS();
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
@@ -72,7 +72,7 @@ class PemTest {
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
   void whatIsWrittenIsRead(String algorithm) throws Exception {
-    Identity identity = selfSigned(algorithm);
+    CertifiedKey identity = selfSigned(algorithm);
     assertThat(Pem.text(identity.key())).startsWith("-----BEGIN PRIVATE KEY-----");
     assertThat(Pem.identity(Pem.text(identity.chain()), Pem.text(identity.key())))
         .contains(identity);
@@ -80,19 +80,19 @@ class PemTest {
 
   @Test
   void keysOfTheOldFormsAreReadToo() throws Exception {
-    Identity rsa = selfSigned("RSA");
+    CertifiedKey rsa = selfSigned("RSA");
     assertThat(pkcs1(rsa)).startsWith("-----BEGIN RSA PRIVATE KEY-----");
     assertThat(Pem.identity(Pem.text(rsa.chain()), pkcs1(rsa))).contains(rsa);
-    Identity curve = selfSigned("EC");
+    CertifiedKey curve = selfSigned("EC");
     assertThat(sec1(curve)).startsWith("-----BEGIN EC PRIVATE KEY-----");
     assertThat(Pem.identity(Pem.text(curve.chain()), sec1(curve))).isPresent();
   }
 
   @Test
   void aKeyThatDoesNotFitIsNoIdentity() throws Exception {
-    Identity one = selfSigned("EC");
-    Identity other = selfSigned("EC");
-    Identity third = selfSigned("RSA");
+    CertifiedKey one = selfSigned("EC");
+    CertifiedKey other = selfSigned("EC");
+    CertifiedKey third = selfSigned("RSA");
     String certificate = Pem.text(one.certificate());
     assertThat(Pem.identity(certificate, Pem.text(other.key()))).isEmpty();
     assertThat(Pem.identity(certificate, Pem.text(third.key()))).isEmpty();
@@ -121,7 +121,8 @@ class PemTest {
 
   @Test
   void theTextOfAnIdentityTellsNoKey() throws GeneralSecurityException {
-    Identity authority = new CertificateIssuer(CertificateTimes.USUAL.lifetime()).authority(NOW);
+    CertifiedKey authority =
+        new CertificateIssuer(CertificateTimes.USUAL.lifetime()).authority(NOW);
     assertThat(authority.toString()).contains("acko webhook authority").doesNotContain("PRIVATE");
   }
 }

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class BodyReaderTest {
   private final BodyReader reader = new BodyReader();
 
-  private Body read(int length) throws IOException {
+  private RequestBody read(int length) throws IOException {
     return reader.read(new ByteArrayInputStream(new byte[length]));
   }
 
   /** Fills the room with whole bodies, and tells how many of these it holds. */
-  private List<Body.Whole> filled() throws IOException {
-    List<Body.Whole> held = new ArrayList<>();
-    while (read(BodyReader.LONGEST) instanceof Body.Whole whole) {
+  private List<RequestBody.Whole> filled() throws IOException {
+    List<RequestBody.Whole> held = new ArrayList<>();
+    while (read(BodyReader.LONGEST) instanceof RequestBody.Whole whole) {
       held.add(whole);
     }
     return held;
@@ -32,30 +32,30 @@ class BodyReaderTest {
     for (int length : new int[] {0, 1, 65_535, 65_536, 65_537, BodyReader.LONGEST}) {
       assertThat(read(length))
           .isInstanceOfSatisfying(
-              Body.Whole.class,
+              RequestBody.Whole.class,
               whole -> {
                 assertThat(whole.bytes()).hasSize(length);
                 reader.release(whole);
               });
     }
-    assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(Body.TooLong.class);
+    assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(RequestBody.TooLong.class);
   }
 
   @Test
   void whereThereIsNoRoomLeftABodyIsRefusedUntilAnotherIsReleased() throws IOException {
-    List<Body.Whole> held = filled();
+    List<RequestBody.Whole> held = filled();
     assertThat(held).hasSizeGreaterThan(3);
-    assertThat(read(1)).isInstanceOf(Body.NoRoom.class);
+    assertThat(read(1)).isInstanceOf(RequestBody.NoRoom.class);
     reader.release(held.getFirst());
-    assertThat(read(BodyReader.LONGEST)).isInstanceOf(Body.Whole.class);
+    assertThat(read(BodyReader.LONGEST)).isInstanceOf(RequestBody.Whole.class);
   }
 
   @Test
   void bodiesThatCameToNothingTakeNoRoom() throws IOException {
-    List<Body.Whole> held = filled();
+    List<RequestBody.Whole> held = filled();
     held.forEach(reader::release);
     for (int i = 0; i < 50; i++) {
-      assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(Body.TooLong.class);
+      assertThat(read(BodyReader.LONGEST + 1)).isInstanceOf(RequestBody.TooLong.class);
       assertThatThrownBy(() -> reader.read(new Broken())).isInstanceOf(IOException.class);
     }
     assertThat(filled()).hasSameSizeAs(held);

@@ -2,7 +2,7 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.document.Json;
+import io.acko.domain.json.JsonPrinter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Another certificate is for new connections; open ones notice nothing. */
 class HotReloadTest {
-  private static final String REVIEW = Json.print(Reviews.creation(Reviews.cluster(3)));
+  private static final String REVIEW = JsonPrinter.print(Reviews.creation(Reviews.cluster(3)));
 
   private final Rig rig = new Rig();
 

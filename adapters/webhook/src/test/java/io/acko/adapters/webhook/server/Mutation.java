@@ -1,9 +1,9 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,41 +12,41 @@ import java.util.TreeMap;
 
 /** Small damages of a document, each of which follows from chance alone. */
 final class Mutation {
-  private static final List<Value> STRANGE =
+  private static final List<JsonValue> STRANGE =
       List.of(
-          NullValue.NULL,
-          Value.of(""),
-          Value.of(" "),
-          Value.of("\u0000\ud800\n\"\\"),
-          Value.of("x".repeat(5_000)),
-          Value.of(-1),
-          Value.of(Long.MAX_VALUE),
-          Value.of(true),
-          MapValue.EMPTY,
-          ListValue.EMPTY,
-          ListValue.of(NullValue.NULL, Value.of(1), MapValue.EMPTY),
-          MapValue.EMPTY.with("", NullValue.NULL),
-          Value.of("CREATE"),
-          Value.of("100%"),
+          JsonNull.NULL,
+          JsonValue.of(""),
+          JsonValue.of(" "),
+          JsonValue.of("\u0000\ud800\n\"\\"),
+          JsonValue.of("x".repeat(5_000)),
+          JsonValue.of(-1),
+          JsonValue.of(Long.MAX_VALUE),
+          JsonValue.of(true),
+          JsonObject.EMPTY,
+          JsonArray.EMPTY,
+          JsonArray.of(JsonNull.NULL, JsonValue.of(1), JsonObject.EMPTY),
+          JsonObject.EMPTY.with("", JsonNull.NULL),
+          JsonValue.of("CREATE"),
+          JsonValue.of("100%"),
           deep());
 
   private Mutation() {}
 
-  private static Value deep() {
-    Value value = Value.of(1);
+  private static JsonValue deep() {
+    JsonValue value = JsonValue.of(1);
     for (int level = 0; level < 60; level++) {
-      value = level % 2 == 0 ? ListValue.of(value) : MapValue.EMPTY.with("k", value);
+      value = level % 2 == 0 ? JsonArray.of(value) : JsonObject.EMPTY.with("k", value);
     }
     return value;
   }
 
   /** One node anywhere is replaced, renamed, doubled or taken away. */
-  static Value ofTree(Value value, Random chance) {
+  static JsonValue ofTree(JsonValue value, Random chance) {
     return switch (value) {
-      case MapValue map when !map.entries().isEmpty() && chance.nextInt(5) > 0 -> {
+      case JsonObject map when !map.entries().isEmpty() && chance.nextInt(5) > 0 -> {
         List<String> names = List.copyOf(map.entries().keySet());
         String name = names.get(chance.nextInt(names.size()));
-        Value child = map.get(name).orElseThrow();
+        JsonValue child = map.get(name).orElseThrow();
         yield switch (chance.nextInt(8)) {
           case 0 -> map.without(name);
           case 1 -> map.with(name, strange(chance));
@@ -55,8 +55,8 @@ final class Mutation {
           default -> map.with(name, ofTree(child, chance));
         };
       }
-      case ListValue list when !list.items().isEmpty() && chance.nextInt(5) > 0 -> {
-        List<Value> items = new ArrayList<>(list.items());
+      case JsonArray list when !list.items().isEmpty() && chance.nextInt(5) > 0 -> {
+        List<JsonValue> items = new ArrayList<>(list.items());
         int index = chance.nextInt(items.size());
         switch (chance.nextInt(4)) {
           case 0 -> items.remove(index);
@@ -64,9 +64,9 @@ final class Mutation {
           case 2 -> items.set(index, strange(chance));
           default -> items.set(index, ofTree(items.get(index), chance));
         }
-        yield new ListValue(items);
+        yield new JsonArray(items);
       }
-      default -> chance.nextInt(4) == 0 ? new MapValue(new TreeMap<>()) : strange(chance);
+      default -> chance.nextInt(4) == 0 ? new JsonObject(new TreeMap<>()) : strange(chance);
     };
   }
 
@@ -95,7 +95,7 @@ final class Mutation {
     return all;
   }
 
-  private static Value strange(Random chance) {
+  private static JsonValue strange(Random chance) {
     return STRANGE.get(chance.nextInt(STRANGE.size()));
   }
 }

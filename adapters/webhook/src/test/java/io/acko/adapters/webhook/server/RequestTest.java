@@ -3,7 +3,7 @@ package io.acko.adapters.webhook.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.acko.domain.document.Json;
+import io.acko.domain.json.JsonPrinter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,7 +26,7 @@ class RequestTest {
   private static final Rig RIG = new Rig();
   private static final HttpClient CLIENT = RIG.client();
   private static final byte[] GOOD =
-      Json.print(Reviews.creation(Reviews.cluster(3))).getBytes(StandardCharsets.UTF_8);
+      JsonPrinter.print(Reviews.creation(Reviews.cluster(3))).getBytes(StandardCharsets.UTF_8);
 
   @AfterAll
   static void end() {

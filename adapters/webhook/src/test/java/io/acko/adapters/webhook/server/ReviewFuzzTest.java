@@ -2,8 +2,8 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ class ReviewFuzzTest {
     RIG.close();
   }
 
-  private static List<MapValue> seeds() {
+  private static List<JsonObject> seeds() {
     return List.of(
         Reviews.creation(Reviews.cluster(3)),
         Reviews.update(Reviews.cluster(9), Reviews.cluster(3)),
@@ -48,7 +48,7 @@ class ReviewFuzzTest {
       assertThat(response.statusCode()).as(what).isIn(200, 400);
       assertThat(response.body()).as(what).doesNotContain("Exception", "java.", "at io.acko");
       if (response.statusCode() == 200) {
-        MapValue answer = Rig.response(response.body());
+        JsonObject answer = Rig.response(response.body());
         assertThat(answer.text("uid")).as(what).isPresent();
         assertThat(answer.text("allowed").orElse("")).as(what).isIn("true", "false");
         assertThat(answer.text("status", "message").orElse("")).as(what).doesNotContain("mistake");
@@ -57,18 +57,18 @@ class ReviewFuzzTest {
   }
 
   private static byte[] mutated(Random chance) {
-    MapValue seed = seeds().get(chance.nextInt(seeds().size()));
+    JsonObject seed = seeds().get(chance.nextInt(seeds().size()));
     if (chance.nextInt(3) == 0) {
-      byte[] bytes = Json.print(seed).getBytes(StandardCharsets.UTF_8);
+      byte[] bytes = JsonPrinter.print(seed).getBytes(StandardCharsets.UTF_8);
       for (int n = 0; n <= chance.nextInt(4); n++) {
         bytes = Mutation.ofBytes(bytes, chance);
       }
       return bytes;
     }
-    var tree = (io.acko.domain.document.Value) seed;
+    var tree = (io.acko.domain.json.JsonValue) seed;
     for (int n = 0; n <= chance.nextInt(6); n++) {
       tree = Mutation.ofTree(tree, chance);
     }
-    return Json.print(tree).getBytes(StandardCharsets.UTF_8);
+    return JsonPrinter.print(tree).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -1,10 +1,10 @@
 package io.acko.adapters.webhook.server;
 
 import io.acko.domain.Clusters;
-import io.acko.domain.document.MapBuilder;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NullValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 
 /** Reviews as an API server sends them. */
 final class Reviews {
@@ -12,48 +12,48 @@ final class Reviews {
 
   private Reviews() {}
 
-  static MapValue of(String operation, String kind, Value object, Value before) {
+  static JsonObject of(String operation, String kind, JsonValue object, JsonValue before) {
     return review(request(operation, kind).put("object", object).put("oldObject", before).build());
   }
 
-  static MapValue creation(MapValue cluster) {
-    return of("CREATE", "AerospikeCluster", cluster, NullValue.NULL);
+  static JsonObject creation(JsonObject cluster) {
+    return of("CREATE", "AerospikeCluster", cluster, JsonNull.NULL);
   }
 
-  static MapValue update(MapValue cluster, MapValue before) {
+  static JsonObject update(JsonObject cluster, JsonObject before) {
     return of("UPDATE", "AerospikeCluster", cluster, before);
   }
 
-  static MapValue deletion(MapValue cluster) {
-    return of("DELETE", "AerospikeCluster", NullValue.NULL, cluster);
+  static JsonObject deletion(JsonObject cluster) {
+    return of("DELETE", "AerospikeCluster", JsonNull.NULL, cluster);
   }
 
-  static MapValue creationOfTemplate() {
-    MapValue template =
-        MapValue.build()
+  static JsonObject creationOfTemplate() {
+    JsonObject template =
+        JsonObject.build()
             .put("apiVersion", "acko.io/v1alpha1")
             .put("kind", "AerospikeClusterTemplate")
-            .put("metadata", MapValue.build().put("name", "small").build())
-            .put("spec", MapValue.build().put("size", 3).build())
+            .put("metadata", JsonObject.build().put("name", "small").build())
+            .put("spec", JsonObject.build().put("size", 3).build())
             .build();
-    return of("CREATE", "AerospikeClusterTemplate", template, NullValue.NULL);
+    return of("CREATE", "AerospikeClusterTemplate", template, JsonNull.NULL);
   }
 
   /** What the scale subresource sends; Go leaves out a zero. */
-  static MapValue scale(int replicas) {
-    MapBuilder spec = MapValue.build();
+  static JsonObject scale(int replicas) {
+    JsonObjectBuilder spec = JsonObject.build();
     if (replicas != 0) {
       spec.put("replicas", replicas);
     }
-    MapValue scale =
-        MapValue.build()
+    JsonObject scale =
+        JsonObject.build()
             .put("apiVersion", "autoscaling/v1")
             .put("kind", "Scale")
             .put("metadata", metadata())
             .put("spec", spec.build())
             .build();
-    MapValue kind =
-        MapValue.build()
+    JsonObject kind =
+        JsonObject.build()
             .put("group", "autoscaling")
             .put("version", "v1")
             .put("kind", "Scale")
@@ -67,8 +67,8 @@ final class Reviews {
             .build());
   }
 
-  static MapValue cluster(MapValue spec) {
-    return MapValue.build()
+  static JsonObject cluster(JsonObject spec) {
+    return JsonObject.build()
         .put("apiVersion", "acko.io/v1alpha1")
         .put("kind", "AerospikeCluster")
         .put("metadata", metadata())
@@ -76,23 +76,23 @@ final class Reviews {
         .build();
   }
 
-  static MapValue cluster(int size) {
+  static JsonObject cluster(int size) {
     return cluster(Clusters.specDocument(size));
   }
 
-  private static MapValue metadata() {
-    return MapValue.build()
+  private static JsonObject metadata() {
+    return JsonObject.build()
         .put("name", Clusters.KEY.name())
         .put("namespace", Clusters.KEY.namespace())
         .build();
   }
 
-  private static MapBuilder request(String operation, String kind) {
-    return MapValue.build()
+  private static JsonObjectBuilder request(String operation, String kind) {
+    return JsonObject.build()
         .put("uid", UID)
         .put(
             "kind",
-            MapValue.build()
+            JsonObject.build()
                 .put("group", "acko.io")
                 .put("version", "v1alpha1")
                 .put("kind", kind)
@@ -100,12 +100,12 @@ final class Reviews {
         .put("name", Clusters.KEY.name())
         .put("namespace", Clusters.KEY.namespace())
         .put("operation", operation)
-        .put("userInfo", MapValue.build().put("username", "admin").build())
+        .put("userInfo", JsonObject.build().put("username", "admin").build())
         .put("dryRun", false);
   }
 
-  private static MapValue review(MapValue request) {
-    return MapValue.build()
+  private static JsonObject review(JsonObject request) {
+    return JsonObject.build()
         .put("apiVersion", "admission.k8s.io/v1")
         .put("kind", "AdmissionReview")
         .put("request", request)

@@ -1,19 +1,19 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.adapters.simulation.kubernetes.SimulatedWebhookRegistry;
+import io.acko.adapters.simulation.kubernetes.SimulatedWebhookCertificateStore;
 import io.acko.adapters.webhook.certificate.CertificateIssuer;
-import io.acko.adapters.webhook.certificate.CertificateKeeper;
+import io.acko.adapters.webhook.certificate.CertificateReloader;
+import io.acko.adapters.webhook.certificate.CertificateRotation;
 import io.acko.adapters.webhook.certificate.CertificateTimes;
-import io.acko.adapters.webhook.certificate.Rotation;
-import io.acko.adapters.webhook.certificate.ServingKeys;
-import io.acko.adapters.webhook.certificate.ServingNames;
-import io.acko.adapters.webhook.certificate.SharedKeys;
-import io.acko.application.admission.AdmitResource;
+import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
+import io.acko.adapters.webhook.certificate.SelfManagedCertificates;
+import io.acko.adapters.webhook.certificate.SubjectAltNames;
+import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.Clusters;
-import io.acko.domain.document.Json;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,11 +40,11 @@ final class Rig implements AutoCloseable {
   static final String TEMPLATES = "/validate-acko-io-v1alpha1-aerospikeclustertemplate";
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  final SimulatedWebhookRegistry registry = new SimulatedWebhookRegistry();
+  final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
   final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-  final CertificateKeeper keeper;
+  final CertificateReloader keeper;
   final AdmissionServer server;
-  private final ServingKeys keys = new ServingKeys();
+  private final ReloadableKeyStore keys = new ReloadableKeyStore();
 
   Rig() {
     this(new AdmitResource(_ -> new ReadResult.NotFound<>(), Rig::observed));
@@ -60,31 +60,33 @@ final class Rig implements AutoCloseable {
   Rig(AdmitResource admission, Duration limit) {
     registry.install("mutating", 2);
     registry.install("validating", 2);
-    Rotation rotation =
-        new Rotation(
+    CertificateRotation rotation =
+        new CertificateRotation(
             new CertificateIssuer(CertificateTimes.USUAL.lifetime()),
             CertificateTimes.USUAL,
-            ServingNames.ofService("webhook", "acko").and("127.0.0.1"));
+            SubjectAltNames.ofService("webhook", "acko").and("127.0.0.1"));
     keeper =
-        new CertificateKeeper(
-            new SharedKeys(registry, () -> true, rotation),
+        new CertificateReloader(
+            new SelfManagedCertificates(registry, () -> true, rotation),
             keys,
             _ -> {},
             now::get,
             Duration.ofHours(1));
     keeper.look();
-    server = new AdmissionServer(0, keys, keeper, new Reviewer(admission), new Judges(limit));
+    server =
+        new AdmissionServer(
+            0, keys, keeper, new AdmissionHandler(admission), new ReviewExecutor(limit));
     server.start();
   }
 
   /** A cluster of three under one name, nothing under any other. */
-  private static ReadResult<ObservedCluster> observed(io.acko.domain.cluster.ClusterKey key) {
+  private static ReadResult<ObservedCluster> observed(io.acko.domain.spec.ClusterKey key) {
     return key.equals(Clusters.KEY)
         ? new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))))
         : new ReadResult.NotFound<>();
   }
 
-  ServingKeys serving() {
+  ReloadableKeyStore serving() {
     return keys;
   }
 
@@ -148,16 +150,16 @@ final class Rig implements AutoCloseable {
             .build());
   }
 
-  HttpResponse<String> post(HttpClient client, String path, Value review) {
-    return post(client, path, Json.print(review).getBytes(StandardCharsets.UTF_8));
+  HttpResponse<String> post(HttpClient client, String path, JsonValue review) {
+    return post(client, path, JsonPrinter.print(review).getBytes(StandardCharsets.UTF_8));
   }
 
   /** The response inside the review that answers one. */
-  MapValue answer(HttpClient client, String path, Value review) {
+  JsonObject answer(HttpClient client, String path, JsonValue review) {
     return response(post(client, path, review).body());
   }
 
-  static MapValue response(String review) {
+  static JsonObject response(String review) {
     return ReviewJson.read(review.getBytes(StandardCharsets.UTF_8)).orElseThrow().map("response");
   }
 

@@ -2,9 +2,9 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.admission.AdmitResource;
-import io.acko.domain.document.Json;
+import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonPrinter;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +59,6 @@ class SlowJudgementTest {
   }
 
   private static String review(String spec) {
-    return Json.print(Reviews.creation(Reviews.cluster(3))).replace("\"size\":3", spec);
+    return JsonPrinter.print(Reviews.creation(Reviews.cluster(3))).replace("\"size\":3", spec);
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.document.Json;
+import io.acko.domain.json.JsonPrinter;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class ValidationLatencyTest {
   private static final Duration WARM_UP = Duration.ofSeconds(30);
   private static final Duration MEASURED = Duration.ofSeconds(30);
   private static final byte[] REVIEW =
-      Json.print(Reviews.update(Reviews.cluster(3), Reviews.cluster(2)))
+      JsonPrinter.print(Reviews.update(Reviews.cluster(3), Reviews.cluster(2)))
           .getBytes(StandardCharsets.UTF_8);
 
   @Test

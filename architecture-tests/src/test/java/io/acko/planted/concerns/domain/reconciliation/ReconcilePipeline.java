@@ -1,13 +1,13 @@
 package io.acko.planted.concerns.domain.reconciliation;
 
-import io.acko.domain.concern.Concern;
+import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.planted.concerns.domain.concern.nosy.NosyPolicy;
 import io.acko.planted.concerns.domain.concern.quiet.QuietPolicy;
 import io.acko.planted.concerns.domain.concern.twice.TwicePolicy;
 import java.util.List;
 
 final class ReconcilePipeline {
-  static final List<Concern> ALL =
+  static final List<ReconcilePolicy> ALL =
       List.of(new QuietPolicy(), new NosyPolicy(), new TwicePolicy(), new TwicePolicy());
 
   private ReconcilePipeline() {}

@@ -19,7 +19,7 @@ record LoadBalancerSpec(
         @Nullable Map<String, String> labels,
     @JsonPropertyDescription(
             "Whether traffic may pass from the node it reaches to a pod on another one.")
-        @SchemaFrom(type = Choices.ExternalTrafficPolicy.class)
+        @SchemaFrom(type = SchemaEnums.ExternalTrafficPolicy.class)
         @Nullable String externalTrafficPolicy,
     @JsonPropertyDescription("Port of the service.") @Default("3000") @Min(1) @Max(65535)
         @Nullable Integer port,

@@ -14,16 +14,16 @@ record NetworkAccessSpec(
             "Address for clients: of the pod, of its node from inside or outside (or of the pod's "
                 + "balancer), or as the node's annotation acko.io/access-address says.")
         @Default("pod")
-        @SchemaFrom(type = Choices.AddressType.class)
+        @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String accessType,
     @JsonPropertyDescription(
             "Alternate address for clients; the annotation is acko.io/alternate-access-address.")
         @Default("pod")
-        @SchemaFrom(type = Choices.AddressType.class)
+        @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String alternateAccessType,
     @JsonPropertyDescription("Address for the other nodes. Accepted for compatibility.")
         @Default("pod")
-        @SchemaFrom(type = Choices.AddressType.class)
+        @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String fabricType,
     @JsonPropertyDescription("Names of further networks for clients. Accepted for compatibility.")
         @Nullable List<String> customAccessNetworkNames,

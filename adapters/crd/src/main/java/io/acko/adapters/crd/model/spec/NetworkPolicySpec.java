@@ -13,5 +13,5 @@ record NetworkPolicySpec(
         @Nullable Boolean enabled,
     @JsonPropertyDescription("Kind of policy: the built-in NetworkPolicy or a CiliumNetworkPolicy.")
         @Default("kubernetes")
-        @SchemaFrom(type = Choices.NetworkPolicyKind.class)
+        @SchemaFrom(type = SchemaEnums.NetworkPolicyKind.class)
         @Nullable String type) {}

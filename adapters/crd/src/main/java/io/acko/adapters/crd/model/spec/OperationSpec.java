@@ -15,7 +15,7 @@ record OperationSpec(
             "What to do with the pods: WarmRestart restarts the server process, PodRestart "
                 + "deletes the pod. On servers without warm restart both replace the pod.")
         @Required
-        @SchemaFrom(type = Choices.OperationKind.class)
+        @SchemaFrom(type = SchemaEnums.OperationKind.class)
         @Nullable String kind,
     @JsonPropertyDescription("Names this run. The operation runs again only under a new id.")
         @Required

@@ -18,7 +18,7 @@ record PersistentVolumeSpec(
     @JsonPropertyDescription(
             "Filesystem mounts the volume, Block hands it over as a raw device. Read once.")
         @Default("Filesystem")
-        @SchemaFrom(type = Choices.VolumeMode.class)
+        @SchemaFrom(type = SchemaEnums.VolumeMode.class)
         @Nullable String volumeMode,
     @JsonPropertyDescription(
             "Requested size as a quantity, for example 10Gi. A larger one is asked for at every "

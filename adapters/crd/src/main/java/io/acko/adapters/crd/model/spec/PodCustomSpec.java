@@ -54,7 +54,7 @@ record PodCustomSpec(
     @JsonPropertyDescription(
             "Whether a StatefulSet makes its pods one by one or at once. Default Parallel. "
                 + "Read once.")
-        @SchemaFrom(type = Choices.PodManagementPolicy.class)
+        @SchemaFrom(type = SchemaEnums.PodManagementPolicy.class)
         @Nullable String podManagementPolicy,
     @JsonPropertyDescription("Extra labels and annotations of the pods.")
         @Nullable MetadataSpec metadata,

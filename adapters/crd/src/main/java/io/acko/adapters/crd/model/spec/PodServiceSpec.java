@@ -14,5 +14,5 @@ record PodServiceSpec(
     @JsonPropertyDescription(
             "Type of the services. NodePort and LoadBalancer make the pods reachable from "
                 + "outside. Default ClusterIP.")
-        @SchemaFrom(type = Choices.ServiceType.class)
+        @SchemaFrom(type = SchemaEnums.ServiceType.class)
         @Nullable String serviceType) {}

@@ -15,7 +15,7 @@ record TemplateSchedulingSpec(
     @JsonPropertyDescription(
             "Whether two pods may share a node: none says yes, preferred avoids it, "
                 + "required forbids it.")
-        @SchemaFrom(type = Choices.AntiAffinityLevel.class)
+        @SchemaFrom(type = SchemaEnums.AntiAffinityLevel.class)
         @Nullable String podAntiAffinityLevel,
     @JsonPropertyDescription("Attraction to nodes.") @SchemaFrom(type = NodeAffinity.class)
         @Nullable JsonNode nodeAffinity,

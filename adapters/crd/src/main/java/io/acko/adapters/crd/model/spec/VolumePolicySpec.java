@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record VolumePolicySpec(
     @JsonPropertyDescription("How a new volume is emptied before its first use. Default none.")
-        @SchemaFrom(type = Choices.InitMethod.class)
+        @SchemaFrom(type = SchemaEnums.InitMethod.class)
         @Nullable String initMethod,
     @JsonPropertyDescription(
             "How a volume that an earlier pod left is emptied for another. Default none.")
-        @SchemaFrom(type = Choices.WipeMethod.class)
+        @SchemaFrom(type = SchemaEnums.WipeMethod.class)
         @Nullable String wipeMethod,
     @JsonPropertyDescription(
             "Delete the claims with the cluster, the rack or the pod they belong to. "

@@ -27,12 +27,12 @@ record VolumeSpec(
     @JsonPropertyDescription(
             "How a new volume is emptied before its first use. Default: the policy for its mode, "
                 + "else none.")
-        @SchemaFrom(type = Choices.InitMethod.class)
+        @SchemaFrom(type = SchemaEnums.InitMethod.class)
         @Nullable String initMethod,
     @JsonPropertyDescription(
             "How a volume that an earlier pod left is emptied for another. Default: the policy for "
                 + "its mode, else none.")
-        @SchemaFrom(type = Choices.WipeMethod.class)
+        @SchemaFrom(type = SchemaEnums.WipeMethod.class)
         @Nullable String wipeMethod,
     @JsonPropertyDescription(
             "Delete the claim with the cluster, the rack or the pod it belongs to. Default:"

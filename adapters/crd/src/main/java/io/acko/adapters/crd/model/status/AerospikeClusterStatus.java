@@ -1,14 +1,14 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.Choices;
 import io.acko.adapters.crd.model.spec.FreeForm;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.ledger.Ledger;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Phase;
+import io.acko.domain.status.OperatorState;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public record AerospikeClusterStatus(
     @JsonPropertyDescription("What the operator is doing.")
-        @SchemaFrom(type = Choices.ClusterPhase.class)
+        @SchemaFrom(type = SchemaEnums.ClusterPhase.class)
         String phase,
     @JsonPropertyDescription("Why it is doing it, in a few words.") String phaseReason,
     @JsonPropertyDescription("Number of ready pods.") @StatusReplicas int size,
@@ -39,10 +39,10 @@ public record AerospikeClusterStatus(
         String selector,
     @JsonPropertyDescription("Server configuration that was last applied.")
         @SchemaFrom(type = FreeForm.class)
-        Optional<MapValue> aerospikeConfig,
+        Optional<JsonObject> aerospikeConfig,
     @JsonPropertyDescription("The spec that was last brought about completely.")
         @SchemaFrom(type = FreeForm.class)
-        Optional<MapValue> appliedSpec,
+        Optional<JsonObject> appliedSpec,
     @JsonPropertyDescription("Version of the operator that wrote this.") String operatorVersion,
     @JsonPropertyDescription("When the cluster was last brought about completely.")
         Optional<Instant> lastReconcileTime,
@@ -72,7 +72,7 @@ public record AerospikeClusterStatus(
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
     return new AerospikeClusterStatus(
-        status.phase().map(Phase::text).orElse(""),
+        status.phase().map(ClusterPhase::text).orElse(""),
         status.phaseReason(),
         status.size(),
         status.health(),
@@ -105,7 +105,7 @@ public record AerospikeClusterStatus(
         .flatMap(condition -> condition.toDomain().stream())
         .forEach(condition -> byType.put(condition.type(), condition));
     return ClusterStatus.builder()
-        .phase(Phase.of(phase))
+        .phase(ClusterPhase.of(phase))
         .phaseReason(phaseReason)
         .size(size)
         .health(health)
@@ -126,7 +126,7 @@ public record AerospikeClusterStatus(
         .ledger(
             disruption
                 .map(DisruptionStatus::toDomain)
-                .orElse(Ledger.EMPTY)
+                .orElse(OperatorState.EMPTY)
                 .withOperation(operationStatus.flatMap(OperationStatusEntry::toDomain)))
         .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
         .seedsEndpoint(seedsEndpoint)

@@ -1,9 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.Choices;
-import io.acko.domain.breaker.Breaker;
-import io.acko.domain.breaker.BreakerState;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.InputFingerprint;
@@ -22,9 +22,9 @@ record CircuitBreakerStatus(
     @JsonPropertyDescription(
             "Closed: retries go on. Open: they have stopped. HalfOpen: one trial is being "
                 + "made.")
-        @SchemaFrom(type = Choices.BreakerState.class)
+        @SchemaFrom(type = SchemaEnums.BreakerState.class)
         String state,
-    @JsonPropertyDescription("What opened it.") @SchemaFrom(type = Choices.BreakerCause.class)
+    @JsonPropertyDescription("What opened it.") @SchemaFrom(type = SchemaEnums.BreakerCause.class)
         String cause,
     @JsonPropertyDescription("The failure, as one word for programs.") String reason,
     @JsonPropertyDescription("The failure, as a sentence for people, with advice.") String message,
@@ -47,7 +47,7 @@ record CircuitBreakerStatus(
   private static final String OPEN = "Open";
   private static final String HALF_OPEN = "HalfOpen";
 
-  static CircuitBreakerStatus of(Breaker breaker) {
+  static CircuitBreakerStatus of(CircuitBreaker breaker) {
     return switch (breaker.state()) {
       case Closed closed -> closed(closed, breaker);
       case Open open -> opened(OPEN, open, breaker);
@@ -55,7 +55,7 @@ record CircuitBreakerStatus(
     };
   }
 
-  private static CircuitBreakerStatus closed(Closed closed, Breaker breaker) {
+  private static CircuitBreakerStatus closed(Closed closed, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         "Closed",
         /* cause= */ "",
@@ -71,7 +71,7 @@ record CircuitBreakerStatus(
         breaker.input().text());
   }
 
-  private static CircuitBreakerStatus opened(String state, Open open, Breaker breaker) {
+  private static CircuitBreakerStatus opened(String state, Open open, CircuitBreaker breaker) {
     return new CircuitBreakerStatus(
         state,
         open.cause().text(),
@@ -87,8 +87,8 @@ record CircuitBreakerStatus(
         breaker.input().text());
   }
 
-  Breaker toDomain() {
-    BreakerState current =
+  CircuitBreaker toDomain() {
+    CircuitBreakerState current =
         switch (state) {
           case OPEN -> toOpen();
           case HALF_OPEN -> new HalfOpen(toOpen());
@@ -99,7 +99,7 @@ record CircuitBreakerStatus(
                   told.stream().map(FailureReason::of).collect(Collectors.toSet()),
                   message);
         };
-    return new Breaker(current, new InputFingerprint(observedInput), openings);
+    return new CircuitBreaker(current, new InputFingerprint(observedInput), openings);
   }
 
   /**

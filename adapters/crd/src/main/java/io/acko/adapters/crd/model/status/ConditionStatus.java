@@ -2,7 +2,7 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.Choices;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
@@ -24,7 +24,7 @@ record ConditionStatus(
         String type,
     @JsonPropertyDescription("Whether it holds.")
         @Required
-        @SchemaFrom(type = Choices.ConditionState.class)
+        @SchemaFrom(type = SchemaEnums.ConditionState.class)
         String status,
     @JsonPropertyDescription("Generation of the spec it is about.") @Min(0) long observedGeneration,
     @JsonPropertyDescription("When it last changed.") @Required Instant lastTransitionTime,
@@ -58,11 +58,11 @@ record ConditionStatus(
 
   /** Returns nothing for a condition type that this operator does not know. */
   Optional<Condition> toDomain() {
-    Condition.Truth truth =
-        Arrays.stream(Condition.Truth.values())
+    Condition.Status truth =
+        Arrays.stream(Condition.Status.values())
             .filter(value -> value.text().equals(status))
             .findFirst()
-            .orElse(Condition.Truth.UNKNOWN);
+            .orElse(Condition.Status.UNKNOWN);
     return ConditionType.of(type)
         .map(
             known ->

@@ -1,13 +1,15 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.ledger.DisruptionState;
-import io.acko.domain.ledger.Ledger;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.OperatorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The stored {@link Ledger}, except for the on-demand operation, which has its own field. */
+/**
+ * The stored {@link OperatorState}, except for the on-demand operation, which has its own field.
+ */
 record DisruptionStatus(
     @JsonPropertyDescription("The last time all servers were seen as one cluster at rest.")
         Optional<StableSnapshotStatus> calm,
@@ -27,8 +29,8 @@ record DisruptionStatus(
         List<PendingDisruptionStatus> withdrawn) {
 
   /** Returns nothing if there is nothing to store. */
-  static Optional<DisruptionStatus> of(Ledger ledger) {
-    if (ledger.withOperation(Optional.empty()).equals(Ledger.EMPTY)) {
+  static Optional<DisruptionStatus> of(OperatorState ledger) {
+    if (ledger.withOperation(Optional.empty()).equals(OperatorState.EMPTY)) {
       return Optional.empty();
     }
     DisruptionState state = ledger.disruption();
@@ -44,7 +46,7 @@ record DisruptionStatus(
             state.cancelled().stream().map(PendingDisruptionStatus::of).toList()));
   }
 
-  Ledger toDomain() {
+  OperatorState toDomain() {
     DisruptionState state =
         new DisruptionState(
             calm.map(StableSnapshotStatus::toDomain),
@@ -53,7 +55,7 @@ record DisruptionStatus(
             departure.flatMap(PendingDisruptionStatus::toScaleDown),
             putBack.map(ScaleDownRollbackStatus::toDomain),
             withdrawn.stream().flatMap(cancelled -> cancelled.toDomain().stream()).toList());
-    return Ledger.EMPTY
+    return OperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(liveConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
         .withHibernation(sleep.map(HibernationStatus::toDomain));

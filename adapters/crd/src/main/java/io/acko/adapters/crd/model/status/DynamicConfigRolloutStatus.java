@@ -1,7 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.ledger.LiveTrial;
+import io.acko.domain.status.DynamicConfigRollout;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
@@ -25,7 +25,7 @@ record DynamicConfigRolloutStatus(
   /** Joins a pod name and a command to one map key. Neither contains a space. */
   private static final char SEPARATOR = ' ';
 
-  static DynamicConfigRolloutStatus of(LiveTrial rollout) {
+  static DynamicConfigRolloutStatus of(DynamicConfigRollout rollout) {
     Map<String, String> previous = new TreeMap<>();
     rollout
         .before()
@@ -44,7 +44,7 @@ record DynamicConfigRolloutStatus(
   }
 
   /** Returns nothing for an unknown stage. */
-  Optional<LiveTrial> toDomain() {
+  Optional<DynamicConfigRollout> toDomain() {
     SortedMap<String, SortedMap<String, String>> previous = new TreeMap<>();
     before.forEach(
         (key, value) -> {
@@ -55,12 +55,12 @@ record DynamicConfigRolloutStatus(
                 .put(key.substring(end + 1), value);
           }
         });
-    return Arrays.stream(LiveTrial.Stage.values())
+    return Arrays.stream(DynamicConfigRollout.Stage.values())
         .filter(known -> text(known).equals(stage))
         .findFirst()
         .map(
             known ->
-                new LiveTrial(
+                new DynamicConfigRollout(
                     wish,
                     known,
                     tries,
@@ -71,7 +71,7 @@ record DynamicConfigRolloutStatus(
                     since));
   }
 
-  private static String text(LiveTrial.Stage stage) {
+  private static String text(DynamicConfigRollout.Stage stage) {
     return switch (stage) {
       case APPLYING -> "Applying";
       case RESTORING -> "Restoring";

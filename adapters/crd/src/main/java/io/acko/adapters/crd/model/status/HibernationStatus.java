@@ -1,7 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.ledger.Sleep;
+import io.acko.domain.status.HibernationState;
 import java.time.Instant;
 import java.util.Map;
 
@@ -11,15 +11,15 @@ record HibernationStatus(
     @JsonPropertyDescription("UIDs of the pods that served, by name.") Map<String, String> pods,
     @JsonPropertyDescription("When it was to fall asleep.") Instant since) {
 
-  static HibernationStatus of(Sleep state) {
+  static HibernationStatus of(HibernationState state) {
     return new HibernationStatus(
         StatusMaps.mapValues(state.replicas(), Integer::longValue),
         StatusMaps.fromUids(state.served()),
         state.since());
   }
 
-  Sleep toDomain() {
-    return new Sleep(
+  HibernationState toDomain() {
+    return new HibernationState(
         StatusMaps.mapValues(replicas, count -> Math.clamp(count, 0, Integer.MAX_VALUE)),
         StatusMaps.toUids(pods),
         since);

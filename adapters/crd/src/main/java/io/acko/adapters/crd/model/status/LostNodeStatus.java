@@ -1,8 +1,8 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.cluster.Uid;
-import io.acko.domain.ledger.Loss;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.LostNode;
 import java.time.Instant;
 
 /** An Aerospike node that has left the cluster. */
@@ -11,11 +11,11 @@ record LostNodeStatus(
     @JsonPropertyDescription("Key of the cluster that it left.") String clusterKey,
     @JsonPropertyDescription("When it was first missed.") Instant since) {
 
-  static LostNodeStatus of(Loss lost) {
+  static LostNodeStatus of(LostNode lost) {
     return new LostNodeStatus(lost.pod().text(), lost.clusterKey(), lost.since());
   }
 
-  Loss toDomain() {
-    return new Loss(new Uid(pod), clusterKey, since);
+  LostNode toDomain() {
+    return new LostNode(new Uid(pod), clusterKey, since);
   }
 }

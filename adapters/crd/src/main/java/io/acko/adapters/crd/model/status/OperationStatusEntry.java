@@ -1,8 +1,8 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.cluster.OperationKind;
-import io.acko.domain.ledger.OperationRun;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.status.OperationState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ record OperationStatusEntry(
         Map<String, String> pods,
     @JsonPropertyDescription("What went wrong, or is otherwise than asked for.") String message) {
 
-  static OperationStatusEntry of(OperationRun run) {
+  static OperationStatusEntry of(OperationState run) {
     return new OperationStatusEntry(
         run.id(),
         run.kind().text(),
@@ -35,14 +35,14 @@ record OperationStatusEntry(
   }
 
   /** An unknown kind or phase keeps the entry, so that completed pods are not restarted again. */
-  Optional<OperationRun> toDomain() {
+  Optional<OperationState> toDomain() {
     return id.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new OperationRun(
+            new OperationState(
                 id,
                 OperationKind.of(kind).orElse(OperationKind.POD_RESTART),
-                OperationRun.Stage.of(phase).orElse(OperationRun.Stage.IN_PROGRESS),
+                OperationState.Stage.of(phase).orElse(OperationState.Stage.IN_PROGRESS),
                 StatusMaps.toUids(pods),
                 new TreeSet<>(completedPods),
                 new TreeSet<>(failedPods),

@@ -1,11 +1,11 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.Choices;
-import io.acko.domain.ledger.Departure;
-import io.acko.domain.ledger.DisruptionType;
-import io.acko.domain.ledger.RestartReason;
-import io.acko.domain.ledger.Undertaking;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.ScaleDownProgress;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.time.Instant;
 import java.util.Map;
@@ -14,10 +14,10 @@ import java.util.TreeMap;
 
 /** A disruption, stored before it starts and until it is complete. */
 record PendingDisruptionStatus(
-    @JsonPropertyDescription("What it is for.") @SchemaFrom(type = Choices.Purpose.class)
+    @JsonPropertyDescription("What it is for.") @SchemaFrom(type = SchemaEnums.DisruptionType.class)
         String purpose,
     @JsonPropertyDescription("Why the pods are made anew.")
-        @SchemaFrom(type = Choices.RestartReason.class)
+        @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String reason,
     @JsonPropertyDescription("UIDs of the pods that are taken away, by name.")
         Map<String, String> pods,
@@ -35,7 +35,7 @@ record PendingDisruptionStatus(
   private static final String SCALE_DOWN = "Removal";
   private static final String HIBERNATION = "Hibernation";
 
-  static PendingDisruptionStatus of(Undertaking pending) {
+  static PendingDisruptionStatus of(PendingDisruption pending) {
     return switch (pending.type()) {
       case DisruptionType.Restart(var reason) -> withType(RESTART, reason.text(), pending);
       case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
@@ -44,9 +44,9 @@ record PendingDisruptionStatus(
     };
   }
 
-  static PendingDisruptionStatus ofScaleDown(Departure started) {
+  static PendingDisruptionStatus ofScaleDown(ScaleDownProgress started) {
     return of(
-        new Undertaking(
+        new PendingDisruption(
             started.removal(),
             started.pods(),
             started.served(),
@@ -54,7 +54,8 @@ record PendingDisruptionStatus(
             started.since()));
   }
 
-  private static PendingDisruptionStatus withType(String type, String reason, Undertaking pending) {
+  private static PendingDisruptionStatus withType(
+      String type, String reason, PendingDisruption pending) {
     Optional<DisruptionType.ScaleDown> scaleDown =
         pending.type() instanceof DisruptionType.ScaleDown details
             ? Optional.of(details)
@@ -72,7 +73,7 @@ record PendingDisruptionStatus(
   }
 
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
-  Optional<Undertaking> toDomain() {
+  Optional<PendingDisruption> toDomain() {
     Optional<DisruptionType> parsed =
         switch (purpose) {
           case RESTART -> RestartReason.of(reason).map(DisruptionType.Restart::new);
@@ -82,13 +83,14 @@ record PendingDisruptionStatus(
           default -> Optional.empty();
         };
     return parsed.map(
-        known -> new Undertaking(known, StatusMaps.toUids(pods), served, clusterKey, since));
+        known -> new PendingDisruption(known, StatusMaps.toUids(pods), served, clusterKey, since));
   }
 
-  Optional<Departure> toScaleDown() {
+  Optional<ScaleDownProgress> toScaleDown() {
     return purpose.equals(SCALE_DOWN)
         ? Optional.of(
-            new Departure(scaleDownType(), StatusMaps.toUids(pods), served, clusterKey, since))
+            new ScaleDownProgress(
+                scaleDownType(), StatusMaps.toUids(pods), served, clusterKey, since))
         : Optional.empty();
   }
 

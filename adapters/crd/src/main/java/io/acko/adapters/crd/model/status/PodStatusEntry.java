@@ -2,11 +2,11 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.adapters.crd.model.spec.Choices;
-import io.acko.domain.ledger.RestartReason;
+import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.LastRestart;
-import io.acko.domain.status.LiveChange;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.RestartReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,7 @@ record PodStatusEntry(
     @JsonPropertyDescription("Addresses its server advertises.") List<String> accessEndpoints,
     @JsonPropertyDescription("Whether the readiness gate holds.") boolean readinessGateSatisfied,
     @JsonPropertyDescription("Why it was last restarted.")
-        @SchemaFrom(type = Choices.RestartReason.class)
+        @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String lastRestartReason,
     @JsonPropertyDescription("When it was last restarted.") Optional<Instant> lastRestartTime,
     @JsonPropertyDescription("Since when it is not ready.") Optional<Instant> unstableSince,
@@ -54,7 +54,7 @@ record PodStatusEntry(
         pod.runningAndReady(),
         pod.configHash(),
         pod.podSpecHash(),
-        pod.liveChange().map(LiveChange::text).orElse(""),
+        pod.liveChange().map(DynamicConfigStatus::text).orElse(""),
         /* dirtyVolumes= */ List.of(),
         pod.nodeId(),
         pod.clusterName(),
@@ -77,7 +77,7 @@ record PodStatusEntry(
         isRunningAndReady,
         configHash,
         podSpecHash,
-        LiveChange.of(dynamicConfigStatus),
+        DynamicConfigStatus.of(dynamicConfigStatus),
         readinessGateSatisfied,
         unstableSince,
         RestartReason.of(lastRestartReason)

@@ -1,7 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.cluster.Uid;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PodRestart;
 import java.time.Instant;
 

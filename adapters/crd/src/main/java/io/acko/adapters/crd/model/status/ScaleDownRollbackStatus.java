@@ -1,7 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.ledger.PutBack;
+import io.acko.domain.status.ScaleDownRollback;
 
 /** A scale-down that was rolled back. It is not retried until the spec changes. */
 record ScaleDownRollbackStatus(
@@ -11,12 +11,12 @@ record ScaleDownRollbackStatus(
     @JsonPropertyDescription("Generation of the spec that asked for the removal.")
         long generation) {
 
-  static ScaleDownRollbackStatus of(PutBack rollback) {
+  static ScaleDownRollbackStatus of(ScaleDownRollback rollback) {
     return new ScaleDownRollbackStatus(
         rollback.statefulSet(), rollback.replicas(), rollback.missing(), rollback.generation());
   }
 
-  PutBack toDomain() {
-    return new PutBack(statefulSet, replicas, missing, generation);
+  ScaleDownRollback toDomain() {
+    return new ScaleDownRollback(statefulSet, replicas, missing, generation);
   }
 }

@@ -1,7 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.ledger.Calm;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
 import java.util.Map;
 
@@ -12,12 +12,12 @@ record StableSnapshotStatus(
     @JsonPropertyDescription("When they were first seen so.") Instant since,
     @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods) {
 
-  static StableSnapshotStatus of(Calm stable) {
+  static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
         stable.clusterKey(), stable.since(), StatusMaps.fromUids(stable.pods()));
   }
 
-  Calm toDomain() {
-    return new Calm(clusterKey, StatusMaps.toUids(pods), since);
+  StableClusterSnapshot toDomain() {
+    return new StableClusterSnapshot(clusterKey, StatusMaps.toUids(pods), since);
   }
 }

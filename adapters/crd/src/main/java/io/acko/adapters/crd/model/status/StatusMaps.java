@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.model.status;
 
-import io.acko.domain.cluster.Uid;
+import io.acko.domain.spec.Uid;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

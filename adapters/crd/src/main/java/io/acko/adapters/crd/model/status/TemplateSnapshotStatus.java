@@ -2,8 +2,8 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.AerospikeClusterTemplateSpec;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.template.TemplateSnapshot;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.TemplateSnapshot;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Required;
 import java.time.Instant;
@@ -17,7 +17,7 @@ record TemplateSnapshotStatus(
     @JsonPropertyDescription("false once the template has changed since.") @Required boolean synced,
     @JsonPropertyDescription("The copied values.")
         @SchemaFrom(type = AerospikeClusterTemplateSpec.class)
-        Optional<MapValue> spec) {
+        Optional<JsonObject> spec) {
 
   static TemplateSnapshotStatus of(TemplateSnapshot snapshot) {
     return new TemplateSnapshotStatus(

@@ -20,18 +20,18 @@ final class ConfReader {
   private static final Set<String> ENTERPRISE_BLOCKS =
       Set.of("/security", "/xdr", "network/tls", "namespace/index-type", "namespace/sindex-type");
 
-  private final HostFacts host;
+  private final HostEnvironment host;
   private final Deque<ConfBlock> open = new ArrayDeque<>();
   private final Deque<String> contexts = new ArrayDeque<>();
   private int line;
 
-  private ConfReader(HostFacts host) {
+  private ConfReader(HostEnvironment host) {
     this.host = host;
     open.push(new ConfBlock("", ""));
     contexts.push("");
   }
 
-  static ConfBlock read(String text, HostFacts host) throws RefusedException {
+  static ConfBlock read(String text, HostEnvironment host) throws ConfRejectedException {
     ConfReader reader = new ConfReader(host);
     for (String raw : text.split("\n", -1)) {
       reader.line++;
@@ -42,7 +42,7 @@ final class ConfReader {
       }
     }
     if (reader.open.size() > 1) {
-      throw new RefusedException(StartRefusal.of("parsing - final context missing '}'?"));
+      throw new ConfRejectedException(StartupError.of("parsing - final context missing '}'?"));
     }
     return reader.open.element();
   }
@@ -56,7 +56,7 @@ final class ConfReader {
     return words;
   }
 
-  private void take(List<String> words) throws RefusedException {
+  private void take(List<String> words) throws ConfRejectedException {
     String name = words.getFirst();
     if (name.equals("}") && open.size() > 1) {
       ConfBlock closed = open.pop();
@@ -80,7 +80,7 @@ final class ConfReader {
   }
 
   /** The context that a name opens where it stands. */
-  private Optional<String> context(String name, List<String> rest) throws RefusedException {
+  private Optional<String> context(String name, List<String> rest) throws ConfRejectedException {
     String here = contexts.element();
     if (ENTERPRISE_BLOCKS.contains(here + "/" + name)) {
       throw refused("'" + name + "' is enterprise-only");
@@ -98,11 +98,11 @@ final class ConfReader {
     };
   }
 
-  private String engine(List<String> rest) throws RefusedException {
+  private String engine(List<String> rest) throws ConfRejectedException {
     String type = rest.isEmpty() ? "" : rest.getFirst();
     if (open.element().has("storage-engine")) {
-      throw new RefusedException(
-          StartRefusal.of(
+      throw new ConfRejectedException(
+          StartupError.of(
               "{" + open.element().name() + "} can only configure one 'storage-engine'"));
     }
     return switch (type) {
@@ -112,7 +112,7 @@ final class ConfReader {
     };
   }
 
-  private void opened(String kind, String name, String context) throws RefusedException {
+  private void opened(String kind, String name, String context) throws ConfRejectedException {
     if (context.equals("namespace")) {
       checkNamespace(name);
     }
@@ -120,22 +120,22 @@ final class ConfReader {
     contexts.push(context);
   }
 
-  private void checkNamespace(String name) throws RefusedException {
+  private void checkNamespace(String name) throws ConfRejectedException {
     TreeSet<String> names = new TreeSet<>();
     open.element().all("namespace").forEach(block -> names.add(block.name()));
     if (names.contains(name)) {
-      throw new RefusedException(StartRefusal.of("{" + name + "} duplicate namespace"));
+      throw new ConfRejectedException(StartupError.of("{" + name + "} duplicate namespace"));
     }
     if (names.size() == MOST_NAMESPACES) {
-      throw new RefusedException(StartRefusal.of("too many namespaces (max is 2)"));
+      throw new ConfRejectedException(StartupError.of("too many namespaces (max is 2)"));
     }
     if (name.length() > LONGEST_NAMESPACE) {
-      throw new RefusedException(
-          StartRefusal.of("{" + name + "} namespace name too long (max length is 31)"));
+      throw new ConfRejectedException(
+          StartupError.of("{" + name + "} namespace name too long (max length is 31)"));
     }
   }
 
-  private void entry(String name, List<String> rest) throws RefusedException {
+  private void entry(String name, List<String> rest) throws ConfRejectedException {
     String context = contexts.element();
     Optional<String> hint = ParameterTable.MEASURED.hint(context, name);
     if (hint.isPresent()) {
@@ -153,7 +153,7 @@ final class ConfReader {
     open.element().add(name, String.join(" ", rest));
   }
 
-  private void check(Parameter parameter, List<String> rest) throws RefusedException {
+  private void check(Parameter parameter, List<String> rest) throws ConfRejectedException {
     if (parameter.type() == Parameter.Type.CONTEXT && !LogContexts.accepts(rest)) {
       throw refused("can't add logging context " + String.join(" ", rest));
     }
@@ -171,7 +171,7 @@ final class ConfReader {
     }
   }
 
-  private RefusedException refused(String text) {
-    return new RefusedException(StartRefusal.atLine(line, text));
+  private ConfRejectedException refused(String text) {
+    return new ConfRejectedException(StartupError.atLine(line, text));
   }
 }

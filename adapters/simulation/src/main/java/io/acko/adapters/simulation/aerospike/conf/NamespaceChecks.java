@@ -9,14 +9,14 @@ final class NamespaceChecks {
   private static final long DEFAULT_REPLICATION = 2;
 
   private final ConfBlock namespace;
-  private final HostFacts host;
+  private final HostEnvironment host;
 
-  NamespaceChecks(ConfBlock namespace, HostFacts host) {
+  NamespaceChecks(ConfBlock namespace, HostEnvironment host) {
     this.namespace = namespace;
     this.host = host;
   }
 
-  void all() throws RefusedException {
+  void all() throws ConfRejectedException {
     require(namespace.has("storage-engine"), "must configure 'storage-engine'");
     ConfBlock engine = namespace.block("storage-engine");
     if (engine.name().equals("memory")) {
@@ -39,7 +39,7 @@ final class NamespaceChecks {
             + " non-zero");
   }
 
-  private void memory(ConfBlock engine) throws RefusedException {
+  private void memory(ConfBlock engine) throws ConfRejectedException {
     boolean backed = ServerConf.hasBacking(engine);
     boolean sized = engine.value("data-size").isPresent();
     require(backed || sized, "must configure 'data-size' if not using storage backing");
@@ -50,7 +50,7 @@ final class NamespaceChecks {
   }
 
   /** Storage over twice the replication factor must not exceed 640 GiB, all namespaces together. */
-  static void limit(List<ConfBlock> namespaces) throws RefusedException {
+  static void limit(List<ConfBlock> namespaces) throws ConfRejectedException {
     BigInteger sum = BigInteger.ZERO;
     for (ConfBlock namespace : namespaces) {
       ConfBlock engine = namespace.block("storage-engine");
@@ -61,7 +61,7 @@ final class NamespaceChecks {
       sum = sum.add(whole.divide(BigInteger.valueOf(2 * factor)));
     }
     if (sum.compareTo(LIMIT) > 0) {
-      throw new RefusedException(StartRefusal.of("Community Edition limit exceeded"));
+      throw new ConfRejectedException(StartupError.of("Community Edition limit exceeded"));
     }
   }
 
@@ -70,19 +70,20 @@ final class NamespaceChecks {
   }
 
   /** Files and devices are opened last; what is missing there aborts the process. */
-  static void openStorage(List<ConfBlock> namespaces, HostFacts host) throws RefusedException {
+  static void openStorage(List<ConfBlock> namespaces, HostEnvironment host)
+      throws ConfRejectedException {
     for (ConfBlock namespace : namespaces) {
       new NamespaceChecks(namespace, host).openStorage();
     }
   }
 
-  private void openStorage() throws RefusedException {
+  private void openStorage() throws ConfRejectedException {
     ConfBlock engine = namespace.block("storage-engine");
     for (String device : engine.values("device")) {
       String path = device.split(" ")[0];
       if (host.isRegularFile(path)) {
-        throw new RefusedException(
-            StartRefusal.aborting("usable device size 0 must be greater than header size 8388608"));
+        throw new ConfRejectedException(
+            StartupError.aborting("usable device size 0 must be greater than header size 8388608"));
       }
       if (!host.hasBlockDevice(path)) {
         throw aborting("{" + namespace.name() + "} unable to open device " + path);
@@ -97,13 +98,13 @@ final class NamespaceChecks {
     }
   }
 
-  private static RefusedException aborting(String text) {
-    return new RefusedException(StartRefusal.aborting(text + ": No such file or directory"));
+  private static ConfRejectedException aborting(String text) {
+    return new ConfRejectedException(StartupError.aborting(text + ": No such file or directory"));
   }
 
-  private void require(boolean holds, String otherwise) throws RefusedException {
+  private void require(boolean holds, String otherwise) throws ConfRejectedException {
     if (!holds) {
-      throw new RefusedException(StartRefusal.of("{" + namespace.name() + "} " + otherwise));
+      throw new ConfRejectedException(StartupError.of("{" + namespace.name() + "} " + otherwise));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
-import io.acko.domain.server.NodeIdentity;
+import io.acko.domain.aerospike.config.AerospikeNodeId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,7 @@ public record PodConf(String pod, String address, String node, String told) {
     String filled = fill(text, "MY_POD_IP", address);
     filled = fill(filled, "MY_POD_NAME", pod);
     filled = fill(filled, "MY_NODE_IP", node);
-    filled = fill(filled, NodeIdentity.PLACEHOLDER, nodeId());
+    filled = fill(filled, AerospikeNodeId.PLACEHOLDER, nodeId());
     for (String pair : told.split(" ", -1)) {
       String[] nameAndValue = pair.split("=", 2);
       filled = nameAndValue.length == 2 ? fill(filled, nameAndValue[0], nameAndValue[1]) : filled;
@@ -47,8 +47,9 @@ public record PodConf(String pod, String address, String node, String told) {
   private String nodeId() {
     Matcher numbers = RACK_AND_ORDINAL.matcher(pod);
     return numbers.find()
-        ? new NodeIdentity(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)))
+        ? new AerospikeNodeId(
+                Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)))
             .text()
-        : NodeIdentity.PLACEHOLDER;
+        : AerospikeNodeId.PLACEHOLDER;
   }
 }

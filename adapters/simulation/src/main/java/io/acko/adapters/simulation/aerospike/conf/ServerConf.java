@@ -18,10 +18,10 @@ public record ServerConf(ConfBlock root) {
     }
 
     /** Why it does not start, if it does not. */
-    default Optional<StartRefusal> refused() {
+    default Optional<StartupError> refused() {
       return switch (this) {
         case Accepted _ -> Optional.empty();
-        case Refused(StartRefusal refusal) -> Optional.of(refusal);
+        case Refused(StartupError refusal) -> Optional.of(refusal);
       };
     }
 
@@ -29,25 +29,25 @@ public record ServerConf(ConfBlock root) {
     record Accepted(ServerConf conf) implements Verdict {}
 
     /** It ends with this as the first and only complaint. */
-    record Refused(StartRefusal refusal) implements Verdict {}
+    record Refused(StartupError refusal) implements Verdict {}
   }
 
   /** Where the server looks for its file. */
   private static final String PATH = "/etc/aerospike/aerospike.conf";
 
   /** Opens and reads the file as the server does; there may be none. */
-  public static Verdict open(Optional<String> text, HostFacts host) {
+  public static Verdict open(Optional<String> text, HostEnvironment host) {
     return text.map(found -> read(found, host))
-        .orElseGet(() -> new Verdict.Refused(StartRefusal.noFile(PATH)));
+        .orElseGet(() -> new Verdict.Refused(StartupError.noFile(PATH)));
   }
 
   /** Reads a file as the server does. */
-  public static Verdict read(String text, HostFacts host) {
+  public static Verdict read(String text, HostEnvironment host) {
     try {
       ConfBlock root = ConfReader.read(text, host);
       new StartChecks(root, host).all();
       return new Verdict.Accepted(new ServerConf(root));
-    } catch (RefusedException refused) {
+    } catch (ConfRejectedException refused) {
       return new Verdict.Refused(refused.refusal());
     }
   }
@@ -73,7 +73,7 @@ public record ServerConf(ConfBlock root) {
   }
 
   /** The names of failed best-practices checks. */
-  public List<String> failedBestPractices(HostFacts host) {
+  public List<String> failedBestPractices(HostEnvironment host) {
     return StartChecks.failedPractices(root, host);
   }
 

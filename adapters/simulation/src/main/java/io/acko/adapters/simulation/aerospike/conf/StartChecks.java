@@ -10,14 +10,14 @@ final class StartChecks {
   private static final int MOST_SEEDS = 8;
 
   private final ConfBlock root;
-  private final HostFacts host;
+  private final HostEnvironment host;
 
-  StartChecks(ConfBlock root, HostFacts host) {
+  StartChecks(ConfBlock root, HostEnvironment host) {
     this.root = root;
     this.host = host;
   }
 
-  void all() throws RefusedException {
+  void all() throws ConfRejectedException {
     ConfBlock service = root.block("service");
     sinks();
     clusterName(service);
@@ -40,7 +40,7 @@ final class StartChecks {
     bind();
   }
 
-  private void sinks() throws RefusedException {
+  private void sinks() throws ConfRejectedException {
     for (ConfBlock file : root.block("logging").all("file")) {
       int slash = file.name().lastIndexOf('/');
       require(
@@ -49,7 +49,7 @@ final class StartChecks {
     }
   }
 
-  private void clusterName(ConfBlock service) throws RefusedException {
+  private void clusterName(ConfBlock service) throws ConfRejectedException {
     String name =
         service.value("cluster-name").orElseThrow(() -> refused("must configure 'cluster-name'"));
     require(
@@ -57,7 +57,7 @@ final class StartChecks {
         "bad cluster name '" + name + "'");
   }
 
-  private void directories(ConfBlock service) throws RefusedException {
+  private void directories(ConfBlock service) throws ConfRejectedException {
     String work = service.value("work-directory").orElse("/opt/aerospike");
     String missing = " is not set up properly: No such file or directory";
     require(host.hasDirectory(work), "work directory '" + work + "'" + missing);
@@ -67,7 +67,7 @@ final class StartChecks {
     require(host.hasDirectory(lua), "Lua user directory '" + lua + "'" + missing);
   }
 
-  private void network() throws RefusedException {
+  private void network() throws ConfRejectedException {
     ConfBlock network = root.block("network");
     ConfBlock heartbeat = network.block("heartbeat");
     require(network.block("service").value("port").isPresent(), "no service ports configured");
@@ -99,7 +99,7 @@ final class StartChecks {
         .toList();
   }
 
-  private void bestPractices(ConfBlock service) throws RefusedException {
+  private void bestPractices(ConfBlock service) throws ConfRejectedException {
     require(
         !service.isTrue("enforce-best-practices") || failedPractices(root, host).isEmpty(),
         "failed best-practices checks - see"
@@ -107,7 +107,7 @@ final class StartChecks {
   }
 
   /** The names of failed checks, in the order of {@code best-practices}. */
-  static List<String> failedPractices(ConfBlock root, HostFacts host) {
+  static List<String> failedPractices(ConfBlock root, HostEnvironment host) {
     List<String> failed = new ArrayList<>();
     if (!root.block("network").has("admin")) {
       failed.add("admin-port");
@@ -118,25 +118,25 @@ final class StartChecks {
     return failed;
   }
 
-  private void bind() throws RefusedException {
+  private void bind() throws ConfRejectedException {
     ConfBlock service = root.block("network").block("service");
     for (String address : service.values("address")) {
       if (!host.canBind(address)) {
         String at = address + ":" + service.number("port", 0);
-        throw new RefusedException(
-            StartRefusal.aborting(
+        throw new ConfRejectedException(
+            StartupError.aborting(
                 "Error while binding to " + at + ": 99 (Cannot assign requested address)"));
       }
     }
   }
 
-  private static void require(boolean holds, String otherwise) throws RefusedException {
+  private static void require(boolean holds, String otherwise) throws ConfRejectedException {
     if (!holds) {
       throw refused(otherwise);
     }
   }
 
-  private static RefusedException refused(String text) {
-    return new RefusedException(StartRefusal.of(text));
+  private static ConfRejectedException refused(String text) {
+    return new ConfRejectedException(StartupError.of(text));
   }
 }

@@ -15,7 +15,7 @@ public final class DataPath {
   /** A set and a key are one name of a record; no key begins with this. */
   private static final char OF_SET = '\u0000';
 
-  private final Shelf asked;
+  private final NodeNamespace asked;
   private final boolean masterCommits;
   private final long opened;
 
@@ -24,7 +24,7 @@ public final class DataPath {
    *
    * @param opened when, in milliseconds
    */
-  public DataPath(Shelf asked, boolean masterCommits, long opened) {
+  public DataPath(NodeNamespace asked, boolean masterCommits, long opened) {
     this.asked = asked;
     this.masterCommits = masterCommits;
     this.opened = opened;
@@ -37,25 +37,25 @@ public final class DataPath {
 
   /** Writes a record of a set, which begins to exist with it. */
   public Write write(String set, String key, String value, long now) {
-    Territory territory = asked.territory();
+    PartitionTable territory = asked.territory();
     if (territory == null) {
       return new Write.Refused(Write.UNAVAILABLE);
     }
     Partition partition = partition(territory, set, key);
-    Shelf master = partition.working();
+    NodeNamespace master = partition.working();
     if (!master.holder().isRunning()) {
       return new Write.InDoubt("the master does not answer");
     }
     if (master.holder().stopsWrites()) {
       return new Write.Refused(Write.STOPPED);
     }
-    master.workload().served(Workload.Kind.WRITE, master.holder().tick(now));
+    master.workload().served(RequestRates.Kind.WRITE, master.holder().tick(now));
     String name = name(set, key);
-    int generation = latest(partition, name).map(Written::generation).orElse(0) + 1;
-    Written record = new Written(set, value, generation, master.holder().clock(now));
+    int generation = latest(partition, name).map(StoredRecord::generation).orElse(0) + 1;
+    StoredRecord record = new StoredRecord(set, value, generation, master.holder().clock(now));
     partition.copyOf(master).put(name, record);
     boolean all = true;
-    for (Shelf replica : partition.places()) {
+    for (NodeNamespace replica : partition.places()) {
       if (replica != master && replica.holder().isRunning()) {
         partition.copyOf(replica).put(name, record);
       }
@@ -73,22 +73,22 @@ public final class DataPath {
 
   /** Reads a record of a set. */
   public Read read(String set, String key) {
-    Territory territory = asked.territory();
+    PartitionTable territory = asked.territory();
     if (territory == null) {
       return new Read.Unavailable("no partition map");
     }
     Partition partition = partition(territory, set, key);
-    Shelf master = partition.working();
+    NodeNamespace master = partition.working();
     if (!master.holder().isRunning()) {
       return new Read.Unavailable("the master does not answer");
     }
-    master.workload().served(Workload.Kind.READ, master.holder().tick(opened));
+    master.workload().served(RequestRates.Kind.READ, master.holder().tick(opened));
     return latest(partition, name(set, key))
         .<Read>map(record -> new Read.Found(record.value(), record.generation()))
         .orElseGet(Read.NotFound::new);
   }
 
-  private static Partition partition(Territory territory, String set, String key) {
+  private static Partition partition(PartitionTable territory, String set, String key) {
     return territory.partition(Digest160.partition(set, key) % territory.partitions().size());
   }
 
@@ -97,13 +97,13 @@ public final class DataPath {
   }
 
   /** What the master knows, or learns from nodes with another history. */
-  private static Optional<Written> latest(Partition partition, String name) {
-    List<Shelf> sources = new ArrayList<>(partition.duplicates());
+  private static Optional<StoredRecord> latest(Partition partition, String name) {
+    List<NodeNamespace> sources = new ArrayList<>(partition.duplicates());
     sources.add(partition.working());
     boolean latestWins = partition.working().holder().latestWins(partition.working().namespace());
-    @Nullable Written best = null;
-    for (Shelf source : sources) {
-      Optional<Written> found =
+    @Nullable StoredRecord best = null;
+    for (NodeNamespace source : sources) {
+      Optional<StoredRecord> found =
           source.holder().isRunning() ? partition.copyOf(source).get(name) : Optional.empty();
       if (found.isPresent() && (best == null || found.get().beats(best, latestWins))) {
         best = found.get();

@@ -3,7 +3,13 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.Comparator;
 
 /** One transfer of a partition from one node to another, in the order in which senders take it. */
-record Migration(Partition partition, Shelf from, Shelf to, boolean lead, long order, int records)
+record Migration(
+    Partition partition,
+    NodeNamespace from,
+    NodeNamespace to,
+    boolean lead,
+    long order,
+    int records)
     implements Comparable<Migration> {
   private static final Comparator<Migration> FIRST =
       Comparator.comparingLong(Migration::order)
@@ -13,7 +19,7 @@ record Migration(Partition partition, Shelf from, Shelf to, boolean lead, long o
           .thenComparing(migration -> migration.from().namespace())
           .thenComparingInt(migration -> migration.partition().id());
 
-  static Migration of(Partition partition, Shelf from, Shelf to, boolean lead) {
+  static Migration of(Partition partition, NodeNamespace from, NodeNamespace to, boolean lead) {
     long order = from.holder().setting(from.namespace(), "migrate-order");
     return new Migration(partition, from, to, lead, order, partition.copyOf(from).size());
   }

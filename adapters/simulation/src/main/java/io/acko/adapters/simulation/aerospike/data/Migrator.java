@@ -11,29 +11,29 @@ public final class Migrator {
   private static final long SIGNAL = 3;
   private static final long MICROS = 1_000;
 
-  private final Timetable time;
-  private final Pace pace;
+  private final TimerQueue time;
+  private final MigrationRate pace;
   private final long key;
-  private final TreeMap<NodeId, Desk> desks = new TreeMap<>();
+  private final TreeMap<NodeId, Sender> desks = new TreeMap<>();
   private boolean stopped;
 
   /** What one node is busy with. */
-  private static final class Desk {
+  private static final class Sender {
     private final TreeSet<Migration> ready = new TreeSet<>();
     private int sending;
     private int receiving;
     private long carriedMicros;
   }
 
-  public Migrator(Timetable time, Pace pace, long key) {
+  public Migrator(TimerQueue time, MigrationRate pace, long key) {
     this.time = time;
     this.pace = pace;
     this.key = key;
   }
 
   /** Queues everything and starts as many senders as there are threads. */
-  public void begin(Collection<Territory> territories) {
-    for (Territory territory : territories) {
+  public void begin(Collection<PartitionTable> territories) {
+    for (PartitionTable territory : territories) {
       for (Partition partition : territory.partitions()) {
         if (!partition.isDone()) {
           queue(partition);
@@ -50,7 +50,7 @@ public final class Migrator {
 
   /** Looks whether a node may send more, as after a change of its threads. */
   public void resume(NodeId sender) {
-    Desk desk = desk(sender);
+    Sender desk = desk(sender);
     while (!stopped && !desk.ready.isEmpty()) {
       Migration next = desk.ready.first();
       if (desk.sending >= next.from().holder().migrateThreads()) {
@@ -63,18 +63,18 @@ public final class Migrator {
     }
   }
 
-  private Desk desk(NodeId node) {
-    return desks.computeIfAbsent(node, _ -> new Desk());
+  private Sender desk(NodeId node) {
+    return desks.computeIfAbsent(node, _ -> new Sender());
   }
 
   private void queue(Partition partition) {
-    Shelf master = partition.finalMaster();
-    for (Shelf source : partition.awaited()) {
+    NodeNamespace master = partition.finalMaster();
+    for (NodeNamespace source : partition.awaited()) {
       source.counters().mustSend();
       master.counters().mustReceive();
       lead(Migration.of(partition, source, master, true));
     }
-    for (Shelf replica : partition.filling()) {
+    for (NodeNamespace replica : partition.filling()) {
       master.counters().mustSend();
       replica.counters().mustReceive();
       if (partition.awaited().isEmpty()) {
@@ -94,7 +94,7 @@ public final class Migrator {
     if (stopped || !migration.from().holder().isRunning() || !migration.to().holder().isRunning()) {
       return;
     }
-    Desk receiver = desk(migration.to().holder().id());
+    Sender receiver = desk(migration.to().holder().id());
     if (receiver.receiving >= migration.to().holder().migrateMaxIncoming()) {
       time.at(time.now() + AGAIN, () -> offer(migration));
       return;
@@ -105,7 +105,7 @@ public final class Migrator {
   }
 
   private long duration(Migration migration) {
-    Desk sender = desk(migration.from().holder().id());
+    Sender sender = desk(migration.from().holder().id());
     long sleep = migration.from().holder().setting(migration.from().namespace(), "migrate-sleep");
     int records = migration.partition().copyOf(migration.from()).size();
     long micros = pace.micros(records, sleep) + sender.carriedMicros;
@@ -114,8 +114,8 @@ public final class Migrator {
   }
 
   private void finish(Migration migration) {
-    Shelf from = migration.from();
-    Shelf to = migration.to();
+    NodeNamespace from = migration.from();
+    NodeNamespace to = migration.to();
     if (stopped || !from.holder().isRunning() || !to.holder().isRunning()) {
       return;
     }
@@ -129,7 +129,7 @@ public final class Migrator {
       received(partition, from);
     } else {
       partition.filling().remove(to);
-      partition.copyOf(to).version(new Version(key, 0, false, false, false));
+      partition.copyOf(to).version(new PartitionVersion(key, 0, false, false, false));
       to.holder().mapChanged();
     }
     if (partition.isDone()) {
@@ -139,29 +139,32 @@ public final class Migrator {
     resume(to.holder().id());
   }
 
-  private void received(Partition partition, Shelf from) {
-    Shelf master = partition.finalMaster();
+  private void received(Partition partition, NodeNamespace from) {
+    NodeNamespace master = partition.finalMaster();
     partition.awaited().remove(from);
     partition.duplicates().remove(from);
     if (from == partition.working()) {
       handOver(partition, from, master);
     }
     if (partition.awaited().isEmpty()) {
-      partition.copyOf(master).version(new Version(key, 0, true, false, false));
+      partition.copyOf(master).version(new PartitionVersion(key, 0, true, false, false));
       partition.filling().forEach(to -> lead(Migration.of(partition, master, to, false)));
     }
   }
 
-  private static void handOver(Partition partition, Shelf from, Shelf master) {
+  private static void handOver(Partition partition, NodeNamespace from, NodeNamespace master) {
     partition.working(master);
     partition.duplicates().remove(master);
-    Version left = partition.copyOf(from).version();
-    Version mine = partition.copyOf(master).version();
+    PartitionVersion left = partition.copyOf(from).version();
+    PartitionVersion mine = partition.copyOf(master).version();
     if (left != null && mine != null) {
       partition
           .copyOf(from)
-          .version(new Version(left.key(), left.family(), false, left.subset(), left.evade()));
-      partition.copyOf(master).version(new Version(mine.key(), mine.family(), true, false, false));
+          .version(
+              new PartitionVersion(left.key(), left.family(), false, left.subset(), left.evade()));
+      partition
+          .copyOf(master)
+          .version(new PartitionVersion(mine.key(), mine.family(), true, false, false));
     }
     from.holder().mapChanged();
     master.holder().mapChanged();

@@ -6,15 +6,15 @@ import java.util.List;
 /** One partition of one cluster between two rebalances: who has it and who still waits for it. */
 final class Partition {
   private final int id;
-  private final List<Shelf> sequence;
+  private final List<NodeNamespace> sequence;
   private final int replicas;
-  private final List<Shelf> duplicates = new ArrayList<>();
-  private final List<Shelf> awaited = new ArrayList<>();
-  private final List<Shelf> filling = new ArrayList<>();
-  private Shelf working;
+  private final List<NodeNamespace> duplicates = new ArrayList<>();
+  private final List<NodeNamespace> awaited = new ArrayList<>();
+  private final List<NodeNamespace> filling = new ArrayList<>();
+  private NodeNamespace working;
   private int witnesses;
 
-  Partition(int id, List<Shelf> sequence, int replicas) {
+  Partition(int id, List<NodeNamespace> sequence, int replicas) {
     this.id = id;
     this.sequence = sequence;
     this.replicas = replicas;
@@ -25,39 +25,39 @@ final class Partition {
     return id;
   }
 
-  List<Shelf> sequence() {
+  List<NodeNamespace> sequence() {
     return sequence;
   }
 
   /** Its final places: the master's and those of the replicas. */
-  List<Shelf> places() {
+  List<NodeNamespace> places() {
     return sequence.subList(0, replicas);
   }
 
-  Shelf finalMaster() {
+  NodeNamespace finalMaster() {
     return sequence.getFirst();
   }
 
-  Shelf working() {
+  NodeNamespace working() {
     return working;
   }
 
-  void working(Shelf next) {
+  void working(NodeNamespace next) {
     working = next;
   }
 
   /** Who else has a history of it, and has not handed it over yet. */
-  List<Shelf> duplicates() {
+  List<NodeNamespace> duplicates() {
     return duplicates;
   }
 
   /** Whose transfer the final master waits for. */
-  List<Shelf> awaited() {
+  List<NodeNamespace> awaited() {
     return awaited;
   }
 
   /** Replicas that the final master has yet to fill. */
-  List<Shelf> filling() {
+  List<NodeNamespace> filling() {
     return filling;
   }
 
@@ -69,7 +69,7 @@ final class Partition {
     witnesses = count;
   }
 
-  boolean isReplica(Shelf shelf) {
+  boolean isReplica(NodeNamespace shelf) {
     return places().contains(shelf);
   }
 
@@ -77,19 +77,19 @@ final class Partition {
     return awaited.isEmpty() && filling.isEmpty();
   }
 
-  Copy copyOf(Shelf shelf) {
+  PartitionReplica copyOf(NodeNamespace shelf) {
     return shelf.copy(id);
   }
 
   /** Whether a client is told that this node owns this copy. */
-  boolean isShown(Shelf shelf, int copy) {
+  boolean isShown(NodeNamespace shelf, int copy) {
     if (shelf == working) {
       return copy == 0 || places().get(copy) == shelf || isReceiving(places().get(copy));
     }
     return copy > 0 && places().get(copy) == shelf && !isReceiving(shelf);
   }
 
-  boolean isReceiving(Shelf shelf) {
+  boolean isReceiving(NodeNamespace shelf) {
     return filling.contains(shelf) || (shelf == finalMaster() && !awaited.isEmpty());
   }
 }

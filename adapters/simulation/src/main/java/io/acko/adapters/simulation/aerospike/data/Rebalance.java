@@ -10,9 +10,9 @@ final class Rebalance {
 
   private final Partition partition;
   private final long key;
-  private final List<@Nullable Version> before = new ArrayList<>();
-  private final Histories histories = new Histories(before);
-  private final List<Version> families = new ArrayList<>();
+  private final List<@Nullable PartitionVersion> before = new ArrayList<>();
+  private final PartitionVersions histories = new PartitionVersions(before);
+  private final List<PartitionVersion> families = new ArrayList<>();
 
   private Rebalance(Partition partition, long key) {
     this.partition = partition;
@@ -42,7 +42,7 @@ final class Rebalance {
     duplicates.forEach(n -> partition.duplicates().add(partition.sequence().get(n)));
     nameFamilies(working, duplicates);
     for (int n = 0; n < before.size(); n++) {
-      Shelf shelf = partition.sequence().get(n);
+      NodeNamespace shelf = partition.sequence().get(n);
       if (shelf.holder().isRunning()) {
         partition.copyOf(shelf).version(advanced(n, working, duplicates));
       }
@@ -58,13 +58,13 @@ final class Rebalance {
   /** Replicas take the final version, all others have nothing any more. */
   static void settle(Partition partition, long key) {
     partition.working(partition.finalMaster());
-    for (Shelf shelf : partition.sequence()) {
+    for (NodeNamespace shelf : partition.sequence()) {
       if (!shelf.holder().isRunning()) {
         continue; // What it left behind belongs to its next process.
       }
       if (partition.isReplica(shelf)) {
         boolean master = shelf == partition.finalMaster();
-        partition.copyOf(shelf).version(new Version(key, 0, master, false, false));
+        partition.copyOf(shelf).version(new PartitionVersion(key, 0, master, false, false));
       } else {
         partition.copyOf(shelf).drop();
       }
@@ -79,36 +79,39 @@ final class Rebalance {
     duplicates.forEach(n -> addFamily(before.get(n)));
   }
 
-  private void addFamily(@Nullable Version version) {
-    families.add(version == null ? new Version(0, Version.UNIQUE, false, false, false) : version);
+  private void addFamily(@Nullable PartitionVersion version) {
+    families.add(
+        version == null
+            ? new PartitionVersion(0, PartitionVersion.UNIQUE, false, false, false)
+            : version);
   }
 
-  private int familyOf(Version old) {
+  private int familyOf(PartitionVersion old) {
     for (int family = 0; family < families.size(); family++) {
       if (families.get(family).isKin(old)) {
         return Math.min(family, LAST_SHARED_FAMILY);
       }
     }
-    return Version.UNIQUE;
+    return PartitionVersion.UNIQUE;
   }
 
-  private @Nullable Version advanced(int n, int working, List<Integer> duplicates) {
-    Version old = before.get(n);
+  private @Nullable PartitionVersion advanced(int n, int working, List<Integer> duplicates) {
+    PartitionVersion old = before.get(n);
     boolean differing = !duplicates.isEmpty();
     if (n == working) {
-      return new Version(key, n == 0 || !differing ? 0 : 1, true, false, false);
+      return new PartitionVersion(key, n == 0 || !differing ? 0 : 1, true, false, false);
     }
     boolean hasData = old != null && !old.evade();
     if (n == 0) {
-      return new Version(key, 0, false, !differing, !hasData);
+      return new PartitionVersion(key, 0, false, !differing, !hasData);
     }
     boolean replica = n < partition.places().size();
     if (!hasData || old == null) {
-      return replica ? new Version(key, 0, false, true, true) : old;
+      return replica ? new PartitionVersion(key, 0, false, true, true) : old;
     }
     int family = differing ? familyOf(old) : 0;
     boolean subset = !replica || old.subset() || (differing && family == 0);
-    return new Version(key, family, false, subset, false);
+    return new PartitionVersion(key, family, false, subset, false);
   }
 
   private void expect(int working, List<Integer> duplicates, List<Integer> immigrators) {

@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.data.NodeId;
-import io.acko.adapters.simulation.aerospike.data.Shelf;
-import io.acko.adapters.simulation.aerospike.data.Territory;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.Standing;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,7 +26,7 @@ final class ClusterState {
   }
 
   void addTo(Commands commands) {
-    Standing standing = server.standing();
+    ClusterView standing = server.standing();
     commands
         .add("cluster-stable", this::stable)
         .add("recluster", _ -> mesh.recluster(server))
@@ -61,7 +61,7 @@ final class ClusterState {
 
   /** The cluster key, or the first thing that is not as asked, in the documented order. */
   private String stable(Command command) {
-    Standing standing = server.standing();
+    ClusterView standing = server.standing();
     if (!standing.migrateAllowed()) {
       return UNSTABLE;
     }
@@ -125,8 +125,8 @@ final class ClusterState {
         .collect(Collectors.joining(";"));
   }
 
-  private static String bitmaps(Shelf shelf, int max) {
-    Territory territory = shelf.territory();
+  private static String bitmaps(NodeNamespace shelf, int max) {
+    PartitionTable territory = shelf.territory();
     int copies = territory == null ? 1 : territory.replicas();
     StringBuilder text = new StringBuilder().append(copies);
     for (int copy = 0; copy < Math.min(max, copies); copy++) {
@@ -135,8 +135,8 @@ final class ClusterState {
     return text.toString();
   }
 
-  private static String map(Shelf shelf, int copy) {
-    Territory territory = shelf.territory();
+  private static String map(NodeNamespace shelf, int copy) {
+    PartitionTable territory = shelf.territory();
     return territory == null
         ? Base64.getEncoder().encodeToString(new byte[(shelf.partitions() + 7) / 8])
         : territory.bitmap(shelf, copy);

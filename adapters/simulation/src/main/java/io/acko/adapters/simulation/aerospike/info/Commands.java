@@ -12,10 +12,10 @@ final class Commands {
   static final String TIMEOUT = "ERROR:9:timeout";
   static final String UNKNOWN_NAMESPACE = "ERROR:20:namespace not found on node";
 
-  private final TreeMap<String, Answer> answers = new TreeMap<>();
+  private final TreeMap<String, CommandHandler> answers = new TreeMap<>();
   private final TreeSet<String> listed = new TreeSet<>();
 
-  Commands add(String name, Answer answer) {
+  Commands add(String name, CommandHandler answer) {
     answers.put(name, answer);
     listed.add(name);
     return this;

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.data.Shelf;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,7 +48,7 @@ final class Identity {
   }
 
   private String namespaces() {
-    return server.shelves().stream().map(Shelf::namespace).collect(Collectors.joining(";"));
+    return server.shelves().stream().map(NodeNamespace::namespace).collect(Collectors.joining(";"));
   }
 
   private String failed() {

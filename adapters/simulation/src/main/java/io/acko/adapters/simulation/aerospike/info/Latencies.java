@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.data.Shelf;
-import io.acko.adapters.simulation.aerospike.data.Workload;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.RequestRates;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.ArrayList;
@@ -58,13 +58,13 @@ final class Latencies {
 
   private List<String> names() {
     List<String> names = new ArrayList<>(List.of("batch-index"));
-    for (Shelf shelf : server.shelves()) {
+    for (NodeNamespace shelf : server.shelves()) {
       KINDS.forEach(kind -> names.add(name(shelf, kind)));
     }
     return names;
   }
 
-  private static String name(Shelf shelf, String kind) {
+  private static String name(NodeNamespace shelf, String kind) {
     return "{" + shelf.namespace() + "}-" + kind;
   }
 
@@ -76,8 +76,8 @@ final class Latencies {
             ? "usec"
             : "msec";
     TreeMap<String, String> known = new TreeMap<>();
-    for (Shelf shelf : server.shelves()) {
-      for (Workload.Kind kind : Workload.Kind.values()) {
+    for (NodeNamespace shelf : server.shelves()) {
+      for (RequestRates.Kind kind : RequestRates.Kind.values()) {
         if (shelf.workload().isKnown(kind, tick)) {
           double rate = shelf.workload().lastWhole(kind, tick) * MILLIS / server.tickMillis();
           known.put(

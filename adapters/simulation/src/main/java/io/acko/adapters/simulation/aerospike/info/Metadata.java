@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.aerospike.info;
 
+import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.Standing;
 
 /** What the nodes of a cluster keep in common beside their records. */
 final class Metadata {
   private final Server server;
-  private final Modules modules;
+  private final UdfModules modules;
   private final Truncations truncations;
 
-  Metadata(Server server, Modules modules, Truncations truncations) {
+  Metadata(Server server, UdfModules modules, Truncations truncations) {
     this.server = server;
     this.modules = modules;
     this.truncations = truncations;
@@ -20,7 +20,7 @@ final class Metadata {
   }
 
   private String summary() {
-    Standing standing = server.standing();
+    ClusterView standing = server.standing();
     return "smd:n_pending_sets=0,n_events=0,n_nodes="
         + standing.size()
         + ",principal="

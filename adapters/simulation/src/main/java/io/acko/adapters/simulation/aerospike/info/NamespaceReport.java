@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.conf.KeyValues;
-import io.acko.adapters.simulation.aerospike.data.Counters;
-import io.acko.adapters.simulation.aerospike.data.Shelf;
-import io.acko.adapters.simulation.aerospike.data.Territory;
-import io.acko.adapters.simulation.aerospike.server.Room;
+import io.acko.adapters.simulation.aerospike.data.MigrationCounters;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.Standing;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** The statistics of one namespace on one server. */
 final class NamespaceReport {
-  private static final List<String> SAMPLE = Template.lines("namespace-statistics.txt");
+  private static final List<String> SAMPLE = StatisticsTemplate.lines("namespace-statistics.txt");
   private static final Set<String> LIVE =
       Set.of(
           "ns_cluster_size",
@@ -50,15 +50,15 @@ final class NamespaceReport {
   private static final int A_RECORD = 64;
 
   private final Server server;
-  private final Shelf shelf;
+  private final NodeNamespace shelf;
   private final KeyValues settings;
-  private final Template template;
+  private final StatisticsTemplate template;
 
-  NamespaceReport(Server server, Shelf shelf) {
+  NamespaceReport(Server server, NodeNamespace shelf) {
     this.server = server;
     this.shelf = shelf;
     this.settings = server.settings().namespace(shelf.namespace()).orElseThrow();
-    this.template = new Template(new StorageStatistics(settings).in(SAMPLE), LIVE);
+    this.template = new StatisticsTemplate(new StorageStatistics(settings).in(SAMPLE), LIVE);
   }
 
   /** Statistics, then settings. */
@@ -83,8 +83,8 @@ final class NamespaceReport {
   }
 
   private void cluster(Live live, long now) {
-    Standing standing = server.standing();
-    Territory territory = shelf.territory();
+    ClusterView standing = server.standing();
+    PartitionTable territory = shelf.territory();
     live.set("ns_cluster_size", standing.namespaceSize(shelf.namespace()))
         .set("effective_replication_factor", territory == null ? 0 : territory.replicas())
         .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
@@ -94,8 +94,8 @@ final class NamespaceReport {
   }
 
   private void objects(Live live) {
-    Shelf.Objects objects = shelf.objects();
-    Room room = Room.of(server, shelf);
+    NodeNamespace.Objects objects = shelf.objects();
+    StorageUsage room = StorageUsage.of(server, shelf);
     live.set("objects", objects.all())
         .set("master_objects", objects.master())
         .set("prole_objects", objects.replica())
@@ -110,7 +110,7 @@ final class NamespaceReport {
 
   private void migrations(Live live) {
     boolean told = server.standing().migrateAllowed();
-    Counters counters = shelf.counters();
+    MigrationCounters counters = shelf.counters();
     live.set("migrate_tx_partitions_active", told ? counters.sendActive() : 0)
         .set("migrate_rx_partitions_active", told ? counters.receiveActive() : 0)
         .set("migrate_tx_instances", told ? counters.sendActive() : 0)

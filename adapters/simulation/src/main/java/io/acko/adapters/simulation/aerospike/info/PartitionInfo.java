@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.data.NodeId;
-import io.acko.adapters.simulation.aerospike.data.Shelf;
-import io.acko.adapters.simulation.aerospike.data.Territory;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 
@@ -16,8 +16,8 @@ record PartitionInfo(Server server) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(HEADER);
-    for (Shelf shelf : server.shelves()) {
-      Territory territory = shelf.territory();
+    for (NodeNamespace shelf : server.shelves()) {
+      PartitionTable territory = shelf.territory();
       for (int i = 0; territory != null && i < shelf.partitions(); i++) {
         List<NodeId> places = territory.places(i);
         int replica = places.indexOf(server.id());

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.data.Shelf;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.Standing;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /** The statistics of a server and of its namespaces. */
 final class Reports {
-  private static final Template STATISTICS =
-      Template.measured(
+  private static final StatisticsTemplate STATISTICS =
+      StatisticsTemplate.measured(
           "statistics.txt",
           Set.of(
               "failed_best_practices",
@@ -59,7 +59,7 @@ final class Reports {
   }
 
   private String statistics() {
-    Standing standing = server.standing();
+    ClusterView standing = server.standing();
     Map<String, String> live = new TreeMap<>();
     live.put("failed_best_practices", failsBestPractices);
     live.put("cluster_size", Integer.toString(standing.size()));
@@ -83,7 +83,7 @@ final class Reports {
     return STATISTICS.with(live);
   }
 
-  private static String duplicates(Standing standing) {
+  private static String duplicates(ClusterView standing) {
     return standing.duplicates().isEmpty()
         ? "null"
         : standing.duplicates().stream().map(Object::toString).collect(Collectors.joining(","));
@@ -93,12 +93,12 @@ final class Reports {
     return server.shelves().stream().mapToInt(shelf -> shelf.objects().all()).sum();
   }
 
-  private long sinceRebalance(Standing standing) {
+  private long sinceRebalance(ClusterView standing) {
     return standing.rebalances() == 0 ? 0 : (now() - standing.rebalancedAt()) / MILLIS;
   }
 
   /** While migrations are not allowed there are none, however many are due. */
-  private int remaining(Standing standing) {
+  private int remaining(ClusterView standing) {
     return standing.migrateAllowed()
         ? server.shelves().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
         : 0;
@@ -113,7 +113,7 @@ final class Reports {
     return server
         .shelf(name)
         .map(
-            (Shelf shelf) ->
+            (NodeNamespace shelf) ->
                 namespaces
                     .computeIfAbsent(name, _ -> new NamespaceReport(server, shelf))
                     .text(now()))

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-import io.acko.adapters.simulation.aerospike.data.Shelf;
-import io.acko.adapters.simulation.aerospike.server.Room;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -35,7 +35,7 @@ final class Sets {
         .orElse("ns_type=unknown");
   }
 
-  private String all(Shelf shelf) {
+  private String all(NodeNamespace shelf) {
     SortedMap<String, Integer> records = shelf.sets();
     return names(shelf, records).stream()
         .map(
@@ -45,18 +45,18 @@ final class Sets {
   }
 
   /** Without its name, which who asks knows already; nothing of a set that does not exist. */
-  private String one(Shelf shelf, String set) {
+  private String one(NodeNamespace shelf, String set) {
     SortedMap<String, Integer> records = shelf.sets();
     return names(shelf, records).contains(set) ? told(shelf, set, records) + ";" : "";
   }
 
-  private TreeSet<String> names(Shelf shelf, SortedMap<String, Integer> records) {
+  private TreeSet<String> names(NodeNamespace shelf, SortedMap<String, Integer> records) {
     TreeSet<String> names = new TreeSet<>(records.keySet());
     names.addAll(server.settings().sets(shelf.namespace()).keySet());
     return names;
   }
 
-  private String told(Shelf shelf, String set, SortedMap<String, Integer> records) {
+  private String told(NodeNamespace shelf, String set, SortedMap<String, Integer> records) {
     String namespace = shelf.namespace();
     int objects = records.getOrDefault(set, 0);
     return String.join(
@@ -64,7 +64,7 @@ final class Sets {
         List.of(
             "objects=" + objects,
             "tombstones=0",
-            "data_used_bytes=" + objects * Room.A_RECORD,
+            "data_used_bytes=" + objects * StorageUsage.A_RECORD,
             "truncate_lut=" + truncations.of(namespace, set),
             "sindexes=" + indexes.over(namespace, set),
             "index_populating=false",

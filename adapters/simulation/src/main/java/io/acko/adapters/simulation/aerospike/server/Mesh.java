@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import io.acko.adapters.simulation.aerospike.data.Timetable;
+import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 import io.acko.adapters.simulation.engine.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,20 +15,20 @@ import java.util.Optional;
 public final class Mesh {
   private final MeshSettings settings;
   private final RandomStream chance;
-  private final Timetable time = new Timetable();
-  private final List<Neighbourhood> neighbourhoods = new ArrayList<>();
-  private final Warehouse warehouse;
-  private final Orphans orphans = new Orphans(this);
+  private final TimerQueue time = new TimerQueue();
+  private final List<HeartbeatGroup> neighbourhoods = new ArrayList<>();
+  private final DiskStore warehouse;
+  private final OrphanState orphans = new OrphanState(this);
   private long namesUnresolvedUntil = Long.MIN_VALUE;
 
   public Mesh(MeshSettings settings, RandomStream chance) {
     this.settings = settings;
     this.chance = chance;
-    this.warehouse = new Warehouse(settings.partitions());
+    this.warehouse = new DiskStore(settings.partitions());
   }
 
   /** Starts a process whose file has been accepted. */
-  public Server start(StartOrder order, long now) {
+  public Server start(ServerStartParameters order, long now) {
     advance(now);
     Server server = new Server(order, now);
     int records = warehouse.furnish(server);
@@ -131,7 +131,7 @@ public final class Mesh {
       case "migrate-threads" ->
           server
               .neighbourhood()
-              .flatMap(Neighbourhood::cluster)
+              .flatMap(HeartbeatGroup::cluster)
               .ifPresent(cluster -> cluster.resume(server));
       case "min-cluster-size" ->
           server.neighbourhood().ifPresent(neighbourhood -> neighbourhood.reconsider(server));
@@ -140,7 +140,7 @@ public final class Mesh {
     }
   }
 
-  Orphans orphans() {
+  OrphanState orphans() {
     return orphans;
   }
 
@@ -153,7 +153,7 @@ public final class Mesh {
   }
 
   /** What is to happen, and the time of what does. */
-  public Timetable time() {
+  public TimerQueue time() {
     return time;
   }
 
@@ -173,21 +173,21 @@ public final class Mesh {
     if (!finds) {
       seek(server);
     }
-    List<Neighbourhood> within = finds ? around(server) : List.of();
+    List<HeartbeatGroup> within = finds ? around(server) : List.of();
     if (within.isEmpty()) {
-      within = List.of(new Neighbourhood(this));
+      within = List.of(new HeartbeatGroup(this));
       neighbourhoods.add(within.getFirst());
     }
-    Neighbourhood first = within.getFirst();
+    HeartbeatGroup first = within.getFirst();
     within.stream().skip(1).forEach(first::absorb);
-    neighbourhoods.removeIf(Neighbourhood::isEmpty);
+    neighbourhoods.removeIf(HeartbeatGroup::isEmpty);
     if (!neighbourhoods.contains(first)) {
       neighbourhoods.add(first);
     }
     first.arrived(server);
   }
 
-  private List<Neighbourhood> around(Server server) {
+  private List<HeartbeatGroup> around(Server server) {
     return neighbourhoods.stream().filter(one -> one.isLinkedTo(server)).toList();
   }
 
@@ -201,10 +201,10 @@ public final class Mesh {
   }
 
   private void meet(Server server) {
-    Neighbourhood own = server.neighbourhood().orElse(null);
+    HeartbeatGroup own = server.neighbourhood().orElse(null);
     if (own != null && server.isRunning()) {
       around(server).stream().filter(other -> other != own).forEach(own::absorb);
-      neighbourhoods.removeIf(Neighbourhood::isEmpty);
+      neighbourhoods.removeIf(HeartbeatGroup::isEmpty);
     }
   }
 
@@ -224,6 +224,7 @@ public final class Mesh {
   }
 
   private void checkRoom(Server server) {
-    server.stopWrites(server.shelves().stream().anyMatch(shelf -> Room.of(server, shelf).stops()));
+    server.stopWrites(
+        server.shelves().stream().anyMatch(shelf -> StorageUsage.of(server, shelf).stops()));
   }
 }

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.aerospike.server;
 
-import io.acko.adapters.simulation.aerospike.conf.Settings;
-import io.acko.adapters.simulation.aerospike.data.Holder;
+import io.acko.adapters.simulation.aerospike.conf.RuntimeSettings;
+import io.acko.adapters.simulation.aerospike.data.MigrationNode;
 import io.acko.adapters.simulation.aerospike.data.NodeId;
-import io.acko.adapters.simulation.aerospike.data.Shelf;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One server process from its start to its end. */
-public final class Server implements Holder {
-  private final StartOrder order;
+public final class Server implements MigrationNode {
+  private final ServerStartParameters order;
   private final NodeId id;
-  private final Settings settings;
+  private final RuntimeSettings settings;
   private final long started;
-  private final Standing standing = new Standing();
+  private final ClusterView standing = new ClusterView();
   private final PeerLog peers = new PeerLog();
   private final List<String> seeds;
-  private final List<Shelf> shelves = new ArrayList<>();
-  private @Nullable Neighbourhood neighbourhood;
+  private final List<NodeNamespace> shelves = new ArrayList<>();
+  private @Nullable HeartbeatGroup neighbourhood;
   private boolean cutOff;
   private boolean open;
   private boolean ended;
@@ -28,17 +28,17 @@ public final class Server implements Holder {
   private int orphanStates;
   private Duration skew = Duration.ZERO;
 
-  Server(StartOrder order, long started) {
+  Server(ServerStartParameters order, long started) {
     this.order = order;
     this.id = NodeId.of(order.conf().nodeId().orElse(order.hardwareId()));
-    this.settings = new Settings(order.conf(), id.toString(), order.host());
+    this.settings = new RuntimeSettings(order.conf(), id.toString(), order.host());
     this.started = started;
     this.seeds = new ArrayList<>(order.conf().seeds());
     seeds.removeIf(order::isMeantBy);
   }
 
   /** What it was started with. */
-  public StartOrder order() {
+  public ServerStartParameters order() {
     return order;
   }
 
@@ -47,7 +47,7 @@ public final class Server implements Holder {
     return id;
   }
 
-  public Settings settings() {
+  public RuntimeSettings settings() {
     return settings;
   }
 
@@ -56,7 +56,7 @@ public final class Server implements Holder {
   }
 
   /** What it reports of its cluster. */
-  public Standing standing() {
+  public ClusterView standing() {
     return standing;
   }
 
@@ -70,11 +70,11 @@ public final class Server implements Holder {
   }
 
   /** Its namespaces in the order of its file. */
-  public List<Shelf> shelves() {
+  public List<NodeNamespace> shelves() {
     return shelves;
   }
 
-  public Optional<Shelf> shelf(String namespace) {
+  public Optional<NodeNamespace> shelf(String namespace) {
     return shelves.stream().filter(shelf -> shelf.namespace().equals(namespace)).findFirst();
   }
 
@@ -169,11 +169,11 @@ public final class Server implements Holder {
     ended = true;
   }
 
-  Optional<Neighbourhood> neighbourhood() {
+  Optional<HeartbeatGroup> neighbourhood() {
     return Optional.ofNullable(neighbourhood);
   }
 
-  void neighbourhood(@Nullable Neighbourhood now) {
+  void neighbourhood(@Nullable HeartbeatGroup now) {
     neighbourhood = now;
   }
 

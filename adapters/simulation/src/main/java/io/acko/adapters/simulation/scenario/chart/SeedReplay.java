@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario.chart;
 
 import io.acko.adapters.simulation.engine.Trace;
-import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
-import io.acko.adapters.simulation.scenario.Stage;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Actor;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Actor;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,45 +33,48 @@ public final class SeedReplay {
           "fault",
           Actor.FATE);
 
-  private final List<ChartRecorder> recorders = new ArrayList<>();
-  private final Outcome outcome;
+  private final List<TimelineRecorder> recorders = new ArrayList<>();
+  private final SimulationResult outcome;
 
   /** Plays it; its own disturbance is given up for the sake of the onlooker. */
   public SeedReplay(Scenario scenario) {
     outcome =
         Simulation.run(
-            scenario.with(stage -> recorders.add(new ChartRecorder(stage, Stage.CLUSTER))),
+            scenario.with(
+                stage -> recorders.add(new TimelineRecorder(stage, SimulationEnvironment.CLUSTER))),
             WHOLE_TRACE);
   }
 
   /** What the run came to, just as without an onlooker. */
-  public Outcome outcome() {
+  public SimulationResult outcome() {
     return outcome;
   }
 
   /** What was seen. */
-  public Performance performance(String title) {
-    List<Problem> problems =
+  public RunRecording performance(String title) {
+    List<ObservedProblem> problems =
         outcome.findings().stream()
-            .map(finding -> new Problem(finding.at(), finding.oracle() + ": " + finding.message()))
+            .map(
+                finding ->
+                    new ObservedProblem(finding.at(), finding.oracle() + ": " + finding.message()))
             .toList();
-    Performance seen = recorders.getFirst().performance(title, problems);
-    return new Performance(
+    RunRecording seen = recorders.getFirst().performance(title, problems);
+    return new RunRecording(
         seen.title(), seen.seed(), withCauses(seen.timeline()), seen.chart(), seen.problems());
   }
 
   /** With what its user wished and what befell it, which only the trace of a world tells. */
-  private Timeline withCauses(Timeline timeline) {
+  private EventLog withCauses(EventLog timeline) {
     List<Entry> all = new ArrayList<>();
     outcome.latest().stream()
         .filter(noted -> CAUSES.containsKey(noted.actor()))
         .forEach(noted -> all.add(cause(noted, timeline)));
     all.addAll(timeline.entries());
     all.sort(Comparator.comparing(Entry::at));
-    return new Timeline(all, timeline.writes(), timeline.took());
+    return new EventLog(all, timeline.writes(), timeline.took());
   }
 
-  private static Entry cause(Trace.Entry noted, Timeline timeline) {
+  private static Entry cause(Trace.Entry noted, EventLog timeline) {
     Duration at = Duration.ofMillis(noted.atMillis());
     Actor actor = CAUSES.getOrDefault(noted.actor(), Actor.FATE);
     boolean named = actor == Actor.FATE;

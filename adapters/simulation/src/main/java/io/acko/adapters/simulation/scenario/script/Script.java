@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,13 +19,13 @@ import java.util.List;
  */
 public record Script(
     ClusterKey cluster,
-    MapValue spec,
+    JsonObject spec,
     long seed,
     int nodes,
     int slower,
     List<Writer> writers,
     Duration limit,
-    List<Cue> cues) {
+    List<ScriptEvent> cues) {
   /** As many nodes as letters to name them by. */
   public static final int MOST_NODES = 26;
 

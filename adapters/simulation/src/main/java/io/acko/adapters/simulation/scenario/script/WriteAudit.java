@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.aerospike.client.Client;
-import io.acko.adapters.simulation.aerospike.client.Ledger.Verdict;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ final class WriteAudit {
   private WriteAudit() {}
 
   /** What is wrong with the records of a namespace; nothing if every one is found. */
-  static Optional<String> of(String namespace, Client client) {
+  static Optional<String> of(String namespace, SimulatedClient client) {
     List<Verdict> wrong =
         client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
     if (client.acknowledged() == 0) {

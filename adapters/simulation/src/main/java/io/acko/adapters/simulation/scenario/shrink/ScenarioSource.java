@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.scenario.shrink;
 
-import io.acko.adapters.simulation.engine.decision.Decision;
-import io.acko.adapters.simulation.engine.decision.Decision.Deed;
-import io.acko.adapters.simulation.engine.decision.Decision.Hit;
-import io.acko.adapters.simulation.engine.decision.Decision.Setting;
+import io.acko.adapters.simulation.engine.decision.RandomChoice;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.Hit;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
+import io.acko.adapters.simulation.engine.decision.RandomChoice.TimedAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,11 +14,11 @@ public final class ScenarioSource {
   /** Where the tests of scenarios live. */
   private static final String PACKAGE = "io.acko.adapters.simulation.scenario";
 
-  private final Shrunk shrunk;
+  private final ShrinkResult shrunk;
   private final String planted;
 
   /** The test of a run of the operator as it is. */
-  public ScenarioSource(Shrunk shrunk) {
+  public ScenarioSource(ShrinkResult shrunk) {
     this(shrunk, "");
   }
 
@@ -27,7 +27,7 @@ public final class ScenarioSource {
    *
    * @param planted what makes the plant, as it stands in code
    */
-  public ScenarioSource(Shrunk shrunk, String planted) {
+  public ScenarioSource(ShrinkResult shrunk, String planted) {
     this.shrunk = shrunk;
     this.planted = planted;
   }
@@ -89,11 +89,11 @@ public final class ScenarioSource {
     return safe.length() > 80 ? safe.substring(0, 80) + "…" : safe;
   }
 
-  private static String code(Decision decision) {
+  private static String code(RandomChoice decision) {
     return switch (decision) {
       case Setting(var actor, var what, var value) ->
           ".setting(" + quoted(actor, what, value) + ")";
-      case Deed(var actor, int number, var after, var what, var details) -> {
+      case TimedAction(var actor, int number, var after, var what, var details) -> {
         List<String> named =
             details.entrySet().stream()
                 .flatMap(detail -> Stream.of(detail.getKey(), detail.getValue()))

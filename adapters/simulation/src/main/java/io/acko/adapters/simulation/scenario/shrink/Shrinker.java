@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario.shrink;
 
-import io.acko.adapters.simulation.engine.decision.Decision;
-import io.acko.adapters.simulation.oracle.Finding;
-import io.acko.adapters.simulation.scenario.Outcome;
+import io.acko.adapters.simulation.engine.decision.RandomChoice;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,23 +42,24 @@ public final class Shrinker {
    * @param scenario asked for each run anew, since what is planted into it may remember
    * @return nothing if no oracle finds anything in it
    */
-  public Optional<Shrunk> shrink(Supplier<Scenario> scenario) {
-    Outcome failing = Simulation.run(scenario.get());
+  public Optional<ShrinkResult> shrink(Supplier<Scenario> scenario) {
+    SimulationResult failing = Simulation.run(scenario.get());
     return failing.findings().stream()
         .findFirst()
         .map(finding -> shrink(scenario, failing, finding));
   }
 
-  private Shrunk shrink(Supplier<Scenario> scenario, Outcome failing, Finding first) {
-    Trials trials = new Trials(scenario, failing, first.oracle(), mostRuns, progress);
+  private ShrinkResult shrink(
+      Supplier<Scenario> scenario, SimulationResult failing, OracleViolation first) {
+    ShrinkTrials trials = new ShrinkTrials(scenario, failing, first.oracle(), mostRuns, progress);
     boolean smaller = !trials.accepts(List.of());
     while (smaller && !trials.isExhausted()) {
       smaller = families(trials);
       smaller |= parts(trials);
-      smaller |= new Values(trials).lessen();
+      smaller |= new ValueShrinker(trials).lessen();
     }
     trials.shorten();
-    return new Shrunk(
+    return new ShrinkResult(
         trials.best(),
         trials.finding(trials.best()).orElse(first),
         failing.decided().size(),
@@ -67,14 +68,14 @@ public final class Shrinker {
   }
 
   /** The largest first. */
-  private static boolean families(Trials trials) {
+  private static boolean families(ShrinkTrials trials) {
     SortedMap<String, Integer> sizes = new TreeMap<>();
     trials.left().forEach(one -> sizes.merge(one.family(), 1, Integer::sum));
     List<String> families = new ArrayList<>(sizes.keySet());
     families.sort(Comparator.comparingInt((String family) -> -sizes.getOrDefault(family, 0)));
     boolean smaller = false;
     for (String family : families) {
-      List<Decision> others =
+      List<RandomChoice> others =
           trials.left().stream().filter(one -> !one.family().equals(family)).toList();
       smaller |= others.size() < trials.left().size() && trials.accepts(others);
     }
@@ -82,13 +83,13 @@ public final class Shrinker {
   }
 
   /** Delta debugging: what is left without one part of so many, with ever smaller parts. */
-  private static boolean parts(Trials trials) {
+  private static boolean parts(ShrinkTrials trials) {
     boolean smaller = false;
     int size = (trials.left().size() + 1) / 2;
     while (size >= 1 && !trials.left().isEmpty() && !trials.isExhausted()) {
       int at = 0;
       while (at < trials.left().size()) {
-        List<Decision> rest = new ArrayList<>(trials.left());
+        List<RandomChoice> rest = new ArrayList<>(trials.left());
         rest.subList(at, Math.min(rest.size(), at + size)).clear();
         if (trials.accepts(rest)) {
           smaller = true;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.admission.AcceptedSpecs;
 import io.acko.domain.admission.AcceptedSpecsContract;
-import io.acko.domain.cluster.ClusterSpec;
-import io.acko.domain.server.parameter.ServerVersion;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.spec.ClusterSpec;
 import org.junit.jupiter.api.Tag;
 
 /**

@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 /** A machine that lacks everything by one of these names. */
-public record Lacking(String name) implements HostFacts {
+public record Lacking(String name) implements HostEnvironment {
   @Override
   public long fileDescriptors() {
     return name.equals("descriptors") ? 10_000 : GOOD.fileDescriptors();

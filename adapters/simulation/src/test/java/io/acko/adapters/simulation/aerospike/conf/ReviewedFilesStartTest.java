@@ -2,15 +2,15 @@ package io.acko.adapters.simulation.aerospike.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.NumberValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.parameter.RawRow;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
+import io.acko.domain.aerospike.validation.Reviews;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.server.Placed;
-import io.acko.domain.server.parameter.RawRow;
-import io.acko.domain.server.review.Review;
-import io.acko.domain.server.review.Reviews;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +82,9 @@ class ReviewedFilesStartTest {
   @MethodSource("rows")
   void withAnyValueOfOneParameter(RawRow row) {
     int admitted = 0;
-    for (Value value : values(row)) {
-      Review review = Reviews.of(Placed.of(row.context(), row.name(), value).config());
+    for (JsonValue value : values(row)) {
+      ConfigValidationResult review =
+          Reviews.of(Placed.of(row.context(), row.name(), value).config());
       if (Finding.errors(review.findings()).isEmpty()) {
         admitted++;
         starts(review, value.toString());
@@ -92,22 +93,22 @@ class ReviewedFilesStartTest {
     assertThat(admitted > 0).isEqualTo(!row.isEnterprise());
   }
 
-  private static List<Value> values(RawRow row) {
-    List<Value> values = new ArrayList<>();
+  private static List<JsonValue> values(RawRow row) {
+    List<JsonValue> values = new ArrayList<>();
     Stream.of(row.accepted(), row.refused(), ODD)
         .flatMap(List::stream)
         .forEach(
             text -> {
-              values.add(Value.of(text));
-              values.add(ListValue.of(Value.of(text)));
+              values.add(JsonValue.of(text));
+              values.add(JsonArray.of(JsonValue.of(text)));
             });
     for (String number : List.of("0", "5", "1e6", "1e9", "1e19", "1e999999999", "0.5", "-1")) {
-      values.add(new NumberValue(new BigDecimal(number)));
+      values.add(new JsonNumber(new BigDecimal(number)));
     }
-    values.add(Value.of(true));
-    values.add(Value.of(false));
-    values.add(MapValue.EMPTY);
-    values.add(ListValue.EMPTY);
+    values.add(JsonValue.of(true));
+    values.add(JsonValue.of(false));
+    values.add(JsonObject.EMPTY);
+    values.add(JsonArray.EMPTY);
     return values;
   }
 
@@ -118,14 +119,14 @@ class ReviewedFilesStartTest {
     List<RawRow> rows = rows().stream().filter(row -> !row.isEnterprise()).toList();
     int admitted = 0;
     for (int i = 0; i < 3000; i++) {
-      MapValue config = Placed.BASE;
+      JsonObject config = Placed.BASE;
       for (int n = random.nextInt(8); n > 0; n--) {
         RawRow row = rows.get(random.nextInt(rows.size()));
         List<String> values = row.accepted();
-        Value value = Value.of(values.get(random.nextInt(values.size())));
+        JsonValue value = JsonValue.of(values.get(random.nextInt(values.size())));
         config = Placed.joined(config, Placed.of(row.context(), row.name(), value).config());
       }
-      Review review = Reviews.of(config);
+      ConfigValidationResult review = Reviews.of(config);
       if (Finding.errors(review.findings()).isEmpty()) {
         admitted++;
         starts(review, "-Dreviewed.seed=%d, configuration %d".formatted(SEED, i));
@@ -134,7 +135,7 @@ class ReviewedFilesStartTest {
     assertThat(admitted).isGreaterThan(300);
   }
 
-  private static void starts(Review review, String what) {
+  private static void starts(ConfigValidationResult review, String what) {
     assertThat(ServerConf.read(review.conf().text(), new Roomy()))
         .as("%s%n%s", what, review.conf().text())
         .isInstanceOf(ServerConf.Verdict.Accepted.class);

@@ -47,8 +47,8 @@ final class SmallestServers {
       }
       """;
 
-  private static final Settings SETTINGS =
-      new Settings(ServerConf.unchecked(FILE), "A1", HostFacts.GOOD);
+  private static final RuntimeSettings SETTINGS =
+      new RuntimeSettings(ServerConf.unchecked(FILE), "A1", HostEnvironment.GOOD);
 
   private SmallestServers() {}
 

@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.aerospike.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.server.parameter.Fallback;
-import io.acko.domain.server.parameter.Obsolete;
-import io.acko.domain.server.parameter.ServerVersion;
-import io.acko.domain.server.parameter.SetConfig;
+import io.acko.domain.aerospike.parameter.ParameterDefault;
+import io.acko.domain.aerospike.parameter.ParameterMutability;
+import io.acko.domain.aerospike.parameter.RemovedParameter;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
  * the other, so that a slip in one of them shows as a difference here.
  */
 class TwoTranscriptionsTest {
-  private static final io.acko.domain.server.parameter.ParameterTable OPERATOR =
-      io.acko.domain.server.parameter.ParameterTable.of(
+  private static final io.acko.domain.aerospike.parameter.ParameterTable OPERATOR =
+      io.acko.domain.aerospike.parameter.ParameterTable.of(
           ServerVersion.parse("8.1.2.0").orElseThrow());
 
   private static final Set<Parameter.Type> SCALARS =
@@ -63,7 +63,7 @@ class TwoTranscriptionsTest {
         .isEmpty();
   }
 
-  private static String told(io.acko.domain.server.parameter.Parameter one) {
+  private static String told(io.acko.domain.aerospike.parameter.ConfigParameter one) {
     return one.isEnterpriseOnly()
         ? "enterprise"
         : one.setConfig().text().replace("ee-live", "static");
@@ -73,11 +73,12 @@ class TwoTranscriptionsTest {
     if (one.enterprise()) {
       return "enterprise";
     }
-    SetConfig change =
+    ParameterMutability change =
         switch (one.change()) {
-          case YES, ONLY_DYNAMIC -> one.unchecked() ? SetConfig.LIVE_UNCHECKED : SetConfig.LIVE;
-          case NO -> SetConfig.STATIC;
-          case BACKING -> SetConfig.LIVE_WITH_BACKING;
+          case YES, ONLY_DYNAMIC ->
+              one.unchecked() ? ParameterMutability.LIVE_UNCHECKED : ParameterMutability.LIVE;
+          case NO -> ParameterMutability.STATIC;
+          case BACKING -> ParameterMutability.LIVE_WITH_BACKING;
         };
     return change.text();
   }
@@ -93,7 +94,7 @@ class TwoTranscriptionsTest {
                     .isEqualTo(gone.hint()));
   }
 
-  private static String hint(Obsolete gone) {
+  private static String hint(RemovedParameter gone) {
     String[] place = place(gone.context(), gone.name()).split("/", 2);
     return ParameterTable.MEASURED.hint(place[0], place[1]).orElse("none");
   }
@@ -133,10 +134,10 @@ class TwoTranscriptionsTest {
     TreeMap<String, String> operator = new TreeMap<>();
     TreeMap<String, String> server = new TreeMap<>();
     TreeSet<String> found = new TreeSet<>();
-    for (io.acko.domain.server.parameter.Parameter one : OPERATOR.parameters()) {
+    for (io.acko.domain.aerospike.parameter.ConfigParameter one : OPERATOR.parameters()) {
       String place = place(one.context(), one.name());
       Optional<String> reported = SmallestServers.reported(place);
-      if (one.fallback() instanceof Fallback.Computed) {
+      if (one.fallback() instanceof ParameterDefault.Computed) {
         found.add(place);
         assertThat(reported)
             .as(place)
@@ -186,7 +187,7 @@ class TwoTranscriptionsTest {
   @Test
   void bothAcceptTheSameValues() {
     List<String> differences = new ArrayList<>();
-    for (io.acko.domain.server.parameter.Parameter theirs : OPERATOR.parameters()) {
+    for (io.acko.domain.aerospike.parameter.ConfigParameter theirs : OPERATOR.parameters()) {
       String[] place = place(theirs.context(), theirs.name()).split("/", 2);
       ParameterTable.MEASURED
           .find(place[0], place[1])
@@ -205,7 +206,8 @@ class TwoTranscriptionsTest {
     return ConfValues.complaint(own, value).isEmpty();
   }
 
-  private static boolean accepts(io.acko.domain.server.parameter.Parameter theirs, String value) {
+  private static boolean accepts(
+      io.acko.domain.aerospike.parameter.ConfigParameter theirs, String value) {
     return theirs.form().fault(List.of(value)).isEmpty();
   }
 }

@@ -53,7 +53,7 @@ record Examples(List<Example> all) {
 
   /** What a server answers otherwise, asked in the order of the examples. */
   List<String> differences(Lab lab, String id) {
-    InfoDesk desk = new InfoDesk(lab.mesh(), lab.server(id), Connections.NONE);
+    InfoHandler desk = new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE);
     List<String> differences = new ArrayList<>();
     for (Example example : all) {
       String given = desk.answer(example.request(), lab.now());

@@ -3,22 +3,22 @@ package io.acko.adapters.simulation.aerospike.info;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.conf.KeyValues;
-import io.acko.adapters.simulation.aerospike.conf.Settings;
+import io.acko.adapters.simulation.aerospike.conf.RuntimeSettings;
 import io.acko.adapters.simulation.aerospike.server.Lab;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.aerospike.diff.ConfigDiff;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RawRow;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
+import io.acko.domain.aerospike.validation.Reviews;
 import io.acko.domain.failure.Finding;
-import io.acko.domain.server.Placed;
-import io.acko.domain.server.change.ChangeClass;
-import io.acko.domain.server.change.ConfigurationChange;
-import io.acko.domain.server.change.ConfigurationDiff;
-import io.acko.domain.server.change.LiveCommand;
-import io.acko.domain.server.parameter.ParameterTable;
-import io.acko.domain.server.parameter.RawRow;
-import io.acko.domain.server.parameter.ServerVersion;
-import io.acko.domain.server.review.Review;
-import io.acko.domain.server.review.Reviews;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -47,14 +47,13 @@ class LiveChangesAreTakenTest {
     Random random = new Random(SEED);
     int live = 0;
     for (int i = 0; i < 1500; i++) {
-      Review before = Reviews.of(config(random));
-      Review after = Reviews.of(config(random));
-      ConfigurationChange change =
-          ConfigurationDiff.between(
-              before.conf(), after.conf(), ParameterTable.of(ServerVersion.NEWEST));
+      ConfigValidationResult before = Reviews.of(config(random));
+      ConfigValidationResult after = Reviews.of(config(random));
+      ConfigChangeSet change =
+          ConfigDiff.between(before.conf(), after.conf(), ParameterTable.of(ServerVersion.NEWEST));
       boolean isGood =
           Finding.errors(before.findings()).isEmpty() && Finding.errors(after.findings()).isEmpty();
-      if (isGood && change.kind() == ChangeClass.LIVE) {
+      if (isGood && change.kind() == ChangeImpact.LIVE) {
         live++;
         taken(before, after, change, "-Dlive.seed=%d, change %d".formatted(SEED, i));
       }
@@ -62,23 +61,27 @@ class LiveChangesAreTakenTest {
     assertThat(live).isGreaterThan(100);
   }
 
-  private static MapValue config(Random random) {
-    MapValue config = Placed.BASE;
+  private static JsonObject config(Random random) {
+    JsonObject config = Placed.BASE;
     for (int n = random.nextInt(6); n > 0; n--) {
       RawRow row = ROWS.get(random.nextInt(ROWS.size()));
       List<String> values = row.accepted();
-      Value value = Value.of(values.get(random.nextInt(values.size())));
+      JsonValue value = JsonValue.of(values.get(random.nextInt(values.size())));
       config = Placed.joined(config, Placed.of(row.context(), row.name(), value).config());
     }
     return config;
   }
 
-  private static void taken(Review before, Review after, ConfigurationChange change, String what) {
+  private static void taken(
+      ConfigValidationResult before,
+      ConfigValidationResult after,
+      ConfigChangeSet change,
+      String what) {
     Lab lab = Lab.measured(7);
     Server server = lab.startWith("A1", before.conf().text());
     lab.pass(3_500);
-    InfoDesk desk = new InfoDesk(lab.mesh(), server, Connections.NONE);
-    for (LiveCommand command : change.commands()) {
+    InfoHandler desk = new InfoHandler(lab.mesh(), server, Connections.NONE);
+    for (SetConfigCommand command : change.commands()) {
       assertThat(desk.answer(command.text(), lab.now()))
           .as("%s: %s", what, command)
           .isEqualTo("ok");
@@ -87,7 +90,7 @@ class LiveChangesAreTakenTest {
     assertThat(told(server.settings())).as(what).isEqualTo(told(fresh.settings()));
   }
 
-  private static Set<String> told(Settings settings) {
+  private static Set<String> told(RuntimeSettings settings) {
     TreeSet<String> told = new TreeSet<>();
     for (KeyValues one :
         List.of(

@@ -20,7 +20,7 @@ class SetConfigTrapsTest {
   }
 
   private String ask(String id, String command) {
-    return new InfoDesk(lab.mesh(), lab.server(id), Connections.NONE).answer(command, lab.now());
+    return new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE).answer(command, lab.now());
   }
 
   private String set(String change) {

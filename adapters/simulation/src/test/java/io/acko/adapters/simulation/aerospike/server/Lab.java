@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.aerospike.server;
 
-import io.acko.adapters.simulation.aerospike.conf.HostFacts;
+import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
-import io.acko.adapters.simulation.aerospike.data.Counters;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import io.acko.adapters.simulation.aerospike.data.Shelf;
+import io.acko.adapters.simulation.aerospike.data.MigrationCounters;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.engine.Seed;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 public final class Lab {
   private final Mesh mesh;
   private final TreeMap<String, Server> servers = new TreeMap<>();
-  private HostFacts host = HostFacts.GOOD;
+  private HostEnvironment host = HostEnvironment.GOOD;
   private long now = 1_780_000_000_000L;
 
   public Lab(MeshSettings settings, long seed) {
@@ -45,7 +45,7 @@ public final class Lab {
     return servers.get(id);
   }
 
-  public Standing standing(String id) {
+  public ClusterView standing(String id) {
     return server(id).standing();
   }
 
@@ -54,7 +54,7 @@ public final class Lab {
   }
 
   /** What servers started from now on find on their machine. */
-  public Lab on(HostFacts machine) {
+  public Lab on(HostEnvironment machine) {
     host = machine;
     return this;
   }
@@ -83,15 +83,15 @@ public final class Lab {
     int number = Integer.parseInt(name.substring(1), 16);
     String address = "127.0.0." + number;
     ServerConf conf = conf(text);
-    StartOrder order =
-        new StartOrder(
+    ServerStartParameters order =
+        new ServerStartParameters(
             conf,
             "FF",
-            StartOrder.MEASURED_BUILD,
+            ServerStartParameters.MEASURED_BUILD,
             address,
             (int) conf.network("service").number("port", 3000),
             new TreeSet<>(List.of(address)),
-            Mounts.all(storage),
+            VolumeMounts.all(storage),
             host,
             Optional.empty());
     Server server = mesh.start(order, now);
@@ -107,7 +107,7 @@ public final class Lab {
   }
 
   public static ServerConf conf(String text) {
-    return switch (ServerConf.read(text, HostFacts.GOOD)) {
+    return switch (ServerConf.read(text, HostEnvironment.GOOD)) {
       case ServerConf.Verdict.Accepted(ServerConf conf) -> conf;
       case ServerConf.Verdict.Refused(var refusal) ->
           throw new IllegalArgumentException(refusal.text());
@@ -149,11 +149,11 @@ public final class Lab {
         .formatted(id.toLowerCase(Locale.ROOT), seeds, replicationFactor, engine, storage);
   }
 
-  public Shelf shelf(String id) {
+  public NodeNamespace shelf(String id) {
     return server(id).shelf("test").orElseThrow();
   }
 
-  public Counters counters(String id) {
+  public MigrationCounters counters(String id) {
     return shelf(id).counters();
   }
 

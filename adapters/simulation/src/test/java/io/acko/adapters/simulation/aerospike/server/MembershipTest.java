@@ -82,7 +82,7 @@ class MembershipTest {
     lab.stop("A1");
     boolean lied = false;
     for (int i = 0; i < 3_000; i++) {
-      Standing two = lab.pass(1).standing("A2");
+      ClusterView two = lab.pass(1).standing("A2");
       if (two.size() == 2 && !two.migrateAllowed()) {
         lied = true;
         assertThat(lab.remaining()).isZero();

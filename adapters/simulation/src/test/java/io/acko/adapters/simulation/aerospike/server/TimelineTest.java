@@ -40,7 +40,7 @@ class TimelineTest {
       return lab.now() - began;
     }
 
-    Standing of(String id) {
+    ClusterView of(String id) {
       return lab.standing(id);
     }
   }

@@ -3,10 +3,10 @@ package io.acko.adapters.simulation.scenario.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class KnownSeedsTest {
   @ParameterizedTest
   @MethodSource("known")
   void findsNothingAnyMore(Known known) {
-    Outcome outcome = Simulation.run(Scenario.of(known.profile(), known.seed()));
+    SimulationResult outcome = Simulation.run(Scenario.of(known.profile(), known.seed()));
 
     assertThat(outcome.findings()).as(outcome::text).isEmpty();
   }

@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.scenario.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.scenario.Outcome;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * What every change has to pass: so many seeds of the {@link Mixture} of worlds, and no oracle
+ * What every change has to pass: so many seeds of the {@link ProfileMix} of worlds, and no oracle
  * finds anything in any of them.
  *
  * <p>{@code -Dseeds=200000} plays more, {@code -Dseeds.from=5001} others. One in 49 is played again
@@ -68,8 +68,8 @@ class SeedGateTest {
   @DisabledIfSystemProperty(named = "seed", matches = ".+")
   void noOracleFindsAnythingInAnySeed() {
     long seeds = Long.getLong("seeds", defaultSeeds());
-    Summary summary =
-        new Campaign(Mixture::of, this::playAndSometimesAgain, SeedGateTest::tell)
+    SeedRunSummary summary =
+        new SeedRunner(ProfileMix::of, this::playAndSometimesAgain, SeedGateTest::tell)
             .play(FROM, seeds);
 
     System.out.print(summary.text());
@@ -85,16 +85,17 @@ class SeedGateTest {
   @EnabledIfSystemProperty(named = "seed", matches = ".+")
   void oneSeedAgainWithItsWholeTrace() {
     Profile world = Profile.valueOf(System.getProperty("world", "swarm").toUpperCase(Locale.ROOT));
-    Outcome outcome = Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
+    SimulationResult outcome =
+        Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
 
     System.out.println(outcome.text());
     assertThat(outcome.holds()).isTrue();
   }
 
-  private Outcome playAndSometimesAgain(Scenario scenario) {
-    Outcome outcome = Simulation.run(scenario);
+  private SimulationResult playAndSometimesAgain(Scenario scenario) {
+    SimulationResult outcome = Simulation.run(scenario);
     if (scenario.seed() % AGAIN == 1) {
-      Outcome again = Simulation.run(scenario.deciding(outcome.decisions()));
+      SimulationResult again = Simulation.run(scenario.deciding(outcome.decisions()));
       if (again.traceHash() != outcome.traceHash() || !again.decided().equals(outcome.decided())) {
         different.add(outcome.profile().text() + " " + outcome.seed());
       }
@@ -102,7 +103,7 @@ class SeedGateTest {
     return outcome;
   }
 
-  private static String report(Summary summary) {
+  private static String report(SeedRunSummary summary) {
     return FailureReport.of(
         summary,
         failed -> Scenario.of(failed.profile(), failed.seed()),

@@ -2,11 +2,11 @@ package io.acko.adapters.simulation.scenario.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.decision.Decisions;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Actor;
-import io.acko.adapters.simulation.scenario.chart.Timeline.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Actor;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -28,8 +28,8 @@ class SeedReplayTest {
 
   @Test
   void itTellsWhatWentWrongAroundTheOperator() {
-    Decisions one =
-        Decisions.NONE
+    ChoiceScript one =
+        ChoiceScript.NONE
             .setting("surroundings", "WATCH_DROPPED", "true")
             .hit("WATCH_DROPPED", 1, "struck");
 
@@ -39,7 +39,7 @@ class SeedReplayTest {
 
   @Test
   void itTellsOfPodsNodesPartitionsAndThePlan() {
-    Performance seen = new SeedReplay(Scenario.promise(2)).performance("promise");
+    RunRecording seen = new SeedReplay(Scenario.promise(2)).performance("promise");
 
     assertThat(seen.holds()).isTrue();
     assertThat(texts(seen))
@@ -57,14 +57,17 @@ class SeedReplayTest {
 
   @Test
   void thePodsHaveNoGapsButBetweenOnePodAndTheNextOfItsName() {
-    Performance seen = new SeedReplay(Scenario.promise(3)).performance("promise");
+    RunRecording seen = new SeedReplay(Scenario.promise(3)).performance("promise");
 
     assertThat(seen.chart().lanes()).isNotEmpty();
-    for (Lane lane : seen.chart().lanes()) {
+    for (PodTimeline lane : seen.chart().lanes()) {
       Duration last = Duration.ZERO;
-      for (Stay stay : lane.stays()) {
+      for (PodInterval stay : lane.stays()) {
         assertThat(stay.from()).isGreaterThanOrEqualTo(last);
-        assertThat(stay.from().equals(last) || stay.look() == PodLook.WAITING || stay.restarted())
+        assertThat(
+                stay.from().equals(last)
+                    || stay.look() == PodDisplayState.WAITING
+                    || stay.restarted())
             .as("%s", stay)
             .isTrue();
         last = stay.to();
@@ -72,7 +75,7 @@ class SeedReplayTest {
     }
   }
 
-  private static List<String> texts(Performance performance) {
+  private static List<String> texts(RunRecording performance) {
     return performance.timeline().entries().stream().map(Entry::text).toList();
   }
 }

@@ -1,15 +1,15 @@
 package io.acko.planted.concerns.domain.concern.nosy;
 
-import io.acko.domain.concern.Concern;
-import io.acko.domain.concern.Situation;
-import io.acko.domain.concern.Verdict;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.planted.concerns.domain.concern.quiet.QuietPolicy;
 
 /** Planted. */
-public final class NosyPolicy implements Concern {
+public final class NosyPolicy implements ReconcilePolicy {
   @Override
-  public Verdict examine(Situation situation) {
+  public PolicyResult examine(ReconcileContext situation) {
     new QuietPolicy().examine(situation);
-    return new Verdict.Satisfied();
+    return new PolicyResult.InSync();
   }
 }

@@ -1,13 +1,13 @@
 package io.acko.planted.concerns.domain.concern.twice;
 
-import io.acko.domain.concern.Concern;
-import io.acko.domain.concern.Situation;
-import io.acko.domain.concern.Verdict;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
 
 /** Planted. */
-public final class TwicePolicy implements Concern {
+public final class TwicePolicy implements ReconcilePolicy {
   @Override
-  public Verdict examine(Situation situation) {
-    return new Verdict.Satisfied();
+  public PolicyResult examine(ReconcileContext situation) {
+    return new PolicyResult.InSync();
   }
 }

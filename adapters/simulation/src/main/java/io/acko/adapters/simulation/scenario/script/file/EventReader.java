@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario.script.file;
 
-import io.acko.adapters.simulation.kubernetes.Fault;
-import io.acko.adapters.simulation.scenario.script.Cue;
-import io.acko.adapters.simulation.scenario.script.Cue.Moment;
-import io.acko.adapters.simulation.scenario.script.Deed;
-import io.acko.adapters.simulation.scenario.script.Nodes;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.scenario.script.ScriptAction;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
+import io.acko.adapters.simulation.scenario.script.ScriptedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,12 +34,12 @@ final class EventReader {
 
   EventReader(Versions versions, int nodes, Duration limit) {
     this.versions = versions;
-    this.nodes = Nodes.names(nodes);
+    this.nodes = ScriptedNodes.names(nodes);
     this.limit = limit;
   }
 
   /** The event, unless there are mistakes in it, which are noted. */
-  Optional<Cue> read(Part event) {
+  Optional<ScriptEvent> read(Part event) {
     if (!event.isObject("write at or when, and what happens")) {
       return Optional.empty();
     }
@@ -47,9 +47,9 @@ final class EventReader {
     known.addAll(DEEDS);
     event.knowsOnly(known);
     Optional<Moment> moment = moment(event);
-    Optional<Deed> deed = deed(event);
+    Optional<ScriptAction> deed = deed(event);
     return moment.isPresent() && deed.isPresent()
-        ? Optional.of(new Cue(event.place(), moment.get(), deed.get()))
+        ? Optional.of(new ScriptEvent(event.place(), moment.get(), deed.get()))
         : Optional.empty();
   }
 
@@ -82,7 +82,7 @@ final class EventReader {
     return time.map(Moment.At::new);
   }
 
-  private Optional<Deed> deed(Part event) {
+  private Optional<ScriptAction> deed(Part event) {
     List<String> there = DEEDS.stream().filter(name -> event.part(name).isPresent()).toList();
     if (there.size() != 1) {
       event.wrong(
@@ -94,28 +94,28 @@ final class EventReader {
     return switch (there.getFirst()) {
       case "change" -> versions.changed(part);
       case "apply" -> versions.replaced(part);
-      case "drain" -> node(part, Deed.Drain::new);
-      case "lose" -> node(part, Deed.Lose::new);
-      case "back" -> node(part, Deed.Back::new);
-      case "crash" -> pod(part).map(Deed.Crash::new);
-      case "delete" -> pod(part).map(Deed.Delete::new);
+      case "drain" -> node(part, ScriptAction.Drain::new);
+      case "lose" -> node(part, ScriptAction.Lose::new);
+      case "back" -> node(part, ScriptAction.Back::new);
+      case "crash" -> pod(part).map(ScriptAction.Crash::new);
+      case "delete" -> pod(part).map(ScriptAction.Delete::new);
       case "api" -> api(part);
       case "slow" -> slow(part);
       default -> part.word(WORDS).flatMap(word -> simple(part, word));
     };
   }
 
-  private Optional<Deed> simple(Part part, String word) {
+  private Optional<ScriptAction> simple(Part part, String word) {
     return switch (word) {
       case "pause" -> versions.paused(part, true);
       case "resume" -> versions.paused(part, false);
-      case "force-reconcile" -> Optional.of(new Deed.Force());
-      case "operator-crash" -> Optional.of(new Deed.OperatorCrash());
-      default -> Optional.of(new Deed.LeaderChange());
+      case "force-reconcile" -> Optional.of(new ScriptAction.Force());
+      case "operator-crash" -> Optional.of(new ScriptAction.OperatorCrash());
+      default -> Optional.of(new ScriptAction.LeaderChange());
     };
   }
 
-  private Optional<Deed> node(Part part, Function<String, Deed> deed) {
+  private Optional<ScriptAction> node(Part part, Function<String, ScriptAction> deed) {
     String range = nodes.getFirst() + " to " + nodes.getLast();
     String fix = "write a node (" + range + "), or the name of a pod that runs on it";
     Optional<String> word = part.text(fix);
@@ -136,7 +136,7 @@ final class EventReader {
     return name;
   }
 
-  private static Optional<Deed> api(Part part) {
+  private static Optional<ScriptAction> api(Part part) {
     if (!part.isObject(API)) {
       return Optional.empty();
     }
@@ -158,17 +158,18 @@ final class EventReader {
             + " for "
             + length.get().toSeconds()
             + " s";
-    return Optional.of(new Deed.ApiTrouble(words, fault(answer.get()), share.get(), length.get()));
+    return Optional.of(
+        new ScriptAction.ApiTrouble(words, fault(answer.get()), share.get(), length.get()));
   }
 
-  private static Fault fault(String answer) {
+  private static ApiFault fault(String answer) {
     return switch (answer) {
-      case "409" -> Fault.conflict();
-      case "429" -> Fault.throttled(USUAL_PATIENCE);
-      case "500" -> Fault.serverError();
-      case "503" -> Fault.unavailable();
-      case "timeout" -> Fault.timeout();
-      default -> Fault.timeout().althoughApplied();
+      case "409" -> ApiFault.conflict();
+      case "429" -> ApiFault.throttled(USUAL_PATIENCE);
+      case "500" -> ApiFault.serverError();
+      case "503" -> ApiFault.unavailable();
+      case "timeout" -> ApiFault.timeout();
+      default -> ApiFault.timeout().althoughApplied();
     };
   }
 
@@ -181,7 +182,7 @@ final class EventReader {
     return Optional.of(Integer.parseInt(matcher.group(1)) / 100.0);
   }
 
-  private Optional<Deed> slow(Part part) {
+  private Optional<ScriptAction> slow(Part part) {
     if (!part.isObject(SLOW)) {
       return Optional.empty();
     }
@@ -191,7 +192,7 @@ final class EventReader {
     Optional<Duration> length = required(part, "for", SLOW).flatMap(Part::length);
     return name.isEmpty() || by.isEmpty() || length.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Deed.Slow(name.get(), by.get(), length.get()));
+        : Optional.of(new ScriptAction.Slow(name.get(), by.get(), length.get()));
   }
 
   private static Optional<Part> required(Part part, String name, String fix) {

@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario.script.file;
 
-import io.acko.adapters.crd.yaml.GivenResource;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.ui.text.Nearest;
-import io.acko.domain.document.ListValue;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param path from the top of the file; empty for the whole
  */
-record Part(GivenResource file, String path, Value value, List<String> mistakes) {
+record Part(ParsedResource file, String path, JsonValue value, List<String> mistakes) {
   /** Longer than any rehearsal; what fits in no number is refused with the rest. */
   private static final Pattern LENGTH =
       Pattern.compile("(?:(\\d{1,4})h)?(?:(\\d{1,6})m(?!s))?(?:(\\d{1,6})s)?(?:(\\d{1,6})ms)?");
@@ -25,7 +25,7 @@ record Part(GivenResource file, String path, Value value, List<String> mistakes)
   private static final String LENGTHS = "write a length such as 30s, 10m or 1h30m";
 
   /** A whole file. */
-  static Part of(GivenResource file, List<String> mistakes) {
+  static Part of(ParsedResource file, List<String> mistakes) {
     return new Part(file, "", file.object(), mistakes);
   }
 
@@ -37,7 +37,7 @@ record Part(GivenResource file, String path, Value value, List<String> mistakes)
 
   /** What stands in a list, one by one; a mistake if it is none. */
   List<Part> items() {
-    if (!(value instanceof ListValue list)) {
+    if (!(value instanceof JsonArray list)) {
       wrong("is no list", "begin each of its items with a dash");
       return List.of();
     }
@@ -62,7 +62,7 @@ record Part(GivenResource file, String path, Value value, List<String> mistakes)
 
   /** Whether this is an object; a mistake if not. */
   boolean isObject(String fix) {
-    if (value instanceof MapValue) {
+    if (value instanceof JsonObject) {
       return true;
     }
     wrong("is no object", fix);
@@ -93,7 +93,7 @@ record Part(GivenResource file, String path, Value value, List<String> mistakes)
   }
 
   /** The cluster of the file that is named here. */
-  Optional<GivenResource> cluster(Clusters clusters, String fix) {
+  Optional<ParsedResource> cluster(Clusters clusters, String fix) {
     Optional<String> name = text(fix);
     try {
       return name.isPresent() ? Optional.of(clusters.read(name.get())) : Optional.empty();

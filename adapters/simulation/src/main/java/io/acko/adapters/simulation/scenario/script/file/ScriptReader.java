@@ -1,10 +1,10 @@
 package io.acko.adapters.simulation.scenario.script.file;
 
-import io.acko.adapters.crd.yaml.GivenResource;
-import io.acko.adapters.simulation.scenario.script.Cue;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class ScriptReader {
   private final Clusters clusters;
   private final List<String> mistakes = new ArrayList<>();
 
-  private ScriptReader(GivenResource file, Clusters clusters) {
+  private ScriptReader(ParsedResource file, Clusters clusters) {
     this.clusters = clusters;
     this.file = Part.of(file, mistakes);
   }
@@ -37,13 +37,13 @@ public final class ScriptReader {
    *
    * @throws UnusableScriptException with every mistake in it
    */
-  public static Script read(GivenResource file, Clusters clusters) throws UnusableScriptException {
+  public static Script read(ParsedResource file, Clusters clusters) throws UnusableScriptException {
     return new ScriptReader(file, clusters).read();
   }
 
   private Script read() throws UnusableScriptException {
     file.knowsOnly(NAMES);
-    Optional<GivenResource> cluster = cluster();
+    Optional<ParsedResource> cluster = cluster();
     stopAtMistakes(cluster.isEmpty());
     boolean webhook =
         file.part("webhook")
@@ -51,12 +51,12 @@ public final class ScriptReader {
             .map(Boolean::valueOf)
             .orElse(true);
     Versions versions = Versions.of(cluster.orElseThrow(), clusters, webhook, mistakes);
-    MapValue spec = versions.spec();
-    int size = spec.get("size").flatMap(Value::asInteger).orElse(1);
+    JsonObject spec = versions.spec();
+    int size = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
     int nodes = number("nodes", 1, Script.MOST_NODES, Math.min(Script.MOST_NODES, size + 1));
     Duration limit = limit();
     List<Script.Writer> writers = writers(spec);
-    List<Cue> cues = new ArrayList<>();
+    List<ScriptEvent> cues = new ArrayList<>();
     EventReader events = new EventReader(versions, nodes, limit);
     file.part("events")
         .ifPresentOrElse(
@@ -82,13 +82,13 @@ public final class ScriptReader {
     }
   }
 
-  private Optional<GivenResource> cluster() {
+  private Optional<ParsedResource> cluster() {
     Optional<Part> part = file.part("cluster");
     if (part.isEmpty()) {
       file.wrong("there is no cluster", CLUSTER);
       return Optional.empty();
     }
-    if (part.get().value() instanceof MapValue inline) {
+    if (part.get().value() instanceof JsonObject inline) {
       return Optional.of(file.file().part("cluster", inline));
     }
     return part.get().cluster(clusters, CLUSTER);
@@ -106,7 +106,7 @@ public final class ScriptReader {
     return wanted;
   }
 
-  private List<Script.Writer> writers(MapValue spec) {
+  private List<Script.Writer> writers(JsonObject spec) {
     List<String> namespaces =
         spec.map("aerospikeConfig").list("namespaces").maps().stream()
             .flatMap(namespace -> namespace.text("name").stream())

@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario.script.file;
 
 import io.acko.adapters.crd.mapping.JsonPatches;
-import io.acko.adapters.crd.yaml.GivenResource;
-import io.acko.adapters.simulation.scenario.script.Deed;
-import io.acko.adapters.ui.file.Judged;
-import io.acko.domain.cluster.ClusterKey;
-import io.acko.domain.document.MapValue;
-import io.acko.domain.document.Value;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.simulation.scenario.script.ScriptAction;
+import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,9 +22,10 @@ final class Versions {
   private final boolean webhook;
   private final List<String> mistakes;
   private final ClusterKey key;
-  private MapValue current;
+  private JsonObject current;
 
-  private Versions(Clusters clusters, boolean webhook, List<String> mistakes, GivenResource first) {
+  private Versions(
+      Clusters clusters, boolean webhook, List<String> mistakes, ParsedResource first) {
     this.clusters = clusters;
     this.webhook = webhook;
     this.mistakes = mistakes;
@@ -40,11 +41,11 @@ final class Versions {
 
   /** The first version. */
   static Versions of(
-      GivenResource first, Clusters clusters, boolean webhook, List<String> mistakes) {
+      ParsedResource first, Clusters clusters, boolean webhook, List<String> mistakes) {
     return new Versions(clusters, webhook, mistakes, first);
   }
 
-  private void refuse(GivenResource given, String field, String why, String fix) {
+  private void refuse(ParsedResource given, String field, String why, String fix) {
     String path = "spec." + field;
     if (current.map("spec").get(field).isPresent()) {
       mistakes.add(given.place(path) + ": " + path + ": " + why + "; " + fix);
@@ -56,7 +57,7 @@ final class Versions {
   }
 
   /** The spec as it is by now. */
-  MapValue spec() {
+  JsonObject spec() {
     return current.map("spec");
   }
 
@@ -71,18 +72,18 @@ final class Versions {
   }
 
   /** A merge patch on what is there. */
-  Optional<Deed> changed(Part part) {
+  Optional<ScriptAction> changed(Part part) {
     if (!part.isObject("write {spec: {...}} with what is to be another")) {
       return Optional.empty();
     }
     part.knowsOnly(List.of("spec"));
-    MapValue patch = part.value().asMap();
-    MapValue patched = JsonPatches.merge(current, patch);
+    JsonObject patch = part.value().asMap();
+    JsonObject patched = JsonPatches.merge(current, patch);
     return next(part.file().part(part.path(), patched), summary(patch));
   }
 
   /** Describes the first few changes of a merge patch. */
-  private static String summary(MapValue patch) {
+  private static String summary(JsonObject patch) {
     List<String> changes = changes("", patch).toList();
     int more = changes.size() - MAX_CHANGES_SHOWN;
     return "changes "
@@ -90,8 +91,8 @@ final class Versions {
         + (more > 0 ? " and " + more + " more" : "");
   }
 
-  private static Stream<String> changes(String path, Value value) {
-    return value instanceof MapValue map
+  private static Stream<String> changes(String path, JsonValue value) {
+    return value instanceof JsonObject map
         ? map.entries().entrySet().stream()
             .flatMap(
                 entry ->
@@ -102,8 +103,8 @@ final class Versions {
   }
 
   /** Another file's cluster of the same name. */
-  Optional<Deed> replaced(Part part) {
-    Optional<GivenResource> given = part.cluster(clusters, "write the name of a file");
+  Optional<ScriptAction> replaced(Part part) {
+    Optional<ParsedResource> given = part.cluster(clusters, "write the name of a file");
     if (given.filter(one -> !one.name().equals(key.name())).isPresent()) {
       part.wrong(
           "has the cluster '" + given.get().name() + "'", "give it the name '" + key.name() + "'");
@@ -113,20 +114,20 @@ final class Versions {
   }
 
   /** The same, paused or not. */
-  Optional<Deed> paused(Part part, boolean paused) {
-    MapValue next = current.with("spec", spec().with("paused", Value.of(paused)));
+  Optional<ScriptAction> paused(Part part, boolean paused) {
+    JsonObject next = current.with("spec", spec().with("paused", JsonValue.of(paused)));
     return next(
         part.file().part(part.path(), next), paused ? "pauses the cluster" : "resumes the cluster");
   }
 
-  private Optional<Deed> next(GivenResource given, String words) {
+  private Optional<ScriptAction> next(ParsedResource given, String words) {
     judge(given, Optional.of(current));
     current = clusters.completed(given, Optional.of(current));
-    return Optional.of(new Deed.Apply(spec(), words));
+    return Optional.of(new ScriptAction.Apply(spec(), words));
   }
 
-  private void judge(GivenResource given, Optional<MapValue> before) {
-    for (Judged.Remark remark : clusters.judge(given, before).remarks()) {
+  private void judge(ParsedResource given, Optional<JsonObject> before) {
+    for (ValidationResult.Remark remark : clusters.judge(given, before).remarks()) {
       if (remark.isError() && webhook) {
         mistakes.add(
             given.place(remark.path())

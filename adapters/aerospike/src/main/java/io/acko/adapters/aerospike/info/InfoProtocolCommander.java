@@ -1,0 +1,43 @@
+package io.acko.adapters.aerospike.info;
+
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.ConfigContext;
+import io.acko.domain.aerospike.info.ConfigInfoCommands;
+import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoCommandOutcome;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.InfoRequest;
+import io.acko.domain.aerospike.info.OkResponse;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Sends commands through the info protocol, each in a request of its own. */
+public final class InfoProtocolCommander implements AerospikeCommander {
+
+  @Override
+  public SortedMap<String, InfoCommandOutcome> order(
+      List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
+    InfoCommand<OkResponse> command = order.command();
+    SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
+    ParallelInfoExecutor.ask(
+            nodes, within, server -> server.ask(InfoRequest.of(command)).to(command))
+        .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
+    return outcomes;
+  }
+
+  @Override
+  public SortedMap<String, Reading<InfoFields>> settings(
+      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
+    InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
+    SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
+    ParallelInfoExecutor.ask(
+            nodes, within, server -> server.ask(InfoRequest.of(command)).reading(command))
+        .forEach((pod, reading) -> settings.put(pod, reading.then(read -> read)));
+    return settings;
+  }
+}

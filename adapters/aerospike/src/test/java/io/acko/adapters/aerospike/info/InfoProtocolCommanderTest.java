@@ -1,0 +1,113 @@
+package io.acko.adapters.aerospike.info;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.testkit.aerospike.ServerBehaviour;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
+import io.acko.domain.aerospike.info.AdminCommand.Recluster;
+import io.acko.domain.aerospike.info.AdminCommand.SetConfig;
+import io.acko.domain.aerospike.info.AdminCommand.TipClear;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoCommandOutcome;
+import io.acko.domain.aerospike.info.InfoCommandOutcome.Done;
+import io.acko.domain.aerospike.info.InfoCommandOutcome.Refused;
+import io.acko.domain.aerospike.info.InfoCommandOutcome.Unknown;
+import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.observation.AerospikeEndpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class InfoProtocolCommanderTest {
+  private static final Duration WITHIN = Duration.ofMillis(700);
+  private static final AdminCommand CHANGE =
+      new SetConfig(new SetConfigCommand("set-config:context=service;migrate-threads=2"));
+
+  private final AerospikeCommander control = new InfoProtocolCommander();
+  private final WireServers servers = new WireServers();
+
+  @AfterEach
+  void stop() {
+    servers.close();
+  }
+
+  private InfoCommandOutcome change(AerospikeEndpoint node) {
+    return control.order(List.of(node), CHANGE, WITHIN).get(node.pod());
+  }
+
+  /** A command that got lost may have been done; sent again it would be done twice. */
+  @Test
+  void aCommandIsSentOnceWhetherItIsAnsweredOrNot() throws IOException {
+    servers.start("A1");
+    AerospikeEndpoint node = servers.addresses().getFirst();
+    for (ServerBehaviour behaviour :
+        List.of(
+            new ServerBehaviour.Mute(),
+            new ServerBehaviour.Garbage(),
+            new ServerBehaviour.Failing("ERROR:9:timeout"),
+            new ServerBehaviour.Normal())) {
+      servers.behave("A1", behaviour);
+      long before = servers.requests();
+      change(node);
+      assertThat(servers.requests() - before).as(behaviour.toString()).isEqualTo(1);
+    }
+    assertThat(servers.connectionsGone()).isTrue();
+  }
+
+  @Test
+  void whatWasNotAnsweredIsUnknownAndWhatWasRefusedIsRefused() throws IOException {
+    servers.start("A1");
+    AerospikeEndpoint node = servers.addresses().getFirst();
+    servers.behave("A1", new ServerBehaviour.Mute());
+    assertThat(change(node)).isEqualTo(new Unknown("no answer within 700 ms"));
+    servers.behave("A1", new ServerBehaviour.Garbage());
+    assertThat(change(node)).isEqualTo(new Unknown("the answer is not of the info protocol"));
+    servers.behave("A1", new ServerBehaviour.Failing("ERROR:25:enterprise only"));
+    assertThat(change(node))
+        .isEqualTo(new Refused(InfoErrorCode.ENTERPRISE_ONLY, "enterprise only"));
+    servers.behave("A1", new ServerBehaviour.Failing("perhaps"));
+    assertThat(change(node)).isInstanceOf(Unknown.class);
+    servers.behave("A1", new ServerBehaviour.Failing(""));
+    assertThat(change(node)).isInstanceOf(Unknown.class);
+    servers.behave("A1", new ServerBehaviour.Normal());
+    assertThat(change(node)).isEqualTo(new Done());
+  }
+
+  @Test
+  void everyOrderIsOneCommandAsServersTakeIt() throws IOException {
+    Queue<String> received = new ConcurrentLinkedQueue<>();
+    List<AerospikeEndpoint> node =
+        List.of(
+            servers.startOther(
+                "any",
+                command -> {
+                  received.add(command);
+                  return "ok";
+                }));
+    for (AdminCommand order :
+        List.of(
+            CHANGE,
+            new SetConfig(new SetConfigCommand("log-set:id=0;config=debug")),
+            new TipClear(
+                List.of(new HostAndPort("demo-0-2.demo", 3002), new HostAndPort("10.0.0.3", 3002))),
+            new AlumniReset(),
+            new Recluster())) {
+      assertThat(control.order(node, order, WITHIN)).isEqualTo(Map.of("any", new Done()));
+    }
+    assertThat(received)
+        .containsExactly(
+            "set-config:context=service;migrate-threads=2",
+            "log-set:id=0;config=debug",
+            "tip-clear:host-port-list=demo-0-2.demo:3002,10.0.0.3:3002",
+            "services-alumni-reset",
+            "recluster:");
+  }
+}

@@ -1,0 +1,34 @@
+package io.acko.adapters.cli.command;
+
+import io.acko.application.port.runtime.TimeSource;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the commands need from the process and from other adapters.
+ *
+ * @param environment the environment variables
+ * @param input the standard input, which the file name {@code -} stands for
+ * @param version the operator version
+ * @param simulator empty if this distribution has no simulator
+ */
+public record CliEnvironment(
+    Map<String, String> environment,
+    InputStream input,
+    TimeSource time,
+    String version,
+    ClusterConnector connector,
+    Optional<PlanSimulator> simulator) {
+  private static final int USUAL_WIDTH = 100;
+
+  public CliEnvironment {
+    environment = Map.copyOf(environment);
+  }
+
+  /** How wide the terminal is. */
+  int columns() {
+    String width = environment.getOrDefault("COLUMNS", "");
+    return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : USUAL_WIDTH;
+  }
+}

@@ -1,0 +1,105 @@
+package io.acko.adapters.cli.install;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Fills the files with what the operator's owner chose. */
+public final class InstallManifest {
+  /** A place to be filled: a word, and for some what it is about. */
+  private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
+
+  private static final String SEPARATOR = "---\n";
+
+  private final Installer.Settings settings;
+
+  public InstallManifest(Installer.Settings settings) {
+    this.settings = settings;
+  }
+
+  /**
+   * The account that the operator runs under, with all it may do and no more: everywhere, or in the
+   * namespaces that it watches.
+   */
+  public String role() {
+    String account = filled("role.yaml") + SEPARATOR;
+    return settings.watchedNamespaces().isEmpty()
+        ? account + filled("binding.yaml")
+        : account
+            + settings.watchedNamespaces().stream()
+                .map(one -> fill(text("binding-in-namespace.yaml").replace("{{watched}}", one)))
+                .collect(Collectors.joining(SEPARATOR));
+  }
+
+  /** What makes the API server ask the webhook; its bundles are set later, by whoever has keys. */
+  public String webhook() {
+    return settings.webhookUrl().isPresent()
+        ? filled("webhook.yaml")
+        : filled("service.yaml") + SEPARATOR + filled("webhook.yaml");
+  }
+
+  private String filled(String file) {
+    return fill(text(file));
+  }
+
+  private String fill(String text) {
+    return PLACE.matcher(text).replaceAll(place -> Matcher.quoteReplacement(value(place)));
+  }
+
+  private String value(java.util.regex.MatchResult place) {
+    return switch (place.group(1)) {
+      case "name" -> settings.name();
+      case "namespace" -> settings.namespace();
+      case "namespaces" -> namespaces(settings.watchedNamespaces());
+      case "port" -> String.valueOf(settings.webhookPort());
+      case "client" -> client(place.group(2));
+      default -> throw new IllegalStateException("a manifest has a place named " + place.group());
+    };
+  }
+
+  /** Where another operator watches, another webhook judges. */
+  private static String namespaces(List<String> watched) {
+    String names = watched.stream().map(InstallManifest::quoted).collect(Collectors.joining(", "));
+    return watched.isEmpty()
+        ? "{}"
+        : "{matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: ["
+            + names
+            + "]}]}";
+  }
+
+  private String client(String path) {
+    return settings
+        .webhookUrl()
+        .map(url -> "{url: " + quoted(url + path) + "}")
+        .orElseGet(
+            () ->
+                "{service: {name: "
+                    + settings.name()
+                    + "-webhook, namespace: "
+                    + quoted(settings.namespace())
+                    + ", port: 443, path: "
+                    + path
+                    + "}}");
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** A file of the class path, seen from here, with its places. */
+  static String text(String file) {
+    try (InputStream stream = InstallManifest.class.getResourceAsStream(file)) {
+      if (stream == null) {
+        throw new IllegalStateException(file + " is not on the class path: build it");
+      }
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read " + file, unreadable);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.acko.adapters.cli.install;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints the account that the operator runs under, with its rights. */
+@Command(
+    name = "role",
+    description = "Print the operator's account and all it may do, for kubectl apply -f -.",
+    mixinStandardHelpOptions = true)
+public final class RbacCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private final Installer installer;
+
+  public RbacCommand(Installer installer) {
+    this.installer = installer;
+  }
+
+  @Override
+  public Integer call() {
+    Installer.Settings settings = installer.settings(spec);
+    spec.commandLine().getOut().print(new InstallManifest(settings).role());
+    spec.commandLine().getOut().flush();
+    return 0;
+  }
+}

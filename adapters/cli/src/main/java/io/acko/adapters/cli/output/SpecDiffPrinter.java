@@ -1,0 +1,108 @@
+package io.acko.adapters.cli.output;
+
+import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.Manifest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What differs between two documents, in words. */
+final class SpecDiffPrinter {
+  private static final int LONGEST = 48;
+  private static final String NOTHING = "(nothing)";
+
+  private SpecDiffPrinter() {}
+
+  /** One difference: where, what was there, and what is to be there. */
+  record Difference(String path, String before, String after) {}
+
+  /** Everything that differs between two specs. */
+  static List<Difference> between(JsonObject before, JsonObject after) {
+    return JsonPatches.diffWithOldValues(before, after).maps().stream()
+        .map(SpecDiffPrinter::difference)
+        .sorted(Comparator.comparing(Difference::path))
+        .toList();
+  }
+
+  private static Difference difference(JsonObject operation) {
+    String path = path(operation.text("path").orElseThrow());
+    String value = shown(operation.get("value").orElseThrow());
+    return operation.text("op").orElseThrow().equals("remove")
+        ? new Difference(path, value, NOTHING)
+        : new Difference(
+            path, operation.get("fromValue").map(SpecDiffPrinter::shown).orElse(NOTHING), value);
+  }
+
+  /** Paths at which an object has not what is to be applied; what others added does not matter. */
+  static List<String> toApply(JsonValue observed, JsonValue wanted) {
+    List<String> paths = new ArrayList<>();
+    below("", observed, wanted, paths);
+    return paths;
+  }
+
+  private static void below(String path, JsonValue observed, JsonValue wanted, List<String> paths) {
+    switch (wanted) {
+      case JsonObject map ->
+          map.entries()
+              .forEach(
+                  (name, value) -> {
+                    if (!name.equals(Manifest.DIGEST)) {
+                      below(
+                          path.isEmpty() ? name : path + "." + name,
+                          observed.asMap().get(name).orElse(JsonNull.NULL),
+                          value,
+                          paths);
+                    }
+                  });
+      case JsonArray list -> items(path, observed.asList(), list, paths);
+      case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ -> {
+        if (!observed.asText().equals(wanted.asText())) {
+          paths.add(path);
+        }
+      }
+    }
+  }
+
+  private static void items(String path, JsonArray observed, JsonArray wanted, List<String> paths) {
+    for (int i = 0; i < wanted.items().size(); i++) {
+      JsonValue item = wanted.items().get(i);
+      Optional<String> name = item.asMap().text("name");
+      int index = i;
+      JsonValue there =
+          observed.items().stream()
+              .filter(_ -> name.isPresent())
+              .filter(other -> other.asMap().text("name").equals(name))
+              .findFirst()
+              .orElseGet(
+                  () ->
+                      index < observed.items().size()
+                          ? observed.items().get(index)
+                          : JsonNull.NULL);
+      below(path + "[" + name.orElse(String.valueOf(i)) + "]", there, item, paths);
+    }
+  }
+
+  /** Converts a JSON Pointer into the spec to the notation of field paths. */
+  private static String path(String pointer) {
+    return "spec"
+        + pointer
+            .replaceAll("/(\\d+)(?=/|$)", "[$1]")
+            .replace('/', '.')
+            .replace("~1", "/")
+            .replace("~0", "~");
+  }
+
+  private static String shown(JsonValue value) {
+    String text = value instanceof JsonString(String plain) ? plain : JsonPrinter.print(value);
+    return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+  }
+}

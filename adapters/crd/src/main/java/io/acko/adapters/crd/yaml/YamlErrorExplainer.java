@@ -1,0 +1,80 @@
+package io.acko.adapters.crd.yaml;
+
+import java.util.List;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+
+/**
+ * Formats a YAML syntax error as one line that starts with file, line and column.
+ *
+ * <p>The parser reports where it stopped. For an unclosed quote or bracket and for a missing colon
+ * the mistake is above that position, so the message points there instead.
+ */
+final class YamlErrorExplainer {
+  private YamlErrorExplainer() {}
+
+  static String message(String file, String text, MarkedYamlEngineException error) {
+    List<String> lines = text.replace("\uFEFF", "").lines().toList();
+    String problem = error.getProblem();
+    Position stopped = Position.of(error.getProblemMark()).orElse(new Position(0, 0));
+    Position context = Position.of(error.getContextMark()).orElse(stopped);
+    if (problem.contains("(TAB)") || stopped.characterIn(lines) == '\t') {
+      return stopped.format(
+          file, "there is a tab, and YAML is indented with spaces; write spaces instead");
+    }
+    if (problem.matches("found unexpected (end of stream|document separator)")) {
+      return context.format(
+          file,
+          "the quote that begins here has no end; write "
+              + context.characterIn(lines)
+              + " after the text");
+    }
+    if (problem.startsWith("expected ',' or")) {
+      char open = context.characterIn(lines);
+      return context.format(
+          file,
+          "what begins with %s here has no end, or lacks a comma; write %s after its last item"
+              .formatted(open, open == '[' ? ']' : '}'));
+    }
+    if (problem.contains("could not find expected ':'")) {
+      return context.format(file, "a key has no ': ' after it; write 'key: value'");
+    }
+    String hint =
+        problem.contains("mapping values are not allowed")
+            ? "check the indentation, look for a missing ': ' in the line above, or quote the value"
+            : "check the keys, indentation and quotes in this line and above";
+    return stopped.format(
+        file, "invalid YAML: " + problem.replaceAll("[\\p{Cntrl}\\v]", " ") + "; " + hint);
+  }
+
+  /** Formats the error for a character that YAML forbids; the parser gives only its offset. */
+  static String message(String file, String text, ReaderException error) {
+    String before = text.substring(0, text.offsetByCodePoints(0, error.getPosition()));
+    int line = (int) before.chars().filter(character -> character == '\n').count();
+    return new Position(line, before.length() - before.lastIndexOf('\n') - 1)
+        .format(
+            file,
+            "there is the character U+%04X, which no YAML may have; remove it"
+                .formatted(error.getCodePoint()));
+  }
+
+  /** Line and column count from zero. */
+  private record Position(int line, int column) {
+    static Optional<Position> of(Optional<Mark> mark) {
+      return mark.map(at -> new Position(at.getLine(), at.getColumn()));
+    }
+
+    /** Returns a space if the position is beyond the end of the line or the text. */
+    char characterIn(List<String> lines) {
+      return line < lines.size() && column < lines.get(line).length()
+          ? lines.get(line).charAt(column)
+          : ' ';
+    }
+
+    String format(String file, String message) {
+      return file + ":" + (line + 1) + ":" + (column + 1) + ": " + message;
+    }
+  }
+}

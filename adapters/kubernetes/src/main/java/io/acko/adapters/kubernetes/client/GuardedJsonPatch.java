@@ -1,0 +1,54 @@
+package io.acko.adapters.kubernetes.client;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.WritePrecondition;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A JSON patch that first tests that the object is the one that was seen. */
+public final class GuardedJsonPatch {
+  private final List<JsonValue> operations = new ArrayList<>();
+
+  private GuardedJsonPatch() {}
+
+  /** Changes this object, whatever happened to it meanwhile. */
+  public static GuardedJsonPatch ofObject(WritePrecondition seen) {
+    return new GuardedJsonPatch().test("/metadata/uid", JsonValue.of(seen.uid().text()));
+  }
+
+  /** Changes this object only in the version that was seen. */
+  public static GuardedJsonPatch ofVersion(WritePrecondition seen) {
+    return ofObject(seen).test("/metadata/resourceVersion", JsonValue.of(seen.version().text()));
+  }
+
+  public GuardedJsonPatch test(String path, JsonValue value) {
+    return operation("test", path, value);
+  }
+
+  /** Sets a field, whether it is there or not. */
+  public GuardedJsonPatch add(String path, JsonValue value) {
+    return operation("add", path, value);
+  }
+
+  public GuardedJsonPatch remove(String path) {
+    operations.add(JsonObject.build().put("op", "remove").put("path", path).build());
+    return this;
+  }
+
+  public JsonArray build() {
+    return new JsonArray(operations);
+  }
+
+  /** A key as one part of a path. */
+  public static String escaped(String key) {
+    return key.replace("~", "~0").replace("/", "~1");
+  }
+
+  private GuardedJsonPatch operation(String name, String path, JsonValue value) {
+    operations.add(
+        JsonObject.build().put("op", name).put("path", path).put("value", value).build());
+    return this;
+  }
+}

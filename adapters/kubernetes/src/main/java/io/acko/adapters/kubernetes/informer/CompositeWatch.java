@@ -1,0 +1,61 @@
+package io.acko.adapters.kubernetes.informer;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Follows clusters with what belongs to them, and the templates they may refer to. */
+public final class CompositeWatch implements ClusterWatch {
+  private final InformerClusterWatch clusters;
+  private final InformerTemplateRepository templates;
+
+  public CompositeWatch(InformerClusterWatch clusters, InformerTemplateRepository templates) {
+    this.clusters = clusters;
+    this.templates = templates;
+  }
+
+  @Override
+  public void start(ChangeListener listener) {
+    templates.start(name -> clusters.referringTo(name).forEach(listener::changed));
+    clusters.start(listener);
+  }
+
+  @Override
+  public boolean synced() {
+    return clusters.synced() && templates.synced();
+  }
+
+  @Override
+  public boolean following() {
+    return clusters.following() && templates.following();
+  }
+
+  @Override
+  public SortedMap<String, Duration> ages() {
+    return clusters.ages();
+  }
+
+  @Override
+  public Optional<String> behind() {
+    return clusters.behind();
+  }
+
+  @Override
+  public boolean isSelected(ClusterKey key) {
+    return clusters.isSelected(key);
+  }
+
+  @Override
+  public List<ObservedCluster> clusters() {
+    return clusters.clusters();
+  }
+
+  @Override
+  public void close() {
+    clusters.close();
+    templates.stop();
+  }
+}

@@ -1,0 +1,92 @@
+package io.acko.adapters.kubernetes.informer;
+
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Finds templates in an informer's cache; they belong to no namespace. */
+public final class InformerTemplateRepository implements TemplateRepository {
+  private static final long PAGE = 500;
+  private static final long NO_RESYNC = 0;
+
+  private final SharedIndexInformer<GenericKubernetesResource> informer;
+
+  public InformerTemplateRepository(KubernetesClient client) {
+    this.informer =
+        client
+            .genericKubernetesResources(
+                new ResourceDefinitionContext.Builder()
+                    .withGroup("acko.io")
+                    .withVersion("v1alpha1")
+                    .withKind("AerospikeClusterTemplate")
+                    .withPlural("aerospikeclustertemplates")
+                    .withNamespaced(false)
+                    .build())
+            .withLimit(PAGE)
+            .runnableInformer(NO_RESYNC);
+  }
+
+  /**
+   * @param changed told the name of every template that came, went or became another
+   */
+  public void start(Consumer<String> changed) {
+    informer
+        .addEventHandler(new Marker(changed))
+        .itemStore(new StrippingStore<>())
+        // Otherwise an informer gives up when the API server is down at the start.
+        .exceptionHandler((started, failure) -> true)
+        .start();
+  }
+
+  boolean synced() {
+    return informer.hasSynced();
+  }
+
+  boolean following() {
+    return informer.isWatching();
+  }
+
+  void stop() {
+    informer.stop();
+  }
+
+  /** Tells of templates whose values may be others now. */
+  private record Marker(Consumer<String> changed)
+      implements ResourceEventHandler<GenericKubernetesResource> {
+    @Override
+    public void onAdd(GenericKubernetesResource template) {
+      changed.accept(template.getMetadata().getName());
+    }
+
+    @Override
+    public void onUpdate(GenericKubernetesResource old, GenericKubernetesResource template) {
+      if (!Objects.equals(
+          old.getMetadata().getResourceVersion(), template.getMetadata().getResourceVersion())) {
+        onAdd(template);
+      }
+    }
+
+    @Override
+    public void onDelete(GenericKubernetesResource template, boolean deletedFinalStateUnknown) {
+      onAdd(template);
+    }
+  }
+
+  @Override
+  public ReadResult<JsonObject> template(String name) {
+    if (!synced()) {
+      return new ReadResult.Unknown<>("the templates have not been listed yet");
+    }
+    return ReadResult.of(
+        Optional.ofNullable(informer.getIndexer().getByKey(name)).map(JsonConverter::fromModel));
+  }
+}

@@ -1,0 +1,86 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ObjectNames;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reads how the server's container of a pod stands; what cannot be told is unknown. */
+final class ContainerStateMapper {
+  private ContainerStateMapper() {}
+
+  static ServerContainerState of(Pod pod) {
+    PodStatus status = pod.getStatus();
+    if (status == null || status.getPhase() == null) {
+      return ServerContainerState.ABSENT;
+    }
+    if (isOutOfSight(pod, status)) {
+      return ServerContainerState.UNKNOWN;
+    }
+    return status.getContainerStatuses().stream()
+        .filter(container -> ObjectNames.SERVER_CONTAINER.equals(container.getName()))
+        .findFirst()
+        .map(ContainerStateMapper::of)
+        .orElseGet(() -> withoutContainer(status.getPhase()));
+  }
+
+  private static ServerContainerState of(ContainerStatus container) {
+    ContainerState state = container.getState();
+    if (state != null && state.getRunning() != null) {
+      return Boolean.TRUE.equals(container.getReady())
+          ? ServerContainerState.READY
+          : ServerContainerState.RUNNING;
+    }
+    boolean ended = state != null && state.getTerminated() != null;
+    return ended || hasRun(container) ? ServerContainerState.ENDED : ServerContainerState.ABSENT;
+  }
+
+  private static boolean hasRun(ContainerStatus container) {
+    boolean before =
+        container.getLastState() != null && container.getLastState().getTerminated() != null;
+    return before || (container.getRestartCount() != null && container.getRestartCount() > 0);
+  }
+
+  private static ServerContainerState withoutContainer(String phase) {
+    return switch (phase) {
+      case "Pending" -> ServerContainerState.ABSENT;
+      case "Failed", "Succeeded" -> ServerContainerState.ENDED;
+      default -> ServerContainerState.UNKNOWN;
+    };
+  }
+
+  /**
+   * Whether nobody hears of the pod any more. Kubernetes then leaves the containers as they were
+   * last told and only takes the pod's readiness away, though nothing is left that withholds it. A
+   * gate that was satisfied only later is no sign: its kubelet has not taken note of it yet.
+   */
+  private static boolean isOutOfSight(Pod pod, PodStatus status) {
+    Optional<PodCondition> ready = PodMapper.condition(pod, "Ready");
+    boolean unready = ready.filter(condition -> !PodMapper.isTrue(condition)).isPresent();
+    boolean complete =
+        PodMapper.condition(pod, "ContainersReady").filter(PodMapper::isTrue).isPresent()
+            && pod.getSpec().getReadinessGates().stream()
+                .allMatch(
+                    gate ->
+                        PodMapper.condition(pod, gate.getConditionType())
+                            .filter(PodMapper::isTrue)
+                            .filter(held -> ready.filter(no -> isEarlier(held, no)).isPresent())
+                            .isPresent());
+    return "Unknown".equals(status.getPhase())
+        || "NodeLost".equals(status.getReason())
+        || ready.filter(condition -> "Unknown".equals(condition.getStatus())).isPresent()
+        || (unready && complete);
+  }
+
+  /** Whether one turned before another did, as far as their times tell. */
+  private static boolean isEarlier(PodCondition one, PodCondition other) {
+    Optional<Instant> turned = PodMapper.time(one.getLastTransitionTime());
+    Optional<Instant> later = PodMapper.time(other.getLastTransitionTime());
+    return turned.isEmpty() || later.isEmpty() || turned.get().isBefore(later.get());
+  }
+}

@@ -1,0 +1,78 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads one cluster and its events with one request each. */
+public final class KubernetesClusterReader implements ClusterReader {
+  private final SingleRequest reader;
+
+  public KubernetesClusterReader(SingleRequest reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public ReadResult<JsonObject> stored(ClusterKey key) {
+    return reader.cluster(key);
+  }
+
+  @Override
+  public Reading<List<Event>> events(ClusterKey key) {
+    ApiPath path =
+        ApiPath.collection(key.namespace(), "v1", "events")
+            .with(
+                "fieldSelector",
+                "involvedObject.kind="
+                    + ObjectKind.AEROSPIKE_CLUSTER.kind()
+                    + ",involvedObject.name="
+                    + key.name());
+    return switch (reader.list(path)) {
+      case Reading.Known<JsonObject>(JsonObject list) ->
+          new Reading.Known<>(
+              list.list("items").maps().stream()
+                  .map(KubernetesClusterReader::told)
+                  .sorted(Comparator.comparing(told -> told.at().orElse(Instant.EPOCH)))
+                  .toList());
+      case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
+    };
+  }
+
+  private static Event told(JsonObject event) {
+    return new Event(
+        event.text("type").equals(Optional.of("Warning"))
+            ? ClusterEvent.Severity.WARNING
+            : ClusterEvent.Severity.NORMAL,
+        event.text("reason").orElse(""),
+        event.text("message").orElse(""),
+        Stream.of(
+                event.text("series", "lastObservedTime"),
+                event.text("lastTimestamp"),
+                event.text("eventTime"),
+                event.text("metadata", "creationTimestamp"))
+            .flatMap(Optional::stream)
+            .flatMap(text -> time(text).stream())
+            .findFirst());
+  }
+
+  private static Optional<Instant> time(String text) {
+    try {
+      return Optional.of(OffsetDateTime.parse(text).toInstant());
+    } catch (DateTimeParseException noTime) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
+import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.ApiResponse.Unanswered;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+
+/** Looks up with one request each what no informer follows. */
+public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {
+  private static final int NOT_FOUND = 404;
+
+  /** A node with its images and managed fields is some 100 kB here. */
+  private static final String PAGE = "50";
+
+  private final RestClient api;
+  private final SingleRequest reader;
+
+  /** One dead host makes many clusters ask at once; each page is in memory thrice. */
+  private final Semaphore listings = new Semaphore(2, true);
+
+  public KubernetesUnwatchedResourceReader(RestClient api, SingleRequest reader) {
+    this.api = api;
+    this.reader = reader;
+  }
+
+  @Override
+  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
+    TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
+    inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
+    Reading<List<JsonObject>> nodes =
+        inquiry.machines() ? nodesInTurn() : new Reading.Unknown<>("not asked");
+    TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
+    for (String volume : inquiry.volumes()) {
+      reach(volume, nodes).ifPresent(from -> reach.put(volume, from));
+    }
+    return new UnwatchedResources(
+        objects, nodes.map(KubernetesUnwatchedResourceReader::open), reach);
+  }
+
+  private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {
+    try {
+      return switch (api.get(ApiPath.of(cluster, ref))) {
+        case Accepted(JsonObject body) ->
+            new ObjectLookup.Found(object(ref, SingleRequest.stripped(body)));
+        case Rejected no when no.code() == NOT_FOUND ->
+            no.isStatus() && no.status().text("details", "name").isPresent()
+                ? new ObjectLookup.Absent()
+                : new ObjectLookup.KindUnknown();
+        case Rejected no -> new ObjectLookup.Unclear(no.message());
+        case Unanswered(Throwable cause) -> new ObjectLookup.Unclear(String.valueOf(cause));
+      };
+    } catch (RuntimeException mistake) {
+      return new ObjectLookup.Unclear(String.valueOf(mistake));
+    }
+  }
+
+  private static ObservedObject object(ObjectRef ref, JsonObject body) {
+    return new ObservedObject(
+        ref,
+        new Uid(body.text("metadata", "uid").orElse("")),
+        body.text("metadata", "resourceVersion")
+            .map(ResourceVersion::new)
+            .orElse(ResourceVersion.ZERO),
+        ControllingOwner.uid(body),
+        body.text("metadata", "deletionTimestamp").isPresent(),
+        body);
+  }
+
+  private Reading<List<JsonObject>> nodesInTurn() {
+    try {
+      listings.acquire();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new Reading.Unknown<>("others took too long to list the nodes");
+    }
+    try {
+      return nodes();
+    } finally {
+      listings.release();
+    }
+  }
+
+  private Reading<List<JsonObject>> nodes() {
+    List<JsonObject> nodes = new ArrayList<>();
+    String next = "";
+    do {
+      ApiPath page = new ApiPath("/api/v1/nodes").with("limit", PAGE);
+      switch (reader.list(next.isEmpty() ? page : page.with("continue", next))) {
+        case Reading.Unknown<JsonObject>(String why) -> {
+          return new Reading.Unknown<>(why);
+        }
+        case Reading.Known<JsonObject>(JsonObject list) -> {
+          list.list("items").maps().forEach(node -> nodes.add(slim(node)));
+          next = list.text("metadata", "continue").orElse("");
+        }
+      }
+    } while (!next.isEmpty());
+    return new Reading.Known<>(nodes);
+  }
+
+  private static JsonObject slim(JsonObject node) {
+    return SingleRequest.stripped(node)
+        .with("status", JsonObject.EMPTY.with("conditions", node.map("status").list("conditions")));
+  }
+
+  private static SortedSet<String> open(List<JsonObject> nodes) {
+    TreeSet<String> open = new TreeSet<>();
+    nodes.stream()
+        .filter(KubernetesUnwatchedResourceReader::isOpen)
+        .map(NodeAffinityMatcher::name)
+        .forEach(open::add);
+    return open;
+  }
+
+  private static boolean isOpen(JsonObject node) {
+    boolean shut = node.text("spec", "unschedulable").equals(Optional.of("true"));
+    return !shut
+        && node.map("status").list("conditions").maps().stream()
+            .filter(condition -> condition.text("type").equals(Optional.of("Ready")))
+            .anyMatch(condition -> condition.text("status").equals(Optional.of("True")));
+  }
+
+  /** From where a volume is reached; nothing to say of one that every node reaches. */
+  private Optional<Reading<SortedSet<String>>> reach(
+      String volume, Reading<List<JsonObject>> nodes) {
+    ApiPath path = new ApiPath("/api/v1/persistentvolumes").below(volume);
+    return switch (reader.object(path, "PersistentVolumes")) {
+      case ReadResult.Unknown<JsonObject>(String why) -> Optional.of(new Reading.Unknown<>(why));
+      case ReadResult.NotFound<JsonObject> _ ->
+          Optional.of(new Reading.Unknown<>("the volume " + volume + " is gone"));
+      case ReadResult.Found(JsonObject body) ->
+          Optional.of(NodeAffinityMatcher.of(body.map("spec").map("nodeAffinity").map("required")))
+              .filter(terms -> !terms.isEmpty())
+              .map(terms -> nodes.map(terms::matching));
+    };
+  }
+}

@@ -1,0 +1,23 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+
+/** Asks for each template when it is needed, for a tool that looks once. */
+public final class ListingTemplateRepository implements TemplateRepository {
+  private final SingleRequest reader;
+
+  public ListingTemplateRepository(SingleRequest reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public ReadResult<JsonObject> template(String name) {
+    return reader.object(
+        ApiPath.ofNoNamespace("acko.io/v1alpha1", "aerospikeclustertemplates", name),
+        "AerospikeClusterTemplates");
+  }
+}

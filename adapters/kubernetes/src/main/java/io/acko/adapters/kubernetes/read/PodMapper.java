@@ -1,0 +1,199 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads what matters of a pod; never fails, whatever the pod is like. */
+public final class PodMapper {
+  private static final int SERVICE_PORT = 3000;
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
+  private static final String REVISION_LABEL = "controller-revision-hash";
+
+  private PodMapper() {}
+
+  public static ObservedPod of(Pod pod) {
+    ObjectMeta meta = pod.getMetadata();
+    return new ObservedPod(
+        meta.getName(),
+        new Uid(meta.getUid()),
+        new ResourceVersion(meta.getResourceVersion()),
+        rack(meta),
+        meta.getDeletionTimestamp() != null,
+        revision(pod),
+        network(pod),
+        containers(pod),
+        readiness(pod),
+        volumes(pod));
+  }
+
+  private static ObservedPod.Revision revision(Pod pod) {
+    ObjectMeta meta = pod.getMetadata();
+    return new ObservedPod.Revision(
+        nonEmpty(text(meta.getLabels(), REVISION_LABEL)),
+        server(pod).map(Container::getImage).orElse(""),
+        ConfigHash.of(name -> annotation(meta, name), copiedFile(pod)),
+        text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
+        text(meta.getAnnotations(), ObjectNames.KEEPS_OFF));
+  }
+
+  private static ObservedPod.Network network(Pod pod) {
+    return new ObservedPod.Network(
+        Optional.ofNullable(pod.getSpec()).map(PodSpec::getNodeName).flatMap(PodMapper::nonEmpty),
+        status(pod, PodStatus::getPodIP),
+        status(pod, PodStatus::getHostIP),
+        server(pod).flatMap(PodMapper::servicePort).orElse(SERVICE_PORT),
+        hasAddressVolume(pod),
+        annotation(pod.getMetadata(), ObjectNames.ADVERTISED));
+  }
+
+  private static ObservedPod.Containers containers(Pod pod) {
+    return new ObservedPod.Containers(
+        ContainerStateMapper.of(pod),
+        nonEmpty(PodProblemSummary.of(pod)),
+        containerRunId(pod),
+        annotation(pod.getMetadata(), ObjectNames.CHANGED_IN));
+  }
+
+  private static ObservedPod.Readiness readiness(Pod pod) {
+    Optional<PodCondition> ready = condition(pod, "Ready");
+    return new ObservedPod.Readiness(
+        status(pod, PodStatus::getPhase).equals(Optional.of("Running"))
+            && ready.filter(PodMapper::isTrue).isPresent(),
+        ready
+            .filter(condition -> !isTrue(condition))
+            .flatMap(condition -> time(condition.getLastTransitionTime())),
+        isGated(pod),
+        condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent());
+  }
+
+  private static boolean hasAddressVolume(Pod pod) {
+    return pod.getSpec() != null
+        && pod.getSpec().getVolumes().stream()
+            .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
+  }
+
+  /** Only of a pod whose StatefulSet marks its claims. */
+  private static Optional<ObservedVolumeInit> volumes(Pod pod) {
+    Map<String, String> annotations = pod.getMetadata().getAnnotations();
+    return Optional.of(text(annotations, ObjectNames.CLAIM_MARK))
+        .filter(mark -> !mark.isEmpty())
+        .map(
+            mark ->
+                new ObservedVolumeInit(
+                    mark,
+                    text(annotations, ObjectNames.VOLUME_ORDER),
+                    goodEnd(pod, ObjectNames.VOLUMES_CONTAINER).isPresent()));
+  }
+
+  private static String copiedFile(Pod pod) {
+    return goodEnd(pod, ObjectNames.INIT_CONTAINER)
+        .map(ContainerStateTerminated::getMessage)
+        .filter(HASH.asMatchPredicate())
+        .orElse("");
+  }
+
+  private static Optional<ContainerStateTerminated> goodEnd(Pod pod, String initContainer) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(status -> status.getInitContainerStatuses().stream())
+        .filter(container -> initContainer.equals(container.getName()))
+        .flatMap(container -> Stream.ofNullable(container.getState()))
+        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+        .filter(ended -> Integer.valueOf(0).equals(ended.getExitCode()))
+        .findFirst();
+  }
+
+  private static Optional<String> annotation(ObjectMeta meta, String name) {
+    return nonEmpty(text(meta.getAnnotations(), name));
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+
+  private static boolean isGated(Pod pod) {
+    return pod.getSpec() != null
+        && pod.getSpec().getReadinessGates().stream()
+            .anyMatch(gate -> ObjectNames.READINESS_GATE.equals(gate.getConditionType()));
+  }
+
+  static Optional<PodCondition> condition(Pod pod, String type) {
+    return pod.getStatus() == null
+        ? Optional.empty()
+        : pod.getStatus().getConditions().stream()
+            .filter(condition -> type.equals(condition.getType()))
+            .findFirst();
+  }
+
+  static boolean isTrue(PodCondition condition) {
+    return "True".equals(condition.getStatus());
+  }
+
+  /** The identity that the runtime gave the server's container, new at each start. */
+  private static Optional<String> containerRunId(Pod pod) {
+    return pod.getStatus() == null
+        ? Optional.empty()
+        : pod.getStatus().getContainerStatuses().stream()
+            .filter(container -> ObjectNames.SERVER_CONTAINER.equals(container.getName()))
+            .flatMap(container -> Optional.ofNullable(container.getContainerID()).stream())
+            .findFirst()
+            .flatMap(PodMapper::nonEmpty);
+  }
+
+  private static Optional<Container> server(Pod pod) {
+    return pod.getSpec() == null
+        ? Optional.empty()
+        : pod.getSpec().getContainers().stream()
+            .filter(container -> ObjectNames.SERVER_CONTAINER.equals(container.getName()))
+            .findFirst();
+  }
+
+  private static Optional<Integer> servicePort(Container server) {
+    return server.getPorts().stream()
+        .filter(port -> "service".equals(port.getName()))
+        .map(ContainerPort::getContainerPort)
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  private static int rack(ObjectMeta meta) {
+    String label = text(meta.getLabels(), ObjectNames.RACK_LABEL);
+    return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 0;
+  }
+
+  private static Optional<String> status(Pod pod, Function<PodStatus, String> of) {
+    return Optional.ofNullable(pod.getStatus()).map(of).flatMap(PodMapper::nonEmpty);
+  }
+
+  private static String text(Map<String, String> map, String key) {
+    return Optional.ofNullable(map).map(entries -> entries.get(key)).orElse("");
+  }
+
+  public static Optional<Instant> time(String text) {
+    try {
+      return Optional.ofNullable(text).map(OffsetDateTime::parse).map(OffsetDateTime::toInstant);
+    } catch (DateTimeParseException noTime) {
+      return Optional.empty();
+    }
+  }
+}

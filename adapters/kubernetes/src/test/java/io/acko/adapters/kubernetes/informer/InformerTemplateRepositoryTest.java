@@ -1,0 +1,70 @@
+package io.acko.adapters.kubernetes.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.domain.failure.ReadResult;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Templates are found by name, and not known while they have not been listed. */
+@WithControlPlane
+class InformerTemplateRepositoryTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final ControlPlane controlPlane;
+
+  InformerTemplateRepositoryTest(ControlPlane controlPlane) {
+    this.controlPlane = controlPlane;
+  }
+
+  @Test
+  void aTemplateIsThereOnceItIsCreatedAndGoneOnceItIsDeleted() {
+    try (KubernetesClient client = controlPlane.newClient()) {
+      client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply();
+      InformerTemplateRepository catalog = new InformerTemplateRepository(client);
+      assertThat(catalog.template("small")).isInstanceOf(ReadResult.Unknown.class);
+      List<String> changed = new CopyOnWriteArrayList<>();
+      catalog.start(changed::add);
+      await().atMost(PATIENCE).until(catalog::synced);
+      assertThat(catalog.template("small")).isEqualTo(new ReadResult.NotFound<>());
+
+      GenericKubernetesResource template =
+          client
+              .getKubernetesSerialization()
+              .unmarshal(
+                  """
+                  apiVersion: acko.io/v1alpha1
+                  kind: AerospikeClusterTemplate
+                  metadata:
+                    name: small
+                  spec:
+                    size: 3
+                  """,
+                  GenericKubernetesResource.class);
+      client.resource(template).create();
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(catalog.template("small").found().orElseThrow())
+                      .matches(found -> found.text("spec", "size").equals(Optional.of("3"))));
+      assertThat(changed).containsOnly("small");
+      int told = changed.size();
+      client.resource(template).delete();
+      await()
+          .atMost(PATIENCE)
+          .until(() -> catalog.template("small") instanceof ReadResult.NotFound);
+      assertThat(changed).as("its end is told").hasSizeGreaterThan(told);
+      catalog.stop();
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.acko.adapters.kubernetes.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.kubernetes.client.SingleRequest;
+import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.ClusterReaderContract;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The real API server keeps the contract of the port. */
+@WithControlPlane
+class KubernetesClusterReaderTest extends ClusterReaderContract {
+  @AutoClose private final ApiContractWorld world;
+
+  KubernetesClusterReaderTest(ControlPlane controlPlane) {
+    world = new ApiContractWorld(controlPlane);
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected ClusterReader records() {
+    return new KubernetesClusterReader(
+        new SingleRequest(world.api(), new KubernetesFailureMapper()));
+  }
+
+  @Override
+  protected EventRecorder board() {
+    return new KubernetesEventRecorder(
+        world.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
+  }
+
+  @Test
+  void anEventSaysWhenItWasTold() {
+    ClusterResource cluster = world.createCluster();
+    board()
+        .tell(
+            cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
+
+    assertThat(records().events(cluster.key()).known().orElseThrow().getFirst().at()).isPresent();
+  }
+
+  @Test
+  void anApiServerThatAcceptsAndNeverAnswersIsToldInWords() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        KubernetesClient client =
+            new KubernetesClientBuilder()
+                .withConfig(
+                    new ConfigBuilder(Config.empty())
+                        .withMasterUrl("http://127.0.0.1:" + silent.getLocalPort())
+                        .withRequestRetryBackoffLimit(0)
+                        .build())
+                .build()) {
+      KubernetesClusterReader records =
+          new KubernetesClusterReader(
+              new SingleRequest(
+                  new RestClient(client, Duration.ofMillis(200)), new KubernetesFailureMapper()));
+
+      assertThat(records.stored(new ClusterKey(world.namespace(), "any")))
+          .isInstanceOfSatisfying(
+              Reading.Unknown.class, unknown -> assertThat(unknown.why()).contains("not answer"));
+    }
+  }
+}

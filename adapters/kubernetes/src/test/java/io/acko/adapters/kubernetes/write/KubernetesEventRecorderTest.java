@@ -1,0 +1,70 @@
+package io.acko.adapters.kubernetes.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.EventRecorderContract;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+@WithControlPlane
+class KubernetesEventRecorderTest extends EventRecorderContract {
+  @AutoClose private final ApiContractWorld world;
+
+  KubernetesEventRecorderTest(ControlPlane controlPlane) {
+    world = new ApiContractWorld(controlPlane);
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected EventRecorder board() {
+    return new KubernetesEventRecorder(
+        world.api(), new KubernetesFailureMapper(), Instant::now, "operator-1");
+  }
+
+  @Test
+  void theEventIsThePeersInItsSourceAndBelongsToTheResource() {
+    ClusterResource cluster = world.createCluster();
+
+    board()
+        .tell(
+            cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
+
+    assertThat(world.client().v1().events().inNamespace(world.namespace()).list().getItems())
+        .filteredOn(event -> event.getReason().equals("Tested"))
+        .singleElement()
+        .satisfies(
+            event -> {
+              assertThat(event.getMetadata().getName())
+                  .matches(cluster.key().name() + "\\.[0-9a-f]{16}");
+              assertThat(event.getSource().getComponent()).isEqualTo("aerospikecluster-controller");
+              assertThat(event.getReportingComponent()).isEqualTo("aerospikecluster-controller");
+              assertThat(event.getReportingInstance()).isEqualTo("operator-1");
+              assertThat(event.getInvolvedObject().getUid()).isEqualTo(cluster.uid().text());
+              assertThat(event.getFirstTimestamp()).isNotBlank();
+            });
+  }
+
+  @Test
+  void aMessageIsCutBetweenCharacters() {
+    String cut = KubernetesEventRecorder.cut("a" + "€".repeat(1_000));
+
+    assertThat(cut.getBytes(StandardCharsets.UTF_8).length).isBetween(1_020, 1_024);
+    assertThat(cut).startsWith("a€").endsWith("€…").doesNotContain("\uFFFD");
+    assertThat(KubernetesEventRecorder.cut("short")).isEqualTo("short");
+    assertThat(KubernetesEventRecorder.cut("x".repeat(1_024))).hasSize(1_024);
+  }
+}

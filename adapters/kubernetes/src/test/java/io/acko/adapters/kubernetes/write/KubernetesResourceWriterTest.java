@@ -1,0 +1,246 @@
+package io.acko.adapters.kubernetes.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.kubernetes.ApiContractWorld;
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse;
+import io.acko.adapters.kubernetes.client.KubernetesClients;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
+import io.acko.adapters.kubernetes.client.RequestMetrics;
+import io.acko.adapters.kubernetes.client.RestClient;
+import io.acko.adapters.testkit.controlplane.ControlPlane;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.ResourceWriterContract;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@WithControlPlane
+class KubernetesResourceWriterTest extends ResourceWriterContract {
+  private final ControlPlane controlPlane;
+  private ApiContractWorld world;
+  private KubernetesClient client;
+
+  KubernetesResourceWriterTest(ControlPlane controlPlane) {
+    this.controlPlane = controlPlane;
+  }
+
+  @BeforeEach
+  void begin() {
+    world = new ApiContractWorld(controlPlane);
+    client =
+        KubernetesClients.create(
+            Optional.of(controlPlane.kubeconfig()),
+            "test",
+            Duration.ofSeconds(10),
+            new RequestMetrics());
+  }
+
+  @AfterEach
+  void end() {
+    client.close();
+    world.close();
+  }
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected ResourceWriter writer() {
+    return new KubernetesResourceWriter(api(), new KubernetesFailureMapper(), "acko");
+  }
+
+  @Test
+  void aServiceThatBreaksARuleIsRefusedForGoodWithTheServersWords() {
+    ClusterResource owner = world.createCluster();
+    JsonObject port = JsonObject.build().put("name", "service").put("port", 70_000).build();
+
+    Failure failure = failure(writer().write(owner, service(owner, "ports", JsonArray.of(port))));
+
+    assertThat(failure.reason()).isEqualTo(FailureReason.REFUSED_BY_API_SERVER);
+    assertThat(failure.kind()).isEqualTo(FailureKind.PERMANENT);
+    assertThat(failure.message()).contains("spec.ports[0].port").contains("70000");
+  }
+
+  @Test
+  void aFieldThatNoSchemaKnowsIsRefusedForGoodAlthoughTheServerCallsItAnErrorOfItsOwn() {
+    ClusterResource owner = world.createCluster();
+
+    Failure failure = failure(writer().write(owner, service(owner, "prots", JsonValue.of("none"))));
+
+    assertThat(failure.reason()).isEqualTo(FailureReason.REFUSED_BY_API_SERVER);
+    assertThat(failure.message()).contains(".spec.prots").contains("not declared in schema");
+  }
+
+  @Test
+  void anObjectOfAnotherOwnerIsNamedWithThatOwner() {
+    ClusterResource owner = world.createCluster();
+    ClusterResource other = world.createCluster();
+    ObjectRef name = owner.names().headlessService();
+    world.create(
+        owner.key(), Manifest.owned(other, name, Map.of(), JsonObject.EMPTY, serviceContent()));
+
+    Failure failure =
+        failure(writer().write(owner, service(owner, "clusterIP", JsonValue.of("None"))));
+
+    assertThat(failure.reason()).isEqualTo(FailureReason.CONFLICTING_OWNER);
+    assertThat(failure.message()).contains("AerospikeCluster/" + other.key().name());
+  }
+
+  @Test
+  @Tag("B151")
+  void whatIsBeingDeletedWithItsNamespaceIsNoFailure() {
+    ClusterResource owner = world.createCluster(Map.of(), Set.of("example.com/hold"));
+    world.client().namespaces().withName(world.namespace()).delete();
+
+    assertThat(writer().write(owner, service(owner, "clusterIP", JsonValue.of("None"))))
+        .isInstanceOf(StepOutcome.Conflict.class);
+
+    world
+        .client()
+        .genericKubernetesResources(
+            ObjectKind.AEROSPIKE_CLUSTER.apiVersion(), ObjectKind.AEROSPIKE_CLUSTER.kind())
+        .inNamespace(world.namespace())
+        .withName(owner.key().name())
+        .edit(
+            resource -> {
+              resource.getMetadata().setFinalizers(null);
+              return resource;
+            });
+  }
+
+  @Test
+  void anObjectOfOursThatLostTheLabelByWhichTheCachesSelectGetsItBack() {
+    ClusterResource owner = world.createCluster();
+    Step.OnObject step = service(owner, "clusterIP", JsonValue.of("None"));
+    writer().write(owner, step);
+    String name = owner.names().headlessService().name();
+    var services = world.client().services().inNamespace(owner.key().namespace()).withName(name);
+    services.edit(
+        service -> {
+          service.getMetadata().getLabels().remove(ObjectNames.NAME_LABEL);
+          return service;
+        });
+
+    assertThat(writer().write(owner, step)).isInstanceOf(StepOutcome.Conflict.class);
+
+    assertThat(services.get().getMetadata().getLabels())
+        .containsEntry(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION);
+  }
+
+  /** Two ports of one name are refused, and the peer's would stay beside ours. */
+  @Test
+  void whatThePeerWroteGoesWithTheFirstApplyAndWhatOthersAddedStays() {
+    ClusterResource owner = world.createCluster();
+    ApiPath path = ApiPath.of(owner.key(), owner.names().headlessService());
+    Step.Apply before = service(owner, "publishNotReadyAddresses", JsonValue.of(true));
+    ApiPath all = ApiPath.collection(owner.key().namespace(), "v1", "services");
+    api().create(all.with("fieldManager", "manager"), before.manifest().body());
+    annotate(path, "somebody-else", "theirs");
+    Service made = serviceOf(owner);
+    JsonObject port = JsonObject.build().put("name", "service").put("port", 4000).build();
+    Step.Apply change =
+        new Step.Apply(
+            service(owner, "ports", JsonArray.of(port)).manifest(),
+            Optional.of(new Uid(made.getMetadata().getUid())));
+
+    assertThat(writer().rehearse(owner, change)).isEmpty();
+    assertThat(writer().write(owner, change)).isInstanceOf(StepOutcome.Done.class);
+
+    Service now = serviceOf(owner);
+    assertThat(made.getSpec().getPublishNotReadyAddresses()).isTrue();
+    assertThat(now.getSpec().getPorts()).extracting(ServicePort::getPort).containsExactly(4000);
+    assertThat(now.getSpec().getPublishNotReadyAddresses()).isNotEqualTo(true);
+    assertThat(now.getMetadata().getAnnotations()).containsKey("theirs");
+    assertThat(now.getMetadata().getUid()).isEqualTo(made.getMetadata().getUid());
+  }
+
+  @Test
+  void whatAProgramOfThePeersNameAddsToAnObjectOfOursStays() {
+    ClusterResource owner = world.createCluster();
+    Step.Apply step = service(owner, "clusterIP", JsonValue.of("None"));
+    writer().write(owner, step);
+    annotate(ApiPath.of(owner.key(), owner.names().headlessService()), "manager", "theirs");
+
+    Uid uid = new Uid(serviceOf(owner).getMetadata().getUid());
+    writer().write(owner, new Step.Apply(step.manifest(), Optional.of(uid)));
+
+    assertThat(serviceOf(owner).getMetadata().getAnnotations()).containsKey("theirs");
+  }
+
+  private void annotate(ApiPath path, String manager, String key) {
+    JsonObject metadata =
+        JsonObject.EMPTY.with("annotations", JsonObject.ofTexts(Map.of(key, "so")));
+    ApiResponse answer =
+        api()
+            .patch(
+                path.with("fieldManager", manager),
+                RestClient.ContentType.MERGE_PATCH,
+                JsonObject.EMPTY.with("metadata", metadata));
+    assertThat(answer).isInstanceOf(ApiResponse.Accepted.class);
+  }
+
+  private Service serviceOf(ClusterResource owner) {
+    return world
+        .client()
+        .services()
+        .inNamespace(owner.key().namespace())
+        .withName(owner.names().headlessService().name())
+        .get();
+  }
+
+  private RestClient api() {
+    return new RestClient(client, Duration.ofSeconds(10));
+  }
+
+  private static Step.Apply service(ClusterResource owner, String field, JsonValue value) {
+    JsonObject content = serviceContent();
+    return new Step.Apply(
+        Manifest.owned(
+            owner,
+            owner.names().headlessService(),
+            owner.names().labels(),
+            JsonObject.EMPTY,
+            content.with("spec", content.map("spec").with(field, value))),
+        Optional.empty());
+  }
+
+  private static JsonObject serviceContent() {
+    JsonObject port = JsonObject.build().put("name", "service").put("port", 3000).build();
+    return JsonObject.EMPTY.with(
+        "spec",
+        JsonObject.build().put("clusterIP", "None").put("ports", JsonArray.of(port)).build());
+  }
+
+  private static Failure failure(StepOutcome outcome) {
+    assertThat(outcome).isInstanceOf(StepOutcome.Failed.class);
+    return ((StepOutcome.Failed) outcome).failure();
+  }
+}

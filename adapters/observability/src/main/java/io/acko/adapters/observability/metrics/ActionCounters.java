@@ -1,0 +1,76 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.adapters.observability.summary.ReconcileSummary;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+
+/** The peer's counters of what passes did, or did not. */
+final class ActionCounters {
+  private final ClusterSeries series;
+
+  ActionCounters(ClusterSeries series) {
+    this.series = series;
+  }
+
+  /** Shows zeros, since what is first seen at one has not risen for whoever asks for increases. */
+  void begin(ClusterKey key) {
+    series.count(Metric.WARM_RESTARTS, key, 0);
+    series.count(Metric.COLD_RESTARTS, key, 0);
+    series.count(Metric.LIVE_UPDATES, key, 0);
+    series.count(Metric.DEFERRALS, key, 0);
+    for (ErrorReasonLabel part : ErrorReasonLabel.values()) {
+      series.count(Metric.STEP_ERRORS, key, 0, part.text());
+    }
+  }
+
+  void count(ReconcileReport report, ReconcileSummary summary) {
+    ClusterKey key = report.key();
+    for (StepRun run : report.steps()) {
+      countStep(key, run);
+    }
+    if (summary.failure().isPresent()) {
+      series.count(Metric.STEP_ERRORS, key, 1, ErrorReasonLabel.of(report).text());
+    }
+    if (isDeferred(report)) {
+      series.count(Metric.DEFERRALS, key, 1);
+    }
+  }
+
+  private void countStep(ClusterKey key, StepRun run) {
+
+    if (run.outcome() instanceof StepOutcome.Done) {
+      if (run.step() instanceof Step.RestartPod) {
+        series.count(Metric.COLD_RESTARTS, key, 1);
+      }
+      if (run.step() instanceof Step.RecordConfigHash) {
+        series.count(Metric.LIVE_UPDATES, key, 1);
+      }
+    }
+  }
+
+  /** It is to shrink, something is awaited, and nothing was taken. */
+  private static boolean isDeferred(ReconcileReport report) {
+    boolean waits =
+        report
+            .decision()
+            .map(ReconcileDecision::course)
+            .filter(
+                course -> course instanceof ReconcileMode.Active(var awaited) && !awaited.isEmpty())
+            .isPresent();
+    boolean shrinks =
+        report
+            .settlement()
+            .flatMap(ReconcileResult::status)
+            .flatMap(status -> status.phase())
+            .filter(phase -> phase == ClusterPhase.SCALING_DOWN)
+            .isPresent();
+    return waits && shrinks && report.steps().stream().noneMatch(run -> run.step().disrupts());
+  }
+}

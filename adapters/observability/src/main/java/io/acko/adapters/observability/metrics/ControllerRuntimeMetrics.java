@@ -1,0 +1,33 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.adapters.observability.summary.ReconcileSummary;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.plan.ReconcileResult;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Histogram;
+
+/** Passes under the names of the library that the peer is made with. */
+final class ControllerRuntimeMetrics {
+  private final Counter passes;
+  private final Counter errors;
+  private final Histogram duration;
+
+  ControllerRuntimeMetrics(Meters meters) {
+    passes = meters.counter(Metric.RUNTIME_PASSES);
+    errors = meters.counter(Metric.RUNTIME_ERRORS);
+    duration = meters.histogram(Metric.RUNTIME_DURATION);
+    errors.initLabelValues(Metric.CONTROLLER);
+  }
+
+  void passed(ReconcileSummary summary, ReconcileReport report, double took) {
+    boolean failed = summary.failure().isPresent();
+    boolean again =
+        report.settlement().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
+    String result = failed ? "error" : again ? "requeue_after" : "success";
+    passes.labelValues(Metric.CONTROLLER, result).inc();
+    duration.labelValues(Metric.CONTROLLER).observe(took);
+    if (failed) {
+      errors.labelValues(Metric.CONTROLLER).inc();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ObjectKind;
+
+/** What of a cluster a pass failed at, in the peer's words. */
+enum ErrorReasonLabel {
+  SERVICE("Service"),
+  CONFIG_MAP("ConfigMap"),
+  STATEFUL_SET("StatefulSet"),
+  BUDGET("PDB"),
+  RESTART("Restart"),
+  MONITORING("Monitoring"),
+  NETWORK_POLICY("NetworkPolicy"),
+  STATUS("Status"),
+  OPERATIONS("Operations"),
+  OTHER("Other");
+
+  private final String text;
+
+  ErrorReasonLabel(String text) {
+    this.text = text;
+  }
+
+  String text() {
+    return text;
+  }
+
+  /** The part of the first step that failed; else the status, else nothing in particular. */
+  static ErrorReasonLabel of(ReconcileReport report) {
+    return report.steps().stream()
+        .filter(run -> run.outcome() instanceof StepOutcome.Failed)
+        .map(StepRun::step)
+        .map(ErrorReasonLabel::of)
+        .findFirst()
+        .orElseGet(
+            () ->
+                report.published().filter(StepOutcome.Failed.class::isInstance).isPresent()
+                    ? STATUS
+                    : OTHER);
+  }
+
+  private static ErrorReasonLabel of(Step step) {
+    return switch (step) {
+      case Step.RestartPod _, Step.RecordConfigHash _ -> RESTART;
+      case Step.SendInfoCommands _ -> OPERATIONS;
+      case Step.Apply _,
+          Step.PatchMetadata _,
+          Step.Delete _,
+          Step.Scale _,
+          Step.Annotate _,
+          Step.SetReadinessGate _ ->
+          of(step.target().kind());
+    };
+  }
+
+  private static ErrorReasonLabel of(ObjectKind kind) {
+    return switch (kind) {
+      case SERVICE -> SERVICE;
+      case CONFIG_MAP -> CONFIG_MAP;
+      case STATEFUL_SET -> STATEFUL_SET;
+      case POD_DISRUPTION_BUDGET -> BUDGET;
+      case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> NETWORK_POLICY;
+      case SERVICE_MONITOR, PROMETHEUS_RULE -> MONITORING;
+      case AEROSPIKE_CLUSTER, PERSISTENT_VOLUME_CLAIM, POD -> OTHER;
+    };
+  }
+}

@@ -1,0 +1,102 @@
+package io.acko.adapters.observability.metrics;
+
+import io.acko.adapters.observability.summary.BreakerTransitions;
+import io.acko.adapters.observability.summary.ReconcileSummary;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Counts passes under the peer's metric names and our own. */
+public final class MetricsListener implements ReconcileListener {
+  private static final double SECOND = 1e9;
+
+  private final Counter failures;
+  private final Counter transitions;
+  private final ClusterSeries series;
+  private final ActionCounters deeds;
+  private final StatusGauges statusGauges;
+  private final ControllerRuntimeMetrics runtime;
+  private final Set<ClusterKey> known = ConcurrentHashMap.newKeySet();
+
+  public MetricsListener(PrometheusRegistry registry) {
+    Meters meters = new Meters(registry);
+    failures = meters.counter(Metric.FAILURES);
+    transitions = meters.counter(Metric.BREAKER_TRANSITIONS);
+    series = new ClusterSeries(meters);
+    deeds = new ActionCounters(series);
+    statusGauges = new StatusGauges(series);
+    runtime = new ControllerRuntimeMetrics(meters);
+  }
+
+  @Override
+  public void passed(ReconcileReport report) {
+    ReconcileSummary summary = ReconcileSummary.of(report);
+    summary
+        .failure()
+        .ifPresent(
+            failure ->
+                failures
+                    .labelValues(
+                        failure.kind().name().toLowerCase(Locale.ROOT), failure.reason().text())
+                    .inc());
+    BreakerTransitions.legs(report)
+        .forEach(leg -> transitions.labelValues(leg.from(), leg.to(), leg.cause()).inc());
+    double took = report.took().toNanos() / SECOND;
+    runtime.passed(summary, report, took);
+    if (report.decision().isPresent() || summary.failure().isPresent()) {
+      account(report, summary, took);
+    }
+  }
+
+  private void account(ReconcileReport report, ReconcileSummary summary, double took) {
+    ClusterKey key = report.key();
+    if (known.add(key)) {
+      deeds.begin(key);
+    }
+    series.count(Metric.PASSES, key, 1, summary.outcome().text());
+    series.observe(Metric.DURATION, key, took);
+    deeds.count(report, summary);
+    report.decision().ifPresent(decision -> show(report, decision));
+  }
+
+  private void show(ReconcileReport report, ReconcileDecision decision) {
+    ClusterKey key = report.key();
+    var state = BreakerTransitions.end(report).state();
+    series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(state));
+    series.set(Metric.BREAKER_ACTIVE, key, state instanceof Open ? 1 : 0);
+    series.set(Metric.HEARTBEAT, key, (double) decision.at().getEpochSecond());
+    series.set(Metric.WANTED_PODS, key, decision.observed().resource().spec().size());
+    if (decision.course() instanceof ReconcileMode.Deleting) {
+      // Nothing is written into the status of what goes away, so this is told nowhere else.
+      series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));
+    }
+    report.settlement().ifPresent(settlement -> show(settlement, decision, key));
+  }
+
+  private void show(ReconcileResult settlement, ReconcileDecision decision, ClusterKey key) {
+    settlement.status().ifPresent(status -> statusGauges.show(key, status, decision.at()));
+    settlement
+        .requeue()
+        .at()
+        .ifPresentOrElse(
+            next -> series.set(Metric.NEXT_PASS, key, (double) next.getEpochSecond()),
+            () -> series.drop(Metric.NEXT_PASS, key));
+  }
+
+  @Override
+  public void forgotten(ClusterKey key) {
+    if (known.remove(key)) {
+      series.forget(key);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.acko.adapters.observability.summary;
+
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A pass in a few words.
+ *
+ * @param course which way it went; {@code none} when nothing could be decided
+ * @param failure what it failed with: its course, a step or the status, in this order
+ * @param steps what was tried, with what became of each
+ */
+public record ReconcileSummary(
+    String course, ReconcileOutcome outcome, Optional<Failure> failure, List<String> steps) {
+
+  /** How a report names a pass that ended by a mistake of the operator's own. */
+  private static final String MISTAKE = "mistake in the operator";
+
+  public ReconcileSummary {
+    steps = List.copyOf(steps);
+  }
+
+  public static ReconcileSummary of(ReconcileReport report) {
+    Optional<Failure> failure = failureOf(report);
+    return new ReconcileSummary(
+        report.decision().map(decision -> courseText(decision.course())).orElse("none"),
+        outcomeOf(report, failure),
+        failure,
+        report.steps().stream().map(ReconcileSummary::stepText).toList());
+  }
+
+  private static ReconcileOutcome outcomeOf(ReconcileReport report, Optional<Failure> failure) {
+    if (failure.isPresent()) {
+      return ReconcileOutcome.FAILED;
+    }
+    if (outcomes(report).anyMatch(StepOutcome.Conflict.class::isInstance)) {
+      return ReconcileOutcome.SUPERSEDED;
+    }
+    return outcomes(report).anyMatch(StepOutcome.Done.class::isInstance)
+        ? ReconcileOutcome.WROTE
+        : ReconcileOutcome.QUIET;
+  }
+
+  private static Optional<Failure> failureOf(ReconcileReport report) {
+    if (report.remark().startsWith(MISTAKE)) {
+      return Optional.of(new Failure.Unexpected(report.remark()));
+    }
+    return report
+        .decision()
+        .flatMap(decision -> rejection(decision.course()))
+        .or(() -> outcomes(report).flatMap(ReconcileSummary::failure).findFirst());
+  }
+
+  private static Optional<Failure> rejection(ReconcileMode course) {
+    return course instanceof ReconcileMode.Invalid(Failure failure)
+        ? Optional.of(failure)
+        : Optional.empty();
+  }
+
+  private static Stream<Failure> failure(StepOutcome outcome) {
+    return outcome instanceof StepOutcome.Failed(Failure failure)
+        ? Stream.of(failure)
+        : Stream.empty();
+  }
+
+  private static Stream<StepOutcome> outcomes(ReconcileReport report) {
+    return Stream.concat(
+        report.steps().stream().map(StepRun::outcome), report.published().stream());
+  }
+
+  private static String courseText(ReconcileMode course) {
+    return switch (course) {
+      case ReconcileMode.Deleting _ -> "deleting";
+      case ReconcileMode.Paused _ -> "paused";
+      case ReconcileMode.BreakerBlocked _ -> "refused";
+      case ReconcileMode.Invalid _ -> "rejected";
+      case ReconcileMode.Active(var awaited) -> awaited.isEmpty() ? "pursued" : "waiting";
+    };
+  }
+
+  /** A step's kind and target; its content may hold what is nobody's business. */
+  private static String stepText(StepRun run) {
+    return verb(run.step()) + " " + run.step().target() + " " + outcomeText(run.outcome());
+  }
+
+  public static String verb(Step step) {
+    return step.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+  }
+
+  public static String outcomeText(StepOutcome outcome) {
+    return switch (outcome) {
+      case StepOutcome.Done _ -> "done";
+      case StepOutcome.Unchanged _ -> "unchanged";
+      case StepOutcome.Conflict _ -> "superseded";
+      case StepOutcome.Deferred _ -> "postponed";
+      case StepOutcome.Failed(Failure failure) -> "failed:" + failure.reason().text();
+    };
+  }
+}

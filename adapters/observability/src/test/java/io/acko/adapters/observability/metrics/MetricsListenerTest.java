@@ -1,0 +1,165 @@
+package io.acko.adapters.observability.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.observability.http.HealthCheck;
+import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What passes leave on the page that is scraped. */
+class MetricsListenerTest {
+  private static final String CLUSTER = "{name=\"demo\",namespace=\"data\"}";
+
+  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final MetricsListener journal = new MetricsListener(registry);
+  private Optional<String> illness = Optional.empty();
+  private final HttpTelemetryEndpoint endpoint =
+      new HttpTelemetryEndpoint(
+          0,
+          registry,
+          new HealthCheck() {
+            @Override
+            public Optional<String> illness() {
+              return illness;
+            }
+
+            @Override
+            public Optional<String> unreadiness() {
+              return Optional.of("not yet");
+            }
+          });
+
+  @BeforeEach
+  void begin() {
+    endpoint.listen(0);
+  }
+
+  @AfterEach
+  void end() {
+    endpoint.close();
+  }
+
+  @Test
+  @Tag("F004")
+  @Tag("F005")
+  @Tag("F140")
+  void aPermanentFailureIsCountedOnceAndShowsTheBreakerOpen() throws Exception {
+    JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
+    JsonObject spec = Clusters.specDocument(3).with("aerospikeConfig", config);
+    ClusterStatus open = pass(spec, 1, ClusterStatus.NONE, Clusters.NOON);
+    pass(spec, 1, open, Clusters.NOON.plusSeconds(60));
+
+    assertThat(get("/metrics"))
+        .contains("acko_reconcile_failures_total{kind=\"permanent\"")
+        .contains("acko_circuit_breaker_state" + CLUSTER + " 2.0")
+        .contains("acko_circuit_breaker_active" + CLUSTER + " 1.0")
+        .contains(
+            "acko_circuit_breaker_transitions_total"
+                + "{cause=\"PermanentError\",from=\"closed\",to=\"open\"} 1.0")
+        .contains("acko_cluster_phase" + CLUSTER + " 3.0")
+        .contains("acko_cluster_wanted_pods" + CLUSTER + " 3.0")
+        .contains("{name=\"demo\",namespace=\"data\",type=\"CircuitBreakerOpen\"} 1.0");
+
+    pass(Clusters.specDocument(3), 2, open, Clusters.NOON.plusSeconds(90));
+
+    assertThat(get("/metrics"))
+        .contains("acko_circuit_breaker_state" + CLUSTER + " 0.0")
+        .contains("cause=\"InputChanged\",from=\"open\",to=\"closed\"} 1.0");
+  }
+
+  @Test
+  void aPauseShowsHowLongItHasLasted() throws Exception {
+    JsonObject paused = Clusters.specDocument(3).with("paused", JsonValue.of(true));
+    ClusterStatus status = pass(paused, 1, ClusterStatus.NONE, Clusters.NOON);
+    pass(paused, 1, status, Clusters.NOON.plusSeconds(90));
+    assertThat(get("/metrics"))
+        .contains("acko_cluster_paused_duration_seconds" + CLUSTER + " 90.0");
+
+    pass(Clusters.specDocument(3), 2, status, Clusters.NOON.plusSeconds(120));
+    assertThat(get("/metrics")).contains("acko_cluster_paused_duration_seconds" + CLUSTER + " 0.0");
+  }
+
+  @Test
+  @Tag("B160")
+  void nothingOfAClusterThatIsGoneIsLeft() throws Exception {
+    pass(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
+    assertThat(get("/metrics")).contains("name=\"demo\"");
+
+    journal.forgotten(Clusters.KEY);
+
+    assertThat(get("/metrics")).doesNotContain("name=\"demo\"");
+  }
+
+  private void report(StepRun run) {
+    ReconcileDecision decision =
+        reconciliation.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    journal.passed(
+        new ReconcileReport(
+            Clusters.KEY,
+            Optional.of(decision),
+            List.of(run),
+            Optional.empty(),
+            Optional.empty(),
+            "",
+            Duration.ofMillis(20),
+            List.of()));
+  }
+
+  @Test
+  void theProbesSayWhatIsWrong() throws Exception {
+    assertThat(get("/healthz")).isEqualTo("ok\n");
+    assertThat(get("/readyz")).isEqualTo("not yet\n");
+    illness = Optional.of("asleep");
+    assertThat(get("/healthz")).isEqualTo("asleep\n");
+  }
+
+  private ClusterStatus pass(JsonObject spec, long generation, ClusterStatus before, Instant at) {
+    ClusterResource resource = Clusters.resource(ClusterSpec.read(spec), generation, before);
+    ReconcileDecision decision = reconciliation.decide(Clusters.bare(resource), at);
+    ReconcileResult settlement = reconciliation.settle(decision, List.of(), at);
+    journal.passed(
+        new ReconcileReport(
+            Clusters.KEY,
+            Optional.of(decision),
+            List.of(),
+            Optional.of(settlement),
+            Optional.empty(),
+            "",
+            Duration.ofMillis(20),
+            List.of()));
+    return settlement.status().orElseThrow();
+  }
+
+  private String get(String path) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + endpoint.port().orElseThrow() + path);
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
+    }
+  }
+}

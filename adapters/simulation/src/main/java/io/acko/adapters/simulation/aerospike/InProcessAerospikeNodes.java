@@ -1,0 +1,76 @@
+package io.acko.adapters.simulation.aerospike;
+
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.ConfigContext;
+import io.acko.domain.aerospike.info.ConfigInfoCommands;
+import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoCommandOutcome;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.InfoRequest;
+import io.acko.domain.aerospike.info.OkResponse;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Both ports to servers that answer the texts of the info protocol within this process. The texts
+ * are read by the code that reads those of real servers.
+ */
+public final class InProcessAerospikeNodes implements AerospikeInfoReader, AerospikeCommander {
+
+  /** Finds what answers at an address. */
+  @FunctionalInterface
+  public interface Line {
+    /** From a command to its answer; unknown where nobody would answer in time. */
+    Reading<UnaryOperator<String>> to(AerospikeEndpoint node, Duration within);
+  }
+
+  private final Line line;
+
+  /** Nodes that are reached this way. */
+  public InProcessAerospikeNodes(Line line) {
+    this.line = line;
+  }
+
+  @Override
+  public SortedMap<String, Reading<AerospikeNodeInfo>> ask(
+      List<AerospikeEndpoint> nodes, Duration within) {
+    return each(nodes, within, new NodeInfoQuery(nodes.size())::of);
+  }
+
+  @Override
+  public SortedMap<String, InfoCommandOutcome> order(
+      List<AerospikeEndpoint> nodes, AdminCommand order, Duration within) {
+    InfoCommand<OkResponse> command = order.command();
+    SortedMap<String, InfoCommandOutcome> outcomes = new TreeMap<>();
+    each(nodes, within, server -> InfoRequest.of(command).answeredBy(server).to(command))
+        .forEach((pod, answer) -> outcomes.put(pod, InfoCommandOutcome.of(answer)));
+    return outcomes;
+  }
+
+  @Override
+  public SortedMap<String, Reading<InfoFields>> settings(
+      List<AerospikeEndpoint> nodes, ConfigContext context, Duration within) {
+    InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
+    SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
+    each(nodes, within, server -> InfoRequest.of(command).answeredBy(server).reading(command))
+        .forEach((pod, reading) -> settings.put(pod, reading.then(read -> read)));
+    return settings;
+  }
+
+  private <T> SortedMap<String, Reading<T>> each(
+      List<AerospikeEndpoint> nodes, Duration within, Function<UnaryOperator<String>, T> question) {
+    SortedMap<String, Reading<T>> readings = new TreeMap<>();
+    nodes.forEach(node -> readings.put(node.pod(), line.to(node, within).map(question)));
+    return readings;
+  }
+}

@@ -1,6 +1,0 @@
-package io.acko.adapters.simulation.aerospike.info;
-
-/** How one command is answered. */
-interface Answer {
-  String to(Command command);
-}

@@ -1,0 +1,6 @@
+package io.acko.adapters.simulation.aerospike.info;
+
+/** How one command is answered. */
+interface CommandHandler {
+  String to(Command command);
+}

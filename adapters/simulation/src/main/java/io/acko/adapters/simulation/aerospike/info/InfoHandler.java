@@ -1,0 +1,71 @@
+package io.acko.adapters.simulation.aerospike.info;
+
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import java.time.Duration;
+
+/**
+ * Answers the info commands of one server process.
+ *
+ * <p>Every example answer of the measured protocol is given in the same form. Commands whose
+ * content goes to a log answer {@code ok}; histograms stay empty.
+ */
+public final class InfoHandler {
+  private final Mesh mesh;
+  private final Server server;
+  private final Commands commands = new Commands();
+
+  public InfoHandler(Mesh mesh, Server server, Connections connections) {
+    this.mesh = mesh;
+    this.server = server;
+    new Identity(server).addTo(commands);
+    new Peers(mesh, server).addTo(commands);
+    new ClusterState(mesh, server).addTo(commands);
+    new Reports(mesh, server, connections).addTo(commands);
+    new Configuration(mesh, server).addTo(commands);
+    new Logging(server).addTo(commands);
+    Indexes indexes = new Indexes(server);
+    UdfModules modules = new UdfModules();
+    Truncations truncations = new Truncations(mesh, server);
+    indexes.addTo(commands);
+    new Sets(server, indexes, truncations).addTo(commands);
+    new Latencies(mesh, server).addTo(commands);
+    modules.addTo(commands);
+    truncations.addTo(commands);
+    new Metadata(server, modules, truncations).addTo(commands);
+    new Jobs(server).addTo(commands);
+    commands.enterprise(
+        "quiesce",
+        "quiesce-undo",
+        "racks",
+        "rack-ids",
+        "roster",
+        "roster-set",
+        "revive",
+        "feature-key",
+        "masking",
+        "masking-show",
+        "xdr-dc-state",
+        "xdr-get-filter",
+        "xdr-set-filter",
+        "service-tls-std",
+        "service-tls-alt",
+        "peers-tls-std",
+        "peers-tls-alt",
+        "alumni-tls-std",
+        "alumni-tls-alt");
+    commands.add("help", _ -> String.join(";", commands.names()));
+  }
+
+  /** As {@link #answer}, for a request that waited so long until a thread took it up. */
+  public String answerLate(String command, long now, Duration waited) {
+    long most = server.settings().service().number("info-max-ms");
+    return waited.compareTo(Duration.ofMillis(most)) > 0 ? Commands.TIMEOUT : answer(command, now);
+  }
+
+  /** The value for a command as it was sent, without its line end; errors are values too. */
+  public String answer(String command, long now) {
+    mesh.advance(now);
+    return commands.answer(Command.parse(command));
+  }
+}

@@ -1,0 +1,304 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Uid;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** What etcd and the API server hold, with one version counter for all. */
+public final class ObjectStore {
+  private final World world;
+  private final RandomStream uids;
+  private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
+  private final List<AdmissionHook> admissions = new ArrayList<>();
+  private final ChangeNotifier announcer = new ChangeNotifier();
+  private long version = 1000;
+  private boolean rehearsing;
+
+  public ObjectStore(World world) {
+    this.world = world;
+    this.uids = world.seed().stream("uids");
+  }
+
+  public void admit(AdmissionHook admission) {
+    admissions.add(admission);
+  }
+
+  /** Tells a listener of every later change, after those that came before it. */
+  public void listen(StoreChange.Listener listener) {
+    announcer.add(listener);
+  }
+
+  /** The version of the newest change. */
+  public long version() {
+    return version;
+  }
+
+  public Optional<StoredObject> get(ObjectKey key) {
+    return Optional.ofNullable(ofKind(key.kind()).get(key));
+  }
+
+  /** All objects of a kind, sorted by namespace and name. */
+  public Collection<StoredObject> list(String kind) {
+    return ofKind(kind).values();
+  }
+
+  /** Every object there is. */
+  public List<StoredObject> everything() {
+    return kinds.values().stream().flatMap(all -> all.values().stream()).toList();
+  }
+
+  public WriteResponse create(StoreWriter by, ObjectKey key, JsonObject body) {
+    return create(by, by.toString(), key, body);
+  }
+
+  /** Creates what is not there; all its fields are the manager's. */
+  public WriteResponse create(StoreWriter by, String manager, ObjectKey key, JsonObject body) {
+    if (get(key).isPresent()) {
+      return Rejected.because(409, "AlreadyExists", key + " exists already");
+    }
+    return judged(
+        by,
+        key,
+        ApiDefaults.filledIn(key.kind(), body),
+        next ->
+            add(
+                by,
+                key,
+                next,
+                FieldOwners.NONE.edited(key.kind(), manager, JsonObject.EMPTY, next)));
+  }
+
+  /** Server-side apply; without an expected UID the object must not exist yet. */
+  public WriteResponse apply(
+      StoreWriter by, ObjectKey key, JsonObject body, Optional<Uid> expected) {
+    return apply(by, key, body, new WriteCondition(expected, Optional.empty()));
+  }
+
+  /** The same, perhaps to one version only. */
+  public WriteResponse apply(
+      StoreWriter by, ObjectKey key, JsonObject body, WriteCondition expected) {
+    if (expected.uid().isEmpty() && get(key).isPresent()) {
+      return Rejected.because(409, "AlreadyExists", key + " exists already");
+    }
+    return apply(by, new Application(by.toString(), true, body), key, expected);
+  }
+
+  /** Server-side apply. */
+  public WriteResponse apply(
+      StoreWriter by, Application what, ObjectKey key, WriteCondition expected) {
+    String kind = key.kind();
+    Optional<StoredObject> found = get(key);
+    if (found.isEmpty()) {
+      FieldOwners.Application fresh =
+          FieldOwners.NONE.applied(kind, what.manager(), JsonObject.EMPTY, what.body());
+      return expected.uid().isPresent()
+          ? Rejected.because(409, "Conflict", key + " with that uid does not exist")
+          : judged(
+              by,
+              key,
+              ApiDefaults.filledIn(kind, what.body()),
+              next -> add(by, key, next, fresh.after()));
+    }
+    StoredObject live = found.get();
+    FieldOwners.Application applied =
+        live.owners().applied(kind, what.manager(), live.written(), what.body());
+    if (!what.force() && !applied.conflicts().isEmpty()) {
+      return Rejected.because(
+          409, FieldOwners.CONFLICT, key + ": others own " + applied.conflicts());
+    }
+    if (!expected.isMetBy(live)) {
+      return Rejected.because(409, "Conflict", key + " is another object or version");
+    }
+    JsonObject merged = FieldMerge.apply(kind, live.written(), what.body(), applied.dropped());
+    return judged(
+        by,
+        key,
+        ApiDefaults.filledIn(kind, merged),
+        next -> replace(by, live, live.ownedBy(applied.after()), next));
+  }
+
+  /** Why an apply would be refused for its content; none if it would not. */
+  public Optional<Rejected> review(StoreWriter by, ObjectKey key, JsonObject body) {
+    JsonObject merged =
+        get(key)
+            .map(live -> FieldMerge.apply(key.kind(), live.written(), body, new TreeSet<>()))
+            .orElse(body);
+    return refusal(by, key, ApiDefaults.filledIn(key.kind(), merged));
+  }
+
+  /** What a write would come to; nothing happens. */
+  public WriteResponse rehearsed(Supplier<WriteResponse> write) {
+    long before = version;
+    rehearsing = true;
+    try {
+      return write.get();
+    } finally {
+      rehearsing = false;
+      version = before;
+    }
+  }
+
+  /** Changes metadata and spec as an update or a patch would. */
+  public WriteResponse edit(
+      StoreWriter by, ObjectKey key, WriteCondition expected, UnaryOperator<JsonObject> change) {
+    return edit(by, by.toString(), key, expected, change);
+  }
+
+  /** Changes metadata and spec; the fields that differ are the manager's from then on. */
+  public WriteResponse edit(
+      StoreWriter by,
+      String manager,
+      ObjectKey key,
+      WriteCondition expected,
+      UnaryOperator<JsonObject> change) {
+    Optional<Rejected> refusal = refusal(key, expected);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    StoredObject live = get(key).orElseThrow();
+    JsonObject filled = ApiDefaults.filledIn(key.kind(), change.apply(live.written()));
+    FieldOwners owners = live.owners().edited(key.kind(), manager, live.written(), filled);
+    return judged(
+        by,
+        key,
+        filled,
+        next -> replace(by, live, next.equals(live.written()) ? live : live.ownedBy(owners), next));
+  }
+
+  /**
+   * Gives an object that was created just now the status it is born with: no version of its own.
+   */
+  public WriteResponse born(StoredObject fresh, ObjectStatus status) {
+    StoredObject born = fresh.withStatus(status, fresh.version());
+    ofKind(born.key().kind()).put(born.key(), born);
+    return new Accepted(born, true);
+  }
+
+  /** Writes the status and nothing else. */
+  public WriteResponse updateStatus(
+      StoreWriter by, ObjectKey key, WriteCondition expected, ObjectStatus status) {
+    Optional<Rejected> refusal = refusal(key, expected);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    StoredObject live = get(key).orElseThrow();
+    if (live.status().equals(status)) {
+      return new Accepted(live, false);
+    }
+    return accept(StoreChange.Kind.MODIFIED, by, live, live.withStatus(status, ++version));
+  }
+
+  /** Deletes at once, or marks for deletion what a finalizer or a kubelet still holds. */
+  public WriteResponse delete(StoreWriter by, ObjectKey key, WriteCondition expected) {
+    Optional<Rejected> refusal = refusal(key, expected);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    StoredObject live = get(key).orElseThrow();
+    boolean held =
+        !live.finalizers().isEmpty()
+            || (key.kind().equals(Kinds.POD) && !live.pod().node().isEmpty());
+    if (!held) {
+      return remove(by, live);
+    }
+    return live.terminating()
+        ? new Accepted(live, false)
+        : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(world.now(), ++version));
+  }
+
+  /** Takes a pod away whose processes have ended. */
+  public void finish(StoreWriter by, ObjectKey key, Uid uid) {
+    get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));
+  }
+
+  private Optional<Rejected> refusal(ObjectKey key, WriteCondition expected) {
+    Optional<StoredObject> live = get(key);
+    if (live.isEmpty()) {
+      return Optional.of(Rejected.because(404, "NotFound", key + " not found"));
+    }
+    return expected.isMetBy(live.get())
+        ? Optional.empty()
+        : Optional.of(Rejected.because(409, "Conflict", key + " has changed"));
+  }
+
+  private WriteResponse judged(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
+    Optional<Rejected> refusal = refusal(by, key, next);
+    return refusal.isPresent() ? refusal.get() : storing.store(next);
+  }
+
+  private Optional<Rejected> refusal(StoreWriter by, ObjectKey key, JsonObject next) {
+    Optional<Rejected> fixed = get(key).flatMap(live -> ImmutableFields.refusal(live, next));
+    return fixed.isPresent() ? fixed : admitted(by, key, next);
+  }
+
+  private Optional<Rejected> admitted(StoreWriter by, ObjectKey key, JsonObject next) {
+    return admissions.stream()
+        .flatMap(admission -> admission.review(by, key, next).stream())
+        .findFirst();
+  }
+
+  private WriteResponse add(StoreWriter by, ObjectKey key, JsonObject next, FieldOwners owners) {
+    Uid uid = new Uid(Long.toHexString(uids.next()));
+    StoredObject fresh =
+        StoredObject.created(key, uid, ++version, ApiDefaults.atBirth(key.kind(), next))
+            .ownedBy(owners);
+    return accept(StoreChange.Kind.ADDED, by, fresh, fresh);
+  }
+
+  private WriteResponse replace(
+      StoreWriter by, StoredObject live, StoredObject base, JsonObject next) {
+    if (next.equals(live.written()) && base.owners().isSameAs(live.owners())) {
+      return new Accepted(live, false);
+    }
+    StoredObject after = base.rewritten(next, ++version);
+    return after.terminating() && after.finalizers().isEmpty()
+        ? remove(by, after)
+        : accept(StoreChange.Kind.MODIFIED, by, live, after);
+  }
+
+  private WriteResponse remove(StoreWriter by, StoredObject live) {
+    return accept(StoreChange.Kind.DELETED, by, live, live.atVersion(++version));
+  }
+
+  private Accepted accept(
+      StoreChange.Kind kind, StoreWriter by, StoredObject before, StoredObject after) {
+    if (rehearsing) {
+      return new Accepted(after, true);
+    }
+    if (kind == StoreChange.Kind.DELETED) {
+      ofKind(after.key().kind()).remove(after.key());
+    } else {
+      ofKind(after.key().kind()).put(after.key(), after);
+    }
+    world.note(by.toString(), kind.name(), after.key() + "@" + after.version());
+    announcer.tell(new StoreChange(kind, by, before, after));
+    return new Accepted(after, true);
+  }
+
+  private Map<ObjectKey, StoredObject> ofKind(String kind) {
+    return kinds.computeIfAbsent(kind, _ -> new TreeMap<>());
+  }
+
+  /**
+   * An apply.
+   *
+   * @param force whether to take what others own
+   */
+  public record Application(String manager, boolean force, JsonObject body) {}
+
+  private interface Storing {
+    WriteResponse store(JsonObject next);
+  }
+}

@@ -1,0 +1,102 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ObjectKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Makes the claims and then the pod of one ordinal of a StatefulSet. */
+final class PodFactory {
+  private final ObjectStore store;
+  private final Consumer<ObjectKey> forbidden;
+
+  /**
+   * @param forbidden told of the set for which something may not be made, as over a quota
+   */
+  PodFactory(ObjectStore store, Consumer<ObjectKey> forbidden) {
+    this.store = store;
+    this.forbidden = forbidden;
+  }
+
+  /** Makes what is missing; nothing while an old claim is on its way out. */
+  void make(StoredObject set, ObjectKey key, String revision, JsonObject template) {
+    if (!makeClaims(set, key)) {
+      return;
+    }
+    List<JsonValue> volumes = new ArrayList<>(template.map("spec").list("volumes").items());
+    for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
+      String volume = claim.text("metadata", "name").orElse("");
+      volumes.add(
+          JsonObject.build()
+              .put("name", volume)
+              .put(
+                  "persistentVolumeClaim",
+                  JsonObject.build().put("claimName", claimKey(key, claim).name()).build())
+              .build());
+    }
+    JsonObject spec = template.map("spec").with("volumes", JsonArray.of(volumes));
+    JsonObject pod =
+        template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
+    var _ = create(set, key, pod);
+  }
+
+  /** Makes the claims that a pod lacks; false if one is on its way out or cannot be made. */
+  boolean makeClaims(StoredObject set, ObjectKey pod) {
+    for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
+      ObjectKey key = claimKey(pod, claim);
+      if (store.get(key).filter(StoredObject::terminating).isPresent()) {
+        return false;
+      }
+      if (store.get(key).isEmpty() && !create(set, key, claim(key, claim))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static ObjectKey claimKey(ObjectKey pod, JsonObject claim) {
+    return pod.beside(Kinds.CLAIM, claim.text("metadata", "name").orElse("") + "-" + pod.name());
+  }
+
+  private boolean create(StoredObject set, ObjectKey key, JsonObject object) {
+    WriteResponse answer = store.create(StoreWriter.STATEFUL_SET_CONTROLLER, key, object);
+    if (answer instanceof WriteResponse.Rejected refused && refused.code() == 403) {
+      forbidden.accept(set.key());
+    }
+    return answer instanceof WriteResponse.Accepted;
+  }
+
+  private static JsonObject claim(ObjectKey key, JsonObject template) {
+    JsonObject metadata =
+        template
+            .map("metadata")
+            .with("name", JsonValue.of(key.name()))
+            .with("namespace", JsonValue.of(key.namespace()));
+    return template.with("metadata", metadata);
+  }
+
+  private static JsonObject metadata(
+      StoredObject set, ObjectKey key, String revision, JsonObject template) {
+    TreeMap<String, String> labels = new TreeMap<>(template.map("metadata").map("labels").texts());
+    labels.put(ControllerRevisions.LABEL, revision);
+    labels.put("statefulset.kubernetes.io/pod-name", key.name());
+    JsonObject owner =
+        JsonObject.build()
+            .put("apiVersion", ObjectKind.STATEFUL_SET.apiVersion())
+            .put("kind", Kinds.STATEFUL_SET)
+            .put("name", set.key().name())
+            .put("uid", set.uid().text())
+            .put("controller", true)
+            .build();
+    return template
+        .map("metadata")
+        .with("name", JsonValue.of(key.name()))
+        .with("namespace", JsonValue.of(key.namespace()))
+        .with("labels", JsonObject.ofTexts(labels))
+        .with("ownerReferences", JsonArray.of(owner));
+  }
+}

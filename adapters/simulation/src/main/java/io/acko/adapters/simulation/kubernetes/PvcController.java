@@ -1,0 +1,104 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Binds and grows claims after a while, and protects them from deletion while a pod uses them. */
+final class PvcController implements StoreChange.Listener {
+  static final String PROTECTION = "kubernetes.io/pvc-protection";
+
+  private static final ObjectStatus BOUND =
+      new ObjectStatus.Fields(JsonObject.build().put("phase", "Bound").build());
+  private static final ObjectStatus RESIZING =
+      new ObjectStatus.Fields(
+          JsonObject.build()
+              .put("phase", "Bound")
+              .put(
+                  "conditions",
+                  JsonArray.of(
+                      JsonObject.build().put("type", "Resizing").put("status", "True").build()))
+              .build());
+  private static final Duration SHORTEST_BINDING = Duration.ofMillis(200);
+  private static final Duration LONGEST_BINDING = Duration.ofSeconds(3);
+
+  private final World world;
+  private final ObjectStore store;
+  private final RandomStream chance;
+  private Duration delay = Duration.ZERO;
+
+  PvcController(World world, ObjectStore store) {
+    this.world = world;
+    this.store = store;
+    this.chance = world.seed().stream("claims");
+  }
+
+  static boolean isBound(StoredObject claim) {
+    return claim.status().equals(BOUND) || claim.status().equals(RESIZING);
+  }
+
+  void delayBy(Duration time) {
+    delay = time;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.ADDED) {
+      provide(change.after());
+    } else if (change.isOf(Kinds.CLAIM) && asksForMore(change)) {
+      world.after(Duration.ZERO, () -> report(change.after(), RESIZING));
+      provide(change.after());
+    } else if (change.isOf(Kinds.CLAIM) || isPodGone(change)) {
+      world.after(Duration.ofMillis(10), this::releaseUnused);
+    }
+  }
+
+  private static boolean asksForMore(StoreChange change) {
+    return isBound(change.after())
+        && !change.after().spec().map("resources").equals(change.before().spec().map("resources"));
+  }
+
+  private void provide(StoredObject claim) {
+    world.after(
+        chance.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
+  }
+
+  private void report(StoredObject claim, ObjectStatus status) {
+    WriteCondition same = new WriteCondition(Optional.of(claim.uid()), Optional.empty());
+    store.updateStatus(StoreWriter.CLAIM_CONTROLLER, claim.key(), same, status);
+  }
+
+  private static boolean isPodGone(StoreChange change) {
+    return change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.DELETED;
+  }
+
+  private void releaseUnused() {
+    for (StoredObject claim : List.copyOf(store.list(Kinds.CLAIM))) {
+      if (claim.terminating()
+          && store.list(Kinds.POD).stream().noneMatch(pod -> uses(pod, claim))) {
+        store.edit(
+            StoreWriter.CLAIM_CONTROLLER, claim.key(), WriteCondition.ANY, PvcController::released);
+      }
+    }
+  }
+
+  /** One that has no node yet holds no claim back ({@code podUsesPVC} of 1.35). */
+  private static boolean uses(StoredObject pod, StoredObject claim) {
+    return !pod.pod().node().isEmpty()
+        && pod.key().namespace().equals(claim.key().namespace())
+        && pod.claims().stream().anyMatch(claim.key().name()::equals);
+  }
+
+  private static JsonObject released(JsonObject claim) {
+    List<String> rest =
+        claim.map("metadata").list("finalizers").texts().stream()
+            .filter(finalizer -> !finalizer.equals(PROTECTION))
+            .toList();
+    JsonObject metadata = claim.map("metadata").with("finalizers", JsonArray.ofTexts(rest));
+    return claim.with("metadata", metadata);
+  }
+}

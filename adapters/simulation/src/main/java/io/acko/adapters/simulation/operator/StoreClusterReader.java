@@ -1,0 +1,61 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the store as a user's tool reads the API server. */
+final class StoreClusterReader implements ClusterReader {
+  private final ObjectStore store;
+
+  StoreClusterReader(ObjectStore store) {
+    this.store = store;
+  }
+
+  @Override
+  public ReadResult<JsonObject> stored(ClusterKey key) {
+    return ReadResult.of(store.get(ObjectKey.of(key)).map(StoreClusterReader::whole));
+  }
+
+  private static JsonObject whole(StoredObject cluster) {
+    return cluster
+        .body()
+        .with("apiVersion", JsonValue.of(ObjectKind.AEROSPIKE_CLUSTER.apiVersion()))
+        .with("kind", JsonValue.of(ObjectKind.AEROSPIKE_CLUSTER.kind()))
+        .with("status", StatusMapping.write(cluster.clusterStatus()));
+  }
+
+  @Override
+  public Reading<List<Event>> events(ClusterKey key) {
+    String uid = store.get(ObjectKey.of(key)).map(cluster -> cluster.uid().text()).orElse("");
+    return new Reading.Known<>(
+        store.list(Kinds.EVENT).stream()
+            .map(StoredObject::written)
+            .filter(event -> event.text("regarding").equals(Optional.of(uid)))
+            .map(StoreClusterReader::told)
+            .toList());
+  }
+
+  private static Event told(JsonObject event) {
+    return new Event(
+        event.text("type").equals(Optional.of("Warning"))
+            ? ClusterEvent.Severity.WARNING
+            : ClusterEvent.Severity.NORMAL,
+        event.text("reason").orElse(""),
+        event.text("message").orElse(""),
+        event.text("lastTimestamp").map(Instant::parse));
+  }
+}

@@ -1,0 +1,38 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+
+/** Keeps notices as events whose names follow from what they tell, so that none is told twice. */
+final class StoreEventRecorder implements EventRecorder {
+  private final FaultInjectingApi front;
+
+  StoreEventRecorder(FaultInjectingApi front) {
+    this.front = front;
+  }
+
+  @Override
+  public void tell(ClusterResource about, ClusterEvent notice) {
+    String name = about.key().name() + '.' + JsonDigest.of(about.uid().text() + notice.once());
+    ObjectKey key = new ObjectKey(Kinds.EVENT, about.key().namespace(), name);
+    JsonObject event =
+        JsonObject.build()
+            .put("type", notice.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
+            .put("reason", notice.reason())
+            .put("message", notice.message())
+            .put("regarding", about.uid().text())
+            .build();
+    var _ =
+        front.write(
+            FaultInjectingApi.Verb.CREATE,
+            key,
+            () -> front.store().create(StoreWriter.OPERATOR, key, event));
+  }
+}

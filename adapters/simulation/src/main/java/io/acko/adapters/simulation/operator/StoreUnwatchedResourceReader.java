@@ -1,0 +1,54 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectRef;
+import java.util.Collections;
+import java.util.TreeMap;
+
+/** Looks up in the store. Every kind is known there, and every volume reached from everywhere. */
+final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
+  private final SimulatedKubernetes kubernetes;
+
+  StoreUnwatchedResourceReader(SimulatedKubernetes kubernetes) {
+    this.kubernetes = kubernetes;
+  }
+
+  @Override
+  public UnwatchedResources survey(ClusterKey cluster, UnwatchedResourceQuery inquiry) {
+    TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
+    inquiry.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
+    return new UnwatchedResources(
+        objects,
+        inquiry.machines()
+            ? new Reading.Known<>(kubernetes.openHosts())
+            : new Reading.Unknown<>("not asked"),
+        Collections.emptySortedMap());
+  }
+
+  private ObjectLookup lookup(ClusterKey cluster, ObjectRef ref) {
+    return kubernetes
+        .store()
+        .get(ObjectKey.of(cluster.namespace(), ref))
+        .<ObjectLookup>map(found -> new ObjectLookup.Found(object(ref, found)))
+        .orElseGet(ObjectLookup.Absent::new);
+  }
+
+  private static ObservedObject object(ObjectRef ref, StoredObject found) {
+    return new ObservedObject(
+        ref,
+        found.uid(),
+        found.resourceVersion(),
+        found.owner(),
+        found.terminating(),
+        found.body());
+  }
+}

@@ -1,0 +1,105 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.adapters.simulation.kubernetes.PodState;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ObjectNames;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads a stored pod as the core sees it. */
+final class StoredPodMapper {
+  private static final int SERVICE_PORT = 3000;
+  private static final Function<StoredObject, ObservedPod> SEEN = StoredPodMapper::seen;
+
+  private StoredPodMapper() {}
+
+  static ObservedPod of(StoredObject pod) {
+    return pod.as(SEEN);
+  }
+
+  private static ObservedPod seen(StoredObject pod) {
+    PodState state = pod.pod();
+    JsonObject server = server(pod);
+    return new ObservedPod(
+        pod.key().name(),
+        pod.uid(),
+        pod.resourceVersion(),
+        pod.label(ObjectNames.RACK_LABEL).flatMap(text -> JsonValue.of(text).asInteger()).orElse(0),
+        pod.terminating(),
+        new ObservedPod.Revision(
+            pod.label("controller-revision-hash"),
+            server.text("image").orElse(""),
+            ConfigHash.of(pod::annotation, state.copiedHash()),
+            pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
+            pod.annotation(ObjectNames.KEEPS_OFF).orElse("")),
+        new ObservedPod.Network(
+            nonEmpty(state.node()),
+            nonEmpty(state.address()),
+            nonEmpty(state.node()),
+            servicePort(server),
+            hasAddressVolume(pod),
+            pod.annotation(ObjectNames.ADVERTISED).flatMap(StoredPodMapper::nonEmpty)),
+        new ObservedPod.Containers(
+            server(state),
+            nonEmpty(state.trouble()),
+            // The simulator gives each run a new IP, so the IP identifies the run.
+            nonEmpty(state.address()),
+            pod.annotation(ObjectNames.CHANGED_IN)),
+        new ObservedPod.Readiness(
+            state.ready(), state.notReadySince(), isGated(pod), state.gateOpen()),
+        pod.annotation(ObjectNames.CLAIM_MARK)
+            .map(
+                mark ->
+                    new ObservedVolumeInit(
+                        mark,
+                        pod.annotation(ObjectNames.VOLUME_ORDER).orElse(""),
+                        state.prepared())));
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+
+  private static boolean hasAddressVolume(StoredObject pod) {
+    return pod.spec().list("volumes").maps().stream()
+        .anyMatch(one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
+  }
+
+  private static boolean isGated(StoredObject pod) {
+    return pod.spec().list("readinessGates").maps().stream()
+        .anyMatch(
+            gate -> gate.text("conditionType").equals(Optional.of(ObjectNames.READINESS_GATE)));
+  }
+
+  private static ServerContainerState server(PodState state) {
+    if (state.lost()) {
+      return ServerContainerState.UNKNOWN;
+    }
+    if (state.running()) {
+      return state.containersReady() ? ServerContainerState.READY : ServerContainerState.RUNNING;
+    }
+    return state.trouble().isEmpty() ? ServerContainerState.ABSENT : ServerContainerState.ENDED;
+  }
+
+  private static JsonObject server(StoredObject pod) {
+    return pod.spec().list("containers").maps().stream()
+        .filter(one -> one.text("name").equals(Optional.of(ObjectNames.SERVER_CONTAINER)))
+        .findFirst()
+        .orElse(JsonObject.EMPTY);
+  }
+
+  private static int servicePort(JsonObject server) {
+    return server.list("ports").maps().stream()
+        .filter(port -> port.text("name").equals(Optional.of("service")))
+        .findFirst()
+        .flatMap(port -> port.get("containerPort"))
+        .flatMap(JsonValue::asInteger)
+        .orElse(SERVICE_PORT);
+  }
+}

@@ -1,0 +1,41 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.NoResponse;
+import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.StepOutcome.Conflict;
+import io.acko.domain.plan.StepOutcome.Done;
+import io.acko.domain.plan.StepOutcome.Failed;
+import io.acko.domain.plan.StepOutcome.Unchanged;
+
+/** Reads the API server's answers as the core understands them. */
+final class WriteResponseMapper {
+  private WriteResponseMapper() {}
+
+  static StepOutcome of(WriteResponse answer) {
+    return switch (answer) {
+      case Accepted(var object, boolean changed) ->
+          changed ? new Done(object.resourceVersion()) : new Unchanged();
+      case NoResponse(String message) ->
+          new Failed(new Failure.NoResponse(FailureReason.TIMEOUT, message));
+      case Rejected refused when refused.code() == 409 -> new Conflict(refused.message());
+      case Rejected refused -> new Failed(failure(refused));
+    };
+  }
+
+  private static Failure failure(Rejected refused) {
+    String message = refused.code() + " " + refused.reason() + ": " + refused.message();
+    return switch (refused.code()) {
+      case 422 -> new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, message);
+      case 401 -> new Failure.Rejected(FailureReason.UNAUTHORIZED, message);
+      case 403 -> new Failure.Rejected(FailureReason.FORBIDDEN, message);
+      case 404 -> new Failure.Rejected(FailureReason.NOT_FOUND, message);
+      case 429 -> new Failure.Throttled(message, refused.retryAfter());
+      default -> new Failure.Rejected(FailureReason.API_SERVER_ERROR, message);
+    };
+  }
+}

@@ -1,0 +1,82 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+
+/**
+ * A change of the input, a force, or the time of the trial ends an open breaker within the pass
+ * that sees it; no breaker is left open once its cause is gone.
+ */
+public final class BreakerExitOracle implements Oracle {
+  private final World world;
+  private final ObjectStore store;
+  private final OracleViolations findings;
+  private final ReconcileObservations views;
+
+  public BreakerExitOracle(
+      World world, ObjectStore store, ReconcileObservations views, OracleViolations findings) {
+    this.world = world;
+    this.store = store;
+    this.views = views;
+    this.findings = findings;
+  }
+
+  @Override
+  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+    ReconcileReport report = end.finish().report();
+    report
+        .decision()
+        .ifPresent(
+            decision -> views.of(key).ifPresent(resource -> judge(resource, decision, report)));
+  }
+
+  private void judge(ClusterResource resource, ReconcileDecision decision, ReconcileReport report) {
+    if (!ReconcileObservations.isOpen(resource)
+        || !views.hasExit(withoutHandled(resource, decision), decision.at())) {
+      return;
+    }
+    if (decision.course() instanceof ReconcileMode.BreakerBlocked) {
+      findings.report(this, "refused although there is a way out, at " + decision.at());
+    }
+    CircuitBreaker before = resource.status().breaker();
+    report
+        .settlement()
+        .flatMap(settlement -> settlement.status())
+        .map(ClusterStatus::breaker)
+        .filter(after -> after.state() instanceof Open && after.openings() <= before.openings())
+        .ifPresent(_ -> findings.report(this, "stays open although there was a way out"));
+  }
+
+  /** A force that had its trial, and could not be taken away yet, is no way out a second time. */
+  private static ClusterResource withoutHandled(
+      ClusterResource resource, ReconcileDecision decision) {
+    ClusterResource rest = resource;
+    for (ForceRetryAnnotation token : resource.retryTokens()) {
+      if (!decision.observed().resource().retryTokens().contains(token)) {
+        rest = rest.withoutAnnotation(token.annotation());
+      }
+    }
+    return rest;
+  }
+
+  @Override
+  public void ended() {
+    store.list(Kinds.CLUSTER).stream()
+        .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof Open)
+        .forEach(
+            cluster ->
+                findings.report(
+                    this, cluster.key() + " is left open at " + world.now() + " without a cause"));
+  }
+}

@@ -1,0 +1,24 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.domain.spec.ClusterKey;
+
+/** Whether what is written just now was decided long ago, by a process that was overtaken since. */
+public final class DelayedWriteDetector implements OperatorListener {
+
+  private boolean underWay;
+
+  boolean isUnderWay() {
+    return underWay;
+  }
+
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    underWay = true;
+  }
+
+  @Override
+  public void lateWriteEnded(ClusterKey key) {
+    underWay = false;
+  }
+}

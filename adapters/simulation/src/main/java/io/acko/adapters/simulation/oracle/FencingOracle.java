@@ -1,0 +1,42 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.application.port.runtime.LeaderStatus;
+
+/**
+ * Who knows that the lease is lost writes nothing. A process that was overtaken while it stood
+ * still does not know, and no API server would refuse it; so no call that may take something away
+ * is made without saying of which object and of which version of it.
+ */
+public final class FencingOracle implements Oracle {
+  private final LeaderStatus lease;
+  private final OracleViolations findings;
+
+  public FencingOracle(LeaderStatus lease, OracleViolations findings) {
+    this.lease = lease;
+    this.findings = findings;
+  }
+
+  @Override
+  public void asked(FaultInjectingApi.Verb verb, ObjectKey key, WriteCondition expected) {
+    boolean scales =
+        key.kind().equals(Kinds.STATEFUL_SET)
+            && (verb == FaultInjectingApi.Verb.PATCH
+                || (verb == FaultInjectingApi.Verb.APPLY && expected.uid().isPresent()));
+    if ((verb == FaultInjectingApi.Verb.DELETE || scales)
+        && (expected.uid().isEmpty() || expected.version().isEmpty())) {
+      findings.report(this, verb + " of " + key + ", whichever it is: " + expected);
+    }
+  }
+
+  @Override
+  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
+    if (!lease.holds()) {
+      findings.report(this, verb + " of " + key + " without the lease");
+    }
+  }
+}

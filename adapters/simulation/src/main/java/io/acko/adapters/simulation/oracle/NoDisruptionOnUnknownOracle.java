@@ -1,0 +1,66 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ClusterKey;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Nothing is taken away in a pass in which any server left open how its cluster stands. */
+public final class NoDisruptionOnUnknownOracle implements Oracle {
+  private final OracleViolations findings;
+  private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
+      new TreeMap<>();
+
+  public NoDisruptionOnUnknownOracle(OracleViolations findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void passBegan(ClusterKey key) {
+    answers.remove(key);
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (answer instanceof PortResponse.Probed(var nodes)) {
+      answers.put(key, nodes);
+    }
+    if (call instanceof PortRequest.Write(var _, Step step) && step.disrupts()) {
+      judge(step, answers.getOrDefault(key, Collections.emptySortedMap()));
+    }
+  }
+
+  private void judge(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    if (nodes.isEmpty()) {
+      findings.report(this, step + " without having asked a server");
+    }
+    nodes.forEach(
+        (pod, reading) ->
+            reading
+                .unknown()
+                .or(() -> reading.known().flatMap(NoDisruptionOnUnknownOracle::open))
+                .ifPresent(why -> findings.report(this, step + " although " + pod + ": " + why)));
+  }
+
+  private static Optional<String> open(AerospikeNodeInfo node) {
+    return Stream.of(
+            node.membership().size(),
+            node.membership().key(),
+            node.membership().integrity(),
+            node.membership().member(),
+            node.membership().stability(),
+            node.migrations().allowed(),
+            node.migrations().partitionsRemaining(),
+            node.namespaces())
+        .flatMap(fact -> fact.unknown().stream())
+        .findFirst();
+  }
+}

@@ -1,0 +1,86 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.breaker.InputFingerprint;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What each pass under way was shown of its cluster, whatever it made of it. To be told before the
+ * oracles that ask it.
+ */
+public final class ReconcileObservations implements OperatorListener {
+  /** A trial that is further away comes from a clock that was wrong when it was written. */
+  private static final Duration LONGEST_OPEN = Duration.ofHours(4);
+
+  private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
+  private final List<String> formerBuilds = new ArrayList<>();
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (answer instanceof PortResponse.Sighted(var sighting)) {
+      if (sighting instanceof ReadResult.Found(var cluster)) {
+        shown.put(key, cluster);
+      } else {
+        shown.remove(key);
+      }
+    }
+  }
+
+  Optional<ObservedCluster> view(ClusterKey key) {
+    return Optional.ofNullable(shown.get(key));
+  }
+
+  Optional<ClusterResource> of(ClusterKey key) {
+    return view(key).map(ObservedCluster::resource);
+  }
+
+  @Override
+  public void died() {
+    shown.clear();
+  }
+
+  /** Whether a cluster's breaker is open and nothing has come that ends it. */
+  boolean isShut(ClusterResource resource, Instant now) {
+    return isOpen(resource) && !hasExit(resource, now);
+  }
+
+  static boolean isOpen(ClusterResource resource) {
+    return resource.status().breaker().state() instanceof Open
+        && !resource.deleting()
+        && !resource.spec().paused();
+  }
+
+  /** Whether the input changed, a trial was asked for, or its time has come. */
+  boolean hasExit(ClusterResource resource, Instant now) {
+    return resource.generation() != resource.status().observedGeneration()
+        || isOfAFormerBuild(resource)
+        || resource.retryToken().isPresent()
+        || (resource.status().breaker().state() instanceof Open open
+            && (!now.isBefore(open.nextTrial())
+                || now.plus(LONGEST_OPEN).isBefore(open.nextTrial())));
+  }
+
+  @Override
+  public void upgradedFrom(String version) {
+    formerBuilds.add(version);
+  }
+
+  private boolean isOfAFormerBuild(ClusterResource resource) {
+    return formerBuilds.stream()
+        .map(build -> InputFingerprint.of(resource.uid().text(), resource.generation(), "", build))
+        .anyMatch(resource.status().breaker().input()::equals);
+  }
+}

@@ -1,0 +1,54 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.json.JsonObject;
+import java.util.Optional;
+
+/** Every server runs with what the spec wants, whatever its file or its pod says. */
+public final class RuntimeConfigOracle implements Oracle {
+  private static final String FILES = "proto-fd-max";
+  private static final String COPIES = "replication-factor";
+
+  private final ObjectStore store;
+  private final SimulatedAerospike fabric;
+  private final OracleViolations findings;
+
+  public RuntimeConfigOracle(
+      ObjectStore store, SimulatedAerospike fabric, OracleViolations findings) {
+    this.store = store;
+    this.fabric = fabric;
+    this.findings = findings;
+  }
+
+  /** Looks into every server. */
+  public void requireWanted() {
+    for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
+      JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");
+      for (StoredObject pod : store.list(Kinds.POD)) {
+        Optional<Server> server = fabric.server(pod.key());
+        require(
+            pod,
+            config.text("service", FILES),
+            server.flatMap(one -> one.settings().service().get(FILES)));
+        for (JsonObject namespace : config.list("namespaces").maps()) {
+          require(
+              pod,
+              namespace.text(COPIES),
+              server
+                  .flatMap(one -> one.settings().namespace(namespace.text("name").orElse("")))
+                  .flatMap(settings -> settings.get(COPIES)));
+        }
+      }
+    }
+  }
+
+  private void require(StoredObject pod, Optional<String> wanted, Optional<String> has) {
+    if (!has.equals(wanted)) {
+      findings.report(this, pod.key() + " runs with " + has + " and not with " + wanted);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.ConditionType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A cluster is called completed, ready or available only if the very view it was judged by shows it
+ * so, and no status counts on a write of its pass that the store does not have yet. Completed also
+ * takes that every server answered as one of the same cluster of all, and no status speaks of an
+ * older spec than the one before it. That a status does not stay behind for long is for {@link
+ * ConvergenceOracle}.
+ */
+public final class StatusAccuracyOracle implements Oracle {
+  private final ObjectStore store;
+  private final OracleViolations findings;
+  private final ReconcileObservations views;
+  private final Map<ClusterKey, Long> began = new TreeMap<>();
+  private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
+  private final Map<ClusterKey, Collection<Reading<AerospikeNodeInfo>>> probed = new TreeMap<>();
+  private final Map<ObjectKey, Long> written = new TreeMap<>();
+
+  public StatusAccuracyOracle(
+      ObjectStore store, ReconcileObservations views, OracleViolations findings) {
+    this.store = store;
+    this.views = views;
+    this.findings = findings;
+  }
+
+  @Override
+  public void passBegan(ClusterKey key) {
+    began.put(key, store.version());
+    probed.remove(key);
+    claimed.put(key, new ArrayList<>());
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.by() == StoreWriter.OPERATOR) {
+      written.put(change.key(), change.after().version());
+      if (change.isOf(Kinds.CLUSTER)
+          && change.after().clusterStatus().observedGeneration()
+              < change.before().clusterStatus().observedGeneration()) {
+        findings.report(this, "the status went back to an older generation");
+      }
+    }
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (answer instanceof PortResponse.Probed(var nodes)) {
+      probed.put(key, nodes.values());
+    }
+    if (!(answer instanceof PortResponse.Ran(StepOutcome.Done _))) {
+      return;
+    }
+    if (call instanceof PortRequest.Write(var _, var step)) {
+      claimed
+          .computeIfAbsent(key, _ -> new ArrayList<>())
+          .add(ObjectKey.of(key.namespace(), step.target()));
+    } else if (call instanceof PortRequest.Publish(var _, var _, var status)) {
+      claimed.getOrDefault(key, List.of()).forEach(object -> requireWritten(key, object));
+      views.view(key).ifPresent(view -> requireShown(status, view));
+      if (status.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
+        views.view(key).ifPresent(view -> judge(key, view));
+      }
+    }
+  }
+
+  private void requireShown(ClusterStatus status, ObservedCluster view) {
+    if (status.observedGeneration() > view.resource().generation()) {
+      findings.report(this, "generation " + status.observedGeneration() + " was never seen");
+    }
+    // Of a cluster that goes, nothing is told but what it waits for.
+    if (view.resource().deleting() || view.resource().rests()) {
+      return;
+    }
+    long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
+    if (holds(status, ConditionType.AVAILABLE) && ready == 0) {
+      findings.report(this, "called available without a pod that is ready");
+    }
+    if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
+      findings.report(this, "called ready with only " + ready + " pods that are");
+    }
+  }
+
+  private static boolean holds(ClusterStatus status, ConditionType type) {
+    return status.condition(type).filter(one -> one.truth() == Status.TRUE).isPresent();
+  }
+
+  private void requireWritten(ClusterKey key, ObjectKey object) {
+    if (written.getOrDefault(object, -1L) <= began.getOrDefault(key, 0L)) {
+      findings.report(this, "a status counts on a write of " + object + " that is not there");
+    }
+  }
+
+  private void judge(ClusterKey key, ObservedCluster view) {
+    long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
+    int wanted = view.resource().spec().size();
+    if (ready != wanted) {
+      findings.report(this, "called completed with " + ready + " of " + wanted + " pods ready");
+    }
+    if (!areOneCluster(probed.getOrDefault(key, List.of()), wanted)) {
+      findings.report(this, "called completed although the servers did not answer as one cluster");
+    }
+    for (ObservedPod pod : view.pods()) {
+      ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
+      store
+          .get(at)
+          .filter(there -> there.uid().equals(pod.uid()))
+          .filter(there -> !isAsTemplate(there, view))
+          .ifPresent(
+              _ -> findings.report(this, "called completed although " + at + " is out of date"));
+    }
+  }
+
+  /**
+   * Whether a pod bears what a template of the view says it must; where it runs it shows itself.
+   */
+  private static boolean isAsTemplate(StoredObject pod, ObservedCluster view) {
+    return view.objects().values().stream()
+        .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
+        .filter(set -> pod.owner().equals(Optional.of(set.uid())))
+        .map(set -> set.body().map("spec").map("template").map("metadata"))
+        .allMatch(
+            wanted ->
+                bears(pod.metadata().map("labels"), wanted.map("labels"))
+                    && bears(
+                        pod.metadata().map("annotations"),
+                        wanted.map("annotations").without(ObjectNames.KEEPS_OFF)));
+  }
+
+  private static boolean bears(JsonObject all, JsonObject some) {
+    return some.entries().entrySet().stream()
+        .allMatch(entry -> all.get(entry.getKey()).equals(Optional.of(entry.getValue())));
+  }
+
+  private static boolean areOneCluster(Collection<Reading<AerospikeNodeInfo>> servers, int size) {
+    return servers.stream().allMatch(one -> one.then(node -> node.membership().size()).is(size))
+        && servers.stream().map(one -> one.then(node -> node.membership().key())).distinct().count()
+            == 1;
+  }
+}

@@ -1,0 +1,190 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.OperatorClock;
+import io.acko.application.port.kubernetes.LiveVersionReader.Unread;
+import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.Closed;
+import io.acko.domain.breaker.HalfOpen;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenCause;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.CircuitBreakerOverrides;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Transient failures wait 1, 2, 4 … s up to 5 min, or from and up to what the spec says, a tenth
+ * more or less, and open the breaker at exactly the limit; what is no failure is never counted.
+ *
+ * <p>What an overtaken process writes late, it counted and timed when it fell asleep: of that only
+ * the count is judged.
+ */
+public final class TransientFailureOracle implements Oracle {
+  private static final int LIMIT = 10;
+  private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+  private static final Duration LONGEST_ASKED = Duration.ofHours(1);
+  private static final double JITTER = 0.1;
+
+  private final OperatorClock clock;
+  private final OracleViolations findings;
+  private final ReconcileObservations views;
+  private final Map<ClusterKey, Integer> settings = new TreeMap<>();
+  private final Map<ClusterKey, Instant> began = new TreeMap<>();
+  private final Set<ClusterKey> failing = new TreeSet<>();
+  private final DelayedWriteDetector late;
+
+  public TransientFailureOracle(
+      OperatorClock clock,
+      DelayedWriteDetector late,
+      ReconcileObservations views,
+      OracleViolations findings) {
+    this.clock = clock;
+    this.late = late;
+    this.views = views;
+    this.findings = findings;
+  }
+
+  @Override
+  public void passBegan(ClusterKey key) {
+    began.put(key, clock.now());
+    settings.put(key, clock.settings());
+    failing.remove(key);
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    boolean stepFailed = isStep(call) && answer instanceof PortResponse.Ran(StepOutcome.Failed _);
+    if (stepFailed || answer instanceof PortResponse.Rechecked(Unread _)) {
+      failing.add(key);
+    }
+  }
+
+  private static boolean isStep(PortRequest call) {
+    return switch (call) {
+      case PortRequest.Write _, PortRequest.Instruct _ -> true;
+      case PortRequest.Observe _, PortRequest.Probe _, PortRequest.Publish _, PortRequest.Tell _ ->
+          false;
+      case PortRequest.Consult _,
+          PortRequest.Rehearse _,
+          PortRequest.Recheck _,
+          PortRequest.Finish _ ->
+          false;
+    };
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.CLUSTER)
+        && change.by() == StoreWriter.OPERATOR
+        && change.kind() == StoreChange.Kind.MODIFIED) {
+      CircuitBreaker before = change.before().clusterStatus().breaker();
+      CircuitBreaker after = change.after().clusterStatus().breaker();
+      if (before.state() instanceof Closed from && !before.equals(after)) {
+        boolean same = before.input().equals(after.input());
+        moved(change, same ? from.failures() : 0, after);
+      }
+    }
+  }
+
+  private void moved(StoreChange change, int failures, CircuitBreaker after) {
+    int limit =
+        change
+            .after()
+            .spec()
+            .at("circuitBreaker", "failureThreshold")
+            .flatMap(JsonValue::asInteger)
+            .orElse(LIMIT);
+    switch (after.state()) {
+      case Closed to when to.failures() > failures -> counted(change, failures, to, limit);
+      case Open open when open.cause() == OpenCause.CONSECUTIVE_FAILURES ->
+          check(
+              open.failures() == limit && failures == limit - 1,
+              "opened after " + open.failures() + " failures, " + failures + " before it");
+      case Closed _, Open _, HalfOpen _ -> {}
+    }
+  }
+
+  private void counted(StoreChange change, int failures, Closed to, int limit) {
+    check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
+    check(to.failures() < limit, "closed although " + to.failures() + " failures were counted");
+    ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
+    Instant next = to.nextAttempt().orElse(Instant.MIN);
+    long nominal = nominal(to.failures(), change.after().spec()).toMillis();
+    Instant earliest =
+        began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
+    Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
+    boolean otherTimes = late.isUnderWay() || settings.getOrDefault(key, -1) != clock.settings();
+    boolean asked = to.message().startsWith("429");
+    check(
+        otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),
+        "attempt " + (to.failures() + 1) + " at " + next + ", not " + earliest + " to " + latest);
+  }
+
+  @Override
+  public void passEnded(ClusterKey key, ReconcileRunResult end) {
+    ReconcileReport report = end.finish().report();
+    if (report.decision().isEmpty() || report.settlement().isEmpty()) {
+      return;
+    }
+    ReconcileDecision decision = report.decision().get();
+    ClusterResource resource = decision.observed().resource();
+    boolean failed = decision.course() instanceof ReconcileMode.Invalid || failing.contains(key);
+    int before = resource.status().breaker().state().failures();
+    report
+        .settlement()
+        .get()
+        .status()
+        .map(status -> status.breaker().state().failures())
+        .filter(after -> !failed && after > before)
+        .ifPresent(after -> check(false, "nothing failed, yet " + before + " became " + after));
+    if (decision.course() instanceof ReconcileMode.Active
+        && resource.status().breaker().state() instanceof Closed closed
+        && !views.hasExit(resource, decision.at())) {
+      closed
+          .nextAttempt()
+          .filter(decision.at()::isBefore)
+          // A longer wait comes from a clock that was wrong when it was written.
+          .filter(due -> !decision.at().plus(LONGEST_ASKED).isBefore(due))
+          .ifPresent(due -> check(false, "tried at " + decision.at() + " before " + due));
+    }
+  }
+
+  private static Duration nominal(int failures, JsonObject spec) {
+    CircuitBreakerOverrides asked = CircuitBreakerOverrides.read(spec.map("circuitBreaker"));
+    Duration first = asked.initialBackoff().orElse(FIRST_WAIT);
+    Duration longest = longer(asked.maxBackoff().orElse(LONGEST_WAIT), first);
+    Duration wait = first;
+    for (int i = 1; i < failures && wait.compareTo(longest) < 0; i++) {
+      wait = wait.multipliedBy(2);
+    }
+    return wait.compareTo(longest) < 0 ? wait : longest;
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? other : one;
+  }
+
+  private void check(boolean holds, String otherwise) {
+    if (!holds) {
+      findings.report(this, otherwise);
+    }
+  }
+}

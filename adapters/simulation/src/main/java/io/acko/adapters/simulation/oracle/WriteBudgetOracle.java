@@ -1,0 +1,128 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Counts what the operator creates and deletes, to be held against a run in which nothing goes
+ * wrong. It deletes nothing that the user did not ask to lose: no claim of a pod that is to stay,
+ * and no object of a rack that is wanted.
+ */
+public final class WriteBudgetOracle implements Oracle {
+  private final ObjectStore store;
+  private final OracleViolations findings;
+  private final SortedMap<String, Integer> counts = new TreeMap<>();
+  private final Map<ClusterKey, ClusterResource> seen = new TreeMap<>();
+
+  public WriteBudgetOracle(ObjectStore store, OracleViolations findings) {
+    this.store = store;
+    this.findings = findings;
+  }
+
+  @Override
+  public void died() {
+    seen.clear();
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+      seen.put(key, view.resource());
+    }
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.by() != StoreWriter.OPERATOR || change.isOf(Kinds.EVENT)) {
+      return;
+    }
+    boolean goes =
+        change.kind() == StoreChange.Kind.DELETED
+            || (change.after().terminating() && !change.before().terminating());
+    if (change.kind() == StoreChange.Kind.ADDED) {
+      counts.merge("create " + change.key(), 1, Integer::sum);
+    } else if (goes && !change.before().terminating()) {
+      counts.merge("delete " + change.key(), 1, Integer::sum);
+      deleted(change.before());
+    }
+  }
+
+  private void deleted(StoredObject object) {
+    ObjectKey key = object.key();
+    if (key.kind().equals(Kinds.CLAIM)) {
+      pods()
+          .filter(pod -> key.name().endsWith("-" + pod))
+          .filter(pod -> !isReleased(object, pod))
+          .forEach(pod -> findings.report(this, key + " is deleted, and " + pod + " is to stay"));
+    } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
+      findings.report(this, key + " is deleted, and its rack is wanted");
+    }
+  }
+
+  /** Of a class whose claims the user lets go with a pod that is made anew, which is on its way. */
+  private boolean isReleased(StoredObject claim, String pod) {
+    boolean asked =
+        seen.values().stream()
+            .map(cluster -> cluster.spec().document().map("storage"))
+            .filter(
+                storage -> storage.text("deleteLocalStorageOnRestart").equals(Optional.of("true")))
+            .flatMap(storage -> storage.list("localStorageClasses").texts().stream())
+            .anyMatch(name -> claim.spec().text("storageClassName").equals(Optional.of(name)));
+    return asked
+        && store
+            .get(claim.key().beside(Kinds.POD, pod))
+            .filter(StoredObject::terminating)
+            .isPresent();
+  }
+
+  /** The names of all pods that are to be: of a cluster that is being deleted none. */
+  private Stream<String> pods() {
+    return store.list(Kinds.STATEFUL_SET).stream()
+        .filter(set -> !set.terminating())
+        .filter(
+            set ->
+                store.list(Kinds.CLUSTER).stream()
+                    .anyMatch(
+                        one -> set.owner().equals(Optional.of(one.uid())) && !one.terminating()))
+        .flatMap(
+            set -> IntStream.range(0, replicas(set)).mapToObj(i -> set.key().name() + "-" + i));
+  }
+
+  private static boolean wants(ClusterResource cluster, ObjectKey key) {
+    ObjectNames names = cluster.names();
+    return !cluster.deleting()
+        && cluster.spec().racks().stream()
+            .map(Rack::id)
+            .flatMap(rack -> Stream.of(names.statefulSet(rack), names.configMap(rack)))
+            .anyMatch(ref -> ObjectKey.of(cluster.key().namespace(), ref).equals(key));
+  }
+
+  /** How often each object was created and deleted so far. */
+  public SortedMap<String, Integer> counts() {
+    return Collections.unmodifiableSortedMap(counts);
+  }
+
+  private static int replicas(StoredObject set) {
+    return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
+  }
+}

@@ -1,0 +1,84 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.RevertOracle;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+
+/** A user who wants something else of a cluster at rest, and then the same as before. */
+final class ChangeAndRevert {
+  private static final double SHARE = 0.2;
+  private static final String CLAIMS = Kinds.CLAIM + "/";
+
+  private final SimulationEnvironment stage;
+  private final OracleSet jury;
+  private final RandomStream chance;
+
+  ChangeAndRevert(SimulationEnvironment stage, OracleSet jury) {
+    this.stage = stage;
+    this.jury = jury;
+    this.chance = stage.world().seed().stream("excursion");
+  }
+
+  /** Goes there and back in one run of five, and lets that be judged. */
+  void makeNowAndThen(Runnable afterwards) {
+    if (chance.happens(SHARE)) {
+      make();
+      afterwards.run();
+    }
+  }
+
+  private void make() {
+    RevertOracle back = jury.thereAndBack();
+    JsonObject spec = stage.user().cluster().orElseThrow().spec();
+    back.leave(picture());
+    want(other(spec));
+    want(spec);
+    back.requireBack(picture());
+  }
+
+  private void want(JsonObject spec) {
+    stage.world().note("user", "wants", "something else");
+    stage
+        .kubernetes()
+        .store()
+        .edit(
+            StoreWriter.USER,
+            ObjectKey.of(SimulationEnvironment.CLUSTER),
+            WriteCondition.ANY,
+            whole -> whole.with("spec", spec));
+    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
+  }
+
+  /** One thing of the spec is another: its size, its image, a label or a setting. */
+  private JsonObject other(JsonObject spec) {
+    return switch (chance.below(4)) {
+      case 0 ->
+          spec.with(
+              "size", JsonValue.of(1 + spec.get("size").flatMap(JsonValue::asInteger).orElse(1)));
+      case 1 -> spec.with("image", JsonValue.of("aerospike:ce-8.1.2.99"));
+      case 2 -> {
+        JsonObject labels = JsonObject.EMPTY.with("excursion", JsonValue.of("yes"));
+        JsonObject podSpec = spec.map("podSpec");
+        JsonObject metadata = podSpec.map("metadata").with("labels", labels);
+        yield spec.with("podSpec", podSpec.with("metadata", metadata));
+      }
+      default -> {
+        JsonObject config = spec.map("aerospikeConfig");
+        JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(14_999));
+        yield spec.with("aerospikeConfig", config.with("service", service));
+      }
+    };
+  }
+
+  private List<String> picture() {
+    return EndState.of(stage.kubernetes().store()).stream()
+        .filter(line -> !line.startsWith(CLAIMS))
+        .toList();
+  }
+}

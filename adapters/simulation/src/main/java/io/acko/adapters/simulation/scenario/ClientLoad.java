@@ -1,0 +1,123 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A client that writes all the time, through whichever server it happens to reach. */
+public final class ClientLoad {
+  private static final int KEYS = 40;
+  private static final Duration PAUSE = Duration.ofMillis(1_500);
+  private static final Duration BETWEEN_NEW_RECORDS = Duration.ofSeconds(17);
+  private static final String NAMESPACE = "test";
+
+  private final SimulationEnvironment stage;
+  private final String namespace;
+  private final int keys;
+  private final Duration pause;
+  private final RandomStream chance;
+  private final SimulatedClient client = new SimulatedClient(this::connection);
+  private long writes;
+  private long acknowledged;
+
+  ClientLoad(SimulationEnvironment stage) {
+    this(stage, NAMESPACE, KEYS, PAUSE, "load");
+  }
+
+  /** A client of one namespace that goes round among so many keys and rests after each write. */
+  public ClientLoad(
+      SimulationEnvironment stage, String namespace, int keys, Duration pause, String chance) {
+    this.stage = stage;
+    this.namespace = namespace;
+    this.keys = keys;
+    this.pause = pause;
+    this.chance = stage.world().seed().stream(chance);
+    stage.joined(this);
+  }
+
+  public SimulatedClient client() {
+    return client;
+  }
+
+  /** How many writes it has tried. */
+  public long tried() {
+    return writes;
+  }
+
+  /** How many of them were acknowledged. */
+  public long acknowledged() {
+    return acknowledged;
+  }
+
+  /**
+   * Writes as many records more, once: what is written again after its loss is found again, and
+   * hides that it was lost.
+   */
+  void fill() {
+    for (int key = 0; key < keys; key++) {
+      write("rest-" + key);
+    }
+  }
+
+  /** Begins to write, and never ends: some records again and again, and others once. */
+  public void begin() {
+    fill();
+    rewrite();
+    addNowAndThen();
+  }
+
+  /** Goes round among its keys for ever. */
+  private void rewrite() {
+    write("key-" + chance.below(keys));
+    stage.world().after(pause, this::rewrite);
+  }
+
+  private void addNowAndThen() {
+    write("once-" + writes);
+    stage.world().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
+  }
+
+  private void write(String key) {
+    long now = stage.world().now().toEpochMilli();
+    Write told = client.write(key, "value-" + writes++, now);
+    if (told instanceof Write.Acked) {
+      acknowledged++;
+    }
+  }
+
+  /** How many acknowledged records are not found now; asking changes nothing. */
+  public long missing() {
+    return lost().size();
+  }
+
+  List<String> lost() {
+    Optional<DataPath> path =
+        stage.user().pods().stream()
+            .flatMap(pod -> stage.fabric().through(pod.key(), namespace).stream())
+            .findFirst();
+    return path.stream()
+        .flatMap(through -> client.audit(through::read).stream())
+        .filter(Verdict.Lost.class::isInstance)
+        .map(lost -> ((Verdict.Lost) lost).key())
+        .toList();
+  }
+
+  private Optional<DataPath> connection() {
+    List<StoredObject> pods = stage.user().pods();
+    int first = pods.isEmpty() ? 0 : chance.below(pods.size());
+    for (int i = 0; i < pods.size(); i++) {
+      StoredObject pod = pods.get((first + i) % pods.size());
+      Optional<DataPath> path = stage.fabric().through(pod.key(), namespace);
+      if (path.isPresent()) {
+        return path;
+      }
+    }
+    return Optional.empty();
+  }
+}

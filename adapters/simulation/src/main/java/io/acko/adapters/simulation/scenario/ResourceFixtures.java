@@ -1,0 +1,72 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.scenario.driver.InitialSpec;
+import io.acko.domain.json.JsonObject;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Whole resources that are put onto a stage, past any webhook. */
+record ResourceFixtures(SimulationEnvironment stage) {
+
+  /** Everything of a scene but an operator. */
+  void begin(InitialSpec scene) {
+
+    scene.templates().forEach(this::put);
+    put(scene.cluster());
+  }
+
+  /**
+   * Creates a resource, or gives it this spec, as the API server stores it: with the definition's
+   * defaults.
+   */
+  void put(JsonObject object) {
+    JsonObject whole = complete(object);
+    JsonObject metadata = whole.map("metadata");
+    ObjectKey key =
+        new ObjectKey(
+            whole.text("kind").orElseThrow(),
+            metadata.text("namespace").orElse(""),
+            metadata.text("name").orElseThrow());
+    if (stage.kubernetes().store().get(key).isEmpty()) {
+      must(stage.kubernetes().store().create(StoreWriter.USER, key, whole));
+    } else {
+      edit(key, stored -> stored.with("spec", whole.map("spec")));
+    }
+  }
+
+  /** Sets an annotation of the cluster. */
+  void annotate(String annotation, String value) {
+    JsonObject metadata =
+        JsonObject.build()
+            .put("annotations", JsonObject.build().put(annotation, value).build())
+            .build();
+    edit(
+        ObjectKey.of(SimulationEnvironment.CLUSTER),
+        stored -> stored.with("metadata", stored.map("metadata").overlaidBy(metadata)));
+  }
+
+  private static JsonObject complete(JsonObject object) {
+    CustomResourceDefinitions kind =
+        object.text("kind").equals(Optional.of(Kinds.CLUSTER))
+            ? CustomResourceDefinitions.CLUSTERS
+            : CustomResourceDefinitions.TEMPLATES;
+    return SchemaDefaults.complete(kind, object).overlaidBy(object);
+  }
+
+  private void edit(ObjectKey key, UnaryOperator<JsonObject> change) {
+    must(stage.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change));
+  }
+
+  private static void must(WriteResponse answer) {
+    if (!(answer instanceof WriteResponse.Accepted)) {
+      throw new IllegalStateException("a write of the scenario's own was refused: " + answer);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ClusterKey;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Counts what a run has met, so that a run which meets nothing does not pass for a good one. */
+final class RunCoverage
+    implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
+  private static final String RESET = "CircuitBreakerReset";
+
+  private final TreeMap<String, Integer> counts = new TreeMap<>();
+
+  SortedMap<String, Integer> counts(SimulationEnvironment stage) {
+    counts.put("broken watches", stage.kubernetes().watches().drops());
+    counts.put("clock settings", stage.operator().clock().settings());
+    counts.values().removeIf(times -> times == 0);
+    return counts;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.EVENT) && change.kind() == StoreChange.Kind.ADDED) {
+      String reason = change.after().written().text("reason").orElse("");
+      String message = change.after().written().text("message").orElse("");
+      count(reason.equals(RESET) ? "closed: " + message.replaceAll(":.*", "") : "event: " + reason);
+    } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.DELETED) {
+      count("clusters gone");
+    }
+  }
+
+  @Override
+  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
+    switch (answer) {
+      case WriteResponse.Accepted _ -> {}
+      case WriteResponse.Rejected refused -> count("answer: " + refused.code());
+      case WriteResponse.NoResponse _ -> count("answer: none");
+    }
+  }
+
+  @Override
+  public void died() {
+    count("deaths");
+  }
+
+  @Override
+  public void lateWriteBegan(ClusterKey key) {
+    count("late writes");
+  }
+
+  @Override
+  public void upgradedFrom(String version) {
+    count("upgrades");
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (answer instanceof PortResponse.Rechecked(LiveVersionReader.Unread _)) {
+      count("failed reads");
+    } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.revokes()) {
+      count("revocations");
+    }
+  }
+
+  private void count(String what) {
+    counts.merge(what, 1, Integer::sum);
+  }
+}

@@ -1,0 +1,158 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import java.util.List;
+import java.util.Optional;
+
+/** Somebody with a sheet and a shell, who is not the operator. */
+public final class SimulatedUser {
+  private static final String FORCE = "acko.io/force-reconcile";
+
+  private final World world;
+  private final ObjectStore store;
+  private final ClusterKey key;
+  private final SpecBuilder sheet;
+
+  public SimulatedUser(World world, ObjectStore store, ClusterKey key, SpecBuilder sheet) {
+    this.world = world;
+    this.store = store;
+    this.key = key;
+    this.sheet = sheet;
+  }
+
+  public SpecBuilder sheet() {
+    return sheet;
+  }
+
+  /** Creates the cluster, or changes it to what the sheet says. */
+  public void applySheet() {
+    world.note("user", "applies", key.toString());
+    ObjectKey at = ObjectKey.of(key);
+    if (store.get(at).isEmpty()) {
+      JsonObject metadata =
+          JsonObject.build()
+              .put("name", key.name())
+              .put("namespace", key.namespace())
+              .putUnlessEmpty("annotations", consent())
+              .build();
+      JsonObject whole =
+          JsonObject.build()
+              .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
+              .put("kind", Kinds.CLUSTER)
+              .put("metadata", metadata)
+              .put("spec", sheet.spec())
+              .build();
+      must(store.create(StoreWriter.USER, at, whole));
+    } else {
+      edit(whole -> whole.with("spec", sheet.spec()));
+    }
+  }
+
+  /** A cluster of one node cannot be restarted without being away, which its user knows. */
+  private JsonObject consent() {
+    return sheet.size() == 1
+        ? JsonObject.build().put("acko.io/consent-to-data-loss", "test").build()
+        : JsonObject.EMPTY;
+  }
+
+  /** Asks for one trial, as {@code kubectl annotate} does. */
+  public void force() {
+    world.note("user", "forces", key.toString());
+    annotate(FORCE, "true");
+  }
+
+  void annotate(String name, String value) {
+    edit(
+        whole -> {
+          JsonObject metadata = whole.map("metadata");
+          JsonObject annotations = metadata.map("annotations").with(name, JsonValue.of(value));
+          return whole.with("metadata", metadata.with("annotations", annotations));
+        });
+  }
+
+  public void deleteCluster() {
+    world.note("user", "deletes", key.toString());
+    store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
+  }
+
+  /** Whether the resource is gone, so that another may bear its name. */
+  public boolean isGone() {
+    return store.get(ObjectKey.of(key)).isEmpty();
+  }
+
+  public Optional<StoredObject> cluster() {
+    return store.get(ObjectKey.of(key));
+  }
+
+  /** Deletes an object of the cluster, as somebody careless does. */
+  public void delete(String kind, String name) {
+    world.note("user", "deletes", kind + "/" + name);
+    store.delete(StoreWriter.USER, new ObjectKey(kind, key.namespace(), name), WriteCondition.ANY);
+  }
+
+  /** Writes nonsense into the data of an object that the operator keeps. */
+  public void meddle(String kind, String name) {
+    world.note("user", "meddles", kind + "/" + name);
+    store.edit(
+        StoreWriter.USER,
+        new ObjectKey(kind, key.namespace(), name),
+        WriteCondition.ANY,
+        whole -> {
+          JsonObject data = whole.map("data").with("aerospike.conf", JsonValue.of("meddled with"));
+          JsonObject metadata = whole.map("metadata");
+          JsonObject labels = metadata.map("labels").with("meddled", JsonValue.of("yes"));
+          return whole.with("metadata", metadata.with("labels", labels)).with("data", data);
+        });
+  }
+
+  public List<StoredObject> pods() {
+    return store.list(Kinds.POD).stream()
+        .filter(pod -> pod.key().name().startsWith(key.name() + "-"))
+        .toList();
+  }
+
+  /** Deletes one pod whose template has changed since, if all are ready. */
+  public void restartOneStalePod() {
+    List<StoredObject> pods = pods();
+    if (!pods.stream().allMatch(pod -> pod.pod().ready())) {
+      return;
+    }
+    pods.stream()
+        .filter(this::isStale)
+        .findFirst()
+        .ifPresent(pod -> delete(Kinds.POD, pod.key().name()));
+  }
+
+  private boolean isStale(StoredObject pod) {
+    return pod.owner()
+        .flatMap(
+            owner ->
+                store.list(Kinds.STATEFUL_SET).stream()
+                    .filter(set -> set.uid().equals(owner))
+                    .findFirst())
+        .flatMap(set -> set.body().text("status", "updateRevision"))
+        .filter(revision -> !pod.label("controller-revision-hash").equals(Optional.of(revision)))
+        .isPresent();
+  }
+
+  private void edit(java.util.function.UnaryOperator<JsonObject> change) {
+    store.edit(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, change);
+  }
+
+  private static void must(WriteResponse answer) {
+    if (!(answer instanceof WriteResponse.Accepted)) {
+      throw new IllegalStateException("the scenario's own write was refused: " + answer);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.acko.adapters.simulation.scenario.campaign;
+
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+
+/** Adds up what the runs came to; the failures of the lowest seeds are kept, and all counted. */
+final class SeedResultCollector {
+  private static final int KEPT = 20;
+  private static final Comparator<SimulationResult> BY_SEED =
+      Comparator.comparingLong(SimulationResult::seed);
+
+  private final TreeMap<Profile, SeedRunSummary.Share> shares = new TreeMap<>();
+  private final TreeMap<String, Integer> met = new TreeMap<>();
+  private final PriorityQueue<SimulationResult> failed = new PriorityQueue<>(BY_SEED.reversed());
+  private long played;
+  private long failures;
+
+  void add(SimulationResult outcome, Duration took) {
+    played++;
+    shares.merge(
+        outcome.profile(),
+        new SeedRunSummary.Share(1, outcome.elapsed(), took),
+        SeedRunSummary.Share::plus);
+    outcome.tally().keySet().forEach(what -> met.merge(what, 1, Integer::sum));
+    if (!outcome.holds()) {
+      failures++;
+      failed.add(outcome);
+      if (failed.size() > KEPT) {
+        failed.remove();
+      }
+    }
+  }
+
+  long played() {
+    return played;
+  }
+
+  long failures() {
+    return failures;
+  }
+
+  SeedRunSummary summary(Duration took) {
+    List<SimulationResult> first = failed.stream().sorted(BY_SEED).toList();
+    return new SeedRunSummary(played, failures, first, shares, met, took);
+  }
+}

@@ -1,0 +1,117 @@
+package io.acko.adapters.simulation.scenario.chart;
+
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Actor;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.application.reconcile.PortRequest;
+import io.acko.application.reconcile.PortResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns what happens in a world into the lines of a timeline. */
+public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
+  private final World world;
+  private final ObjectStore store;
+  private final ClusterKey cluster;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /** One that hears nothing before it is made to listen to the store and to the operator. */
+  public EventLogRecorder(World world, ObjectStore store, ClusterKey cluster) {
+    this.world = world;
+    this.store = store;
+    this.cluster = cluster;
+  }
+
+  /** What there was so far. */
+  public List<Entry> entries() {
+    return entries;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.EVENT) && change.kind() == StoreChange.Kind.ADDED) {
+      StoredObject event = change.after();
+      tell(
+          Actor.OPERATOR,
+          "event "
+              + event.body().text("reason").orElse("")
+              + ": "
+              + event.body().text("message").orElse(""));
+    }
+    if (change.isOf(Kinds.POD)) {
+      pod(change);
+    }
+    if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
+      phase(change);
+    }
+  }
+
+  @Override
+  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+    if (call instanceof PortRequest.Write(var _, var step)
+        && answer instanceof PortResponse.Ran(StepOutcome outcome)) {
+      switch (outcome) {
+        case StepOutcome.Done _ -> tell(Actor.OPERATOR, "wrote " + step.target());
+        case StepOutcome.Failed(var failure) ->
+            tell(
+                Actor.OPERATOR,
+                "could not write " + step.target() + ": " + failure.reason().text());
+        case StepOutcome.Conflict(String why) ->
+            tell(Actor.OPERATOR, "was late for " + step.target() + ": " + why);
+        case StepOutcome.Deferred(String why, var _) ->
+            tell(Actor.OPERATOR, "put off " + step.target() + ": " + why);
+        case StepOutcome.Unchanged _ -> {}
+      }
+    }
+  }
+
+  private void pod(StoreChange change) {
+    boolean before = change.kind() != StoreChange.Kind.ADDED && change.before().pod().ready();
+    boolean after = change.kind() != StoreChange.Kind.DELETED && change.after().pod().ready();
+    if (before != after) {
+      tell(
+          Actor.KUBERNETES, "pod " + change.key().name() + (after ? " is ready" : " is not ready"));
+    }
+  }
+
+  private void phase(StoreChange change) {
+    ClusterStatus before = change.before().clusterStatus();
+    ClusterStatus after = change.after().clusterStatus();
+    if (!before.phase().equals(after.phase())) {
+      tell(
+          Actor.OPERATOR,
+          "phase "
+              + after.phase().map(phase -> phase.text()).orElse("-")
+              + ": "
+              + after.phaseReason());
+    }
+  }
+
+  /** Adds a line of somebody's. */
+  public void tell(Actor actor, String text) {
+    ClusterStatus status =
+        store
+            .get(ObjectKey.of(cluster))
+            .map(StoredObject::clusterStatus)
+            .orElse(ClusterStatus.NONE);
+    int ready = (int) store.list(Kinds.POD).stream().filter(object -> object.pod().ready()).count();
+    entries.add(
+        new Entry(
+            world.clock().elapsed(),
+            actor,
+            text,
+            status.breaker().state().getClass().getSimpleName(),
+            status.failedReconcileCount(),
+            status.phase().map(phase -> phase.text()).orElse("-"),
+            ready));
+  }
+}

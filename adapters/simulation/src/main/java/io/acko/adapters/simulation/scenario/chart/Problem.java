@@ -1,6 +1,0 @@
-package io.acko.adapters.simulation.scenario.chart;
-
-import java.time.Duration;
-
-/** Something that must not be, and when it was seen. */
-public record Problem(Duration at, String text) {}

@@ -1,0 +1,213 @@
+package io.acko.adapters.simulation.scenario.chart;
+
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.adapters.simulation.scenario.ClientLoad;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Actor;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks at a stage from now on: at every change of a pod, and about every two seconds at servers.
+ */
+public final class TimelineRecorder implements StoreChange.Listener, OperatorListener {
+  private static final Duration EVERY = Duration.ofSeconds(2);
+
+  private final SimulationEnvironment stage;
+  private final EventLogRecorder recorder;
+  private final TreeMap<String, Sight> now = new TreeMap<>();
+  private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
+  private final List<ClusterSample> levels = new ArrayList<>();
+  private Duration begin = Duration.ZERO;
+  private long callsBefore;
+
+  /** A pod as it was seen last. */
+  private record Sight(Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
+
+  public TimelineRecorder(SimulationEnvironment stage, ClusterKey cluster) {
+    this.stage = stage;
+    recorder = new EventLogRecorder(stage.world(), stage.kubernetes().store(), cluster);
+    stage.kubernetes().store().listen(recorder);
+    stage.kubernetes().store().listen(this);
+    stage.operator().watch(recorder);
+    stage.operator().watch(this);
+    look();
+    stage.world().lookedAtBy(this::lookAgain);
+  }
+
+  /** Adds a line to what is told. */
+  public void tell(Actor actor, String text) {
+    recorder.tell(actor, text);
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.POD)) {
+      pod(change);
+    } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
+      plan(change.before().clusterStatus(), change.after().clusterStatus());
+    }
+  }
+
+  /** What the operator is at or waits for, where the phase alone does not tell. */
+  private void plan(ClusterStatus before, ClusterStatus after) {
+    boolean another = !before.phaseReason().equals(after.phaseReason());
+    if (another && before.phase().equals(after.phase())) {
+      recorder.tell(Actor.OPERATOR, "plan: " + after.phaseReason());
+    }
+  }
+
+  private void pod(StoreChange change) {
+    String name = change.key().name();
+    Sight before = now.get(name);
+    if (change.kind() == StoreChange.Kind.DELETED) {
+      end(name, before);
+      now.remove(name);
+      return;
+    }
+    StoredObject pod = change.after();
+    PodDisplayState look = PodDisplayState.of(pod);
+    boolean same =
+        before != null
+            && before.look() == look
+            && before.pod().uid().equals(pod.uid())
+            && before.pod().pod().node().equals(pod.pod().node());
+    if (!same) {
+      end(name, before);
+      boolean restarted = change.kind() == StoreChange.Kind.ADDED && past.containsKey(name);
+      now.put(name, new Sight(elapsed(), pod, look, restarted));
+    }
+    if (!same && change.before().pod().node().isEmpty() && !pod.pod().node().isEmpty()) {
+      recorder.tell(Actor.KUBERNETES, "pod " + name + " goes to " + pod.pod().node());
+    }
+  }
+
+  @Override
+  public void died() {
+    recorder.tell(
+        Actor.FATE, "the operator ends, and another is started with nothing in its memory");
+  }
+
+  /** What was before is not told: times and writes are counted from now on. */
+  public void beginHere() {
+    begin = elapsed();
+    callsBefore = stage.kubernetes().front().calls();
+  }
+
+  /** How long ago that was. */
+  public Duration sinceBegin() {
+    return elapsed().minus(begin);
+  }
+
+  /** What was seen until now; nothing is looked at afterwards. */
+  public RunRecording performance(String title, List<ObservedProblem> problems) {
+    now.forEach(this::end);
+    now.clear();
+    Duration end = elapsed();
+    List<PodTimeline> lanes = new ArrayList<>();
+    past.forEach((pod, stays) -> lanes.add(new PodTimeline(pod, stays)));
+    EventLog timeline =
+        new EventLog(
+            recorder.entries().stream()
+                .filter(entry -> entry.at().compareTo(begin) >= 0)
+                .map(entry -> entry.since(begin))
+                .toList(),
+            stage.kubernetes().front().calls() - callsBefore,
+            end.minus(begin));
+    return new RunRecording(
+        title,
+        stage.world().seed().value(),
+        timeline,
+        new ClusterTimeline(lanes, levels).within(begin, end),
+        problems);
+  }
+
+  private void end(String name, @Nullable Sight sight) {
+    if (sight != null) {
+      past.computeIfAbsent(name, _ -> new ArrayList<>())
+          .add(
+              new PodInterval(
+                  sight.since(),
+                  elapsed(),
+                  sight.look(),
+                  sight.pod().pod().node(),
+                  sight.restarted()));
+    }
+  }
+
+  private Duration elapsed() {
+    return stage.world().clock().elapsed();
+  }
+
+  private void lookAgain() {
+    if (elapsed().minus(levels.getLast().at()).compareTo(EVERY) >= 0) {
+      look();
+    }
+  }
+
+  private void look() {
+    List<Server> servers =
+        stage.user().pods().stream()
+            .flatMap(pod -> stage.fabric().server(pod.key()).stream())
+            .toList();
+    List<ClientLoad> loads = stage.loads();
+    int wanted = stage.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
+    int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();
+    ClusterSample level =
+        new ClusterSample(
+            elapsed(),
+            wanted,
+            serving,
+            servers.stream().mapToInt(TimelineRecorder::migrating).sum(),
+            loads.stream().mapToLong(ClientLoad::tried).sum(),
+            loads.stream().mapToLong(ClientLoad::acknowledged).sum(),
+            missing(wanted > 0 && serving == 0));
+    compare(levels.isEmpty() ? level : levels.getLast(), level);
+    levels.add(level);
+  }
+
+  /** Where nobody can be asked nothing is found again: it stays as it was seen last. */
+  private long missing(boolean outOfReach) {
+    return outOfReach && !levels.isEmpty()
+        ? levels.getLast().missing()
+        : stage.loads().stream().mapToLong(ClientLoad::missing).sum();
+  }
+
+  private void compare(ClusterSample before, ClusterSample after) {
+    if (before.migrating() == 0 && after.migrating() > 0) {
+      recorder.tell(Actor.SERVERS, "partitions begin to move");
+    } else if (before.migrating() > 0 && after.migrating() == 0) {
+      recorder.tell(Actor.SERVERS, "no partition moves any more");
+    }
+    if (before.missing() == 0 && after.missing() > 0) {
+      recorder.tell(Actor.FATE, after.missing() + " acknowledged records are not found");
+    } else if (before.missing() > 0 && after.missing() == 0) {
+      recorder.tell(Actor.SERVERS, "every acknowledged record is found again");
+    }
+  }
+
+  private static Optional<Integer> size(StoredObject cluster) {
+    return cluster.spec().get("size").flatMap(JsonValue::asInteger);
+  }
+
+  private static boolean serves(Server server) {
+    return server.isOpen() && server.standing().partitionGeneration() >= 0;
+  }
+
+  private static int migrating(Server server) {
+    return server.isRunning()
+        ? server.shelves().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
+        : 0;
+  }
+}

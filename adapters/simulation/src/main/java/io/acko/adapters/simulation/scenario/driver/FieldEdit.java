@@ -1,0 +1,50 @@
+package io.acko.adapters.simulation.scenario.driver;
+
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.FieldPath.Entry;
+import io.acko.domain.json.FieldPath.Item;
+import io.acko.domain.json.FieldPath.Step;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One value for one place of an object.
+ *
+ * @param path from the top of the object, such as {@code spec.rackConfig.racks[0].zone}
+ * @param value what is written there; null takes away what is
+ */
+public record FieldEdit(String path, JsonValue value) {
+
+  /** The object with it; what leads there is made where it is missing. */
+  public JsonObject in(JsonObject object) {
+    return put(object, FieldPath.parse(path).steps()).asMap();
+  }
+
+  private JsonValue put(JsonValue at, List<Step> steps) {
+    if (steps.isEmpty()) {
+      return value;
+    }
+    List<Step> rest = steps.subList(1, steps.size());
+    return switch (steps.getFirst()) {
+      case Entry(String name) when rest.isEmpty() && value instanceof JsonNull ->
+          at.asMap().without(name);
+      case Entry(String name) ->
+          at.asMap().with(name, put(at.asMap().get(name).orElse(JsonObject.EMPTY), rest));
+      case Item(int index) -> item(at.asList(), index, rest);
+    };
+  }
+
+  private JsonValue item(JsonArray list, int index, List<Step> rest) {
+    List<JsonValue> items = new ArrayList<>(list.items());
+    if (index < items.size()) {
+      items.set(index, put(items.get(index), rest));
+    } else {
+      items.add(put(JsonObject.EMPTY, rest));
+    }
+    return JsonArray.of(items);
+  }
+}

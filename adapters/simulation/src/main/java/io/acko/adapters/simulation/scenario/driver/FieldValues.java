@@ -1,0 +1,190 @@
+package io.acko.adapters.simulation.scenario.driver;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Knows another value for every leaf: by its type where that says enough, else by the file.
+ *
+ * <p>The storage of a rack has the values of the cluster's, and the overrides of a cluster those of
+ * a template.
+ */
+public final class FieldValues {
+  private static final String RACK_STORAGE = "spec.rackConfig.racks[].storage.";
+  private static final String STORAGE = "spec.storage.";
+  private static final String OVERRIDES = "spec.overrides.";
+
+  /** What the name of a scene ends with in which the overrides say what the template says. */
+  private static final String OVERRIDDEN = "-overridden";
+
+  /** The scene whose variations fit any cluster. */
+  private static final String ANY = "plain";
+
+  /** What stands for nothing where nothing stands. */
+  private static final String NO_CHOICE = "none";
+
+  /** Valid as a name, a label value and free text. */
+  private static final String OTHER = "other";
+
+  private final SortedMap<String, InitialSpec> scenes = InitialSpecs.all();
+  private final SortedMap<String, JsonObject> specials = new TreeMap<>();
+  private final SortedMap<String, List<FieldVariation>> all = new TreeMap<>();
+
+  public FieldValues() {
+    JsonObject values = InitialSpecs.section("values");
+    values.entries().forEach((path, value) -> specials.put(path, value.asMap()));
+    List<FieldVariation> variations =
+        SpecLeafField.all().stream().flatMap(leaf -> variations(leaf).stream()).toList();
+    for (InitialSpec scene : scenes.values()) {
+      all.put(
+          scene.name(),
+          variations.stream()
+              .filter(one -> one.scene().equals(scene) || one.scene().name().equals(ANY))
+              .toList());
+    }
+  }
+
+  /** The scene of a name of the file. */
+  public InitialSpec scene(String name) {
+    return Objects.requireNonNull(scenes.get(name), name);
+  }
+
+  /** Every scene of the file, by name. */
+  public List<InitialSpec> scenes() {
+    return List.copyOf(scenes.values());
+  }
+
+  /** Every variation of what stands in a scene, or that fits any cluster. */
+  public List<FieldVariation> variationsOf(InitialSpec scene) {
+    return Objects.requireNonNull(all.get(scene.name()));
+  }
+
+  /** Paths of the file that no leaf has. */
+  public List<String> strays() {
+    List<String> known = SpecLeafField.all().stream().map(FieldValues::rowOf).toList();
+    return specials.keySet().stream().filter(path -> !known.contains(path)).toList();
+  }
+
+  /** The ways in which a leaf can be otherwise; none where nobody has said any. */
+  public List<FieldVariation> variations(SpecLeafField leaf) {
+    JsonObject special = specials.getOrDefault(rowOf(leaf), JsonObject.EMPTY);
+    String given = sceneOf(leaf, special);
+    InitialSpec scene =
+        leaf.path().startsWith(OVERRIDES)
+            ? scenes.getOrDefault(given + OVERRIDDEN, scene(given))
+            : scene(given);
+    String place = place(leaf, special);
+    List<FieldVariation> all = new ArrayList<>();
+    for (JsonValue value : values(leaf, special, scene, place)) {
+      List<FieldEdit> puts = new ArrayList<>(List.of(new FieldEdit(place, value)));
+      special
+          .map("with")
+          .entries()
+          .forEach((path, other) -> puts.add(new FieldEdit(moved(leaf, path), other)));
+      boolean stays = special.list("stays").items().contains(value);
+      all.add(new FieldVariation(leaf, scene, puts, stays));
+    }
+    return all;
+  }
+
+  /** The row of the file that is about a leaf. */
+  private static String rowOf(SpecLeafField leaf) {
+    String path = leaf.path();
+    if (path.startsWith(RACK_STORAGE)) {
+      return "cluster." + STORAGE + path.substring(RACK_STORAGE.length());
+    }
+    return path.startsWith(OVERRIDES)
+        ? "template.spec." + path.substring(OVERRIDES.length())
+        : leaf.name();
+  }
+
+  private static String sceneOf(SpecLeafField leaf, JsonObject special) {
+    if (leaf.path().startsWith(RACK_STORAGE)) {
+      return "rack-storage";
+    }
+    return special.text("scene").orElseGet(() -> usualScene(leaf));
+  }
+
+  private static String usualScene(SpecLeafField leaf) {
+    if (leaf.kind() == CustomResourceDefinitions.TEMPLATES || leaf.path().startsWith(OVERRIDES)) {
+      return "templated";
+    }
+    return Map.of(
+            "spec.monitoring.", "monitored",
+            "spec.storage.", "storage",
+            "spec.rackConfig.", "racks",
+            "spec.aerospikeAccessControl.", "secured")
+        .entrySet()
+        .stream()
+        .filter(scene -> leaf.path().startsWith(scene.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(ANY);
+  }
+
+  private static String place(SpecLeafField leaf, JsonObject special) {
+    return special
+        .text("at")
+        .map(at -> moved(leaf, at))
+        .orElseGet(() -> leaf.path().replace("[]", "[0]"));
+  }
+
+  /** A path of the file where the leaf has it: in a rack, or in the overrides. */
+  private static String moved(SpecLeafField leaf, String path) {
+    if (leaf.path().startsWith(RACK_STORAGE)) {
+      return path.replace(STORAGE, RACK_STORAGE.replace("[]", "[0]"));
+    }
+    return leaf.path().startsWith(OVERRIDES) ? path.replace("spec.", OVERRIDES) : path;
+  }
+
+  private static List<JsonValue> values(
+      SpecLeafField leaf, JsonObject special, InitialSpec scene, String place) {
+    if (!special.list("to").isEmpty()) {
+      return special.list("to").items();
+    }
+    JsonObject object =
+        leaf.kind() == CustomResourceDefinitions.CLUSTERS
+            ? scene.cluster()
+            : scene.template().orElse(JsonObject.EMPTY);
+    Optional<JsonValue> present = FieldPath.parse(place).in(object);
+    return usual(leaf, present).toList();
+  }
+
+  /** Derives a different value from the schema. Objects and lists of objects have none. */
+  private static Stream<JsonValue> usual(SpecLeafField leaf, Optional<JsonValue> present) {
+    Optional<String> now = present.flatMap(JsonValue::asText).or(() -> leaf.field().fallback());
+    if (!leaf.field().choices().isEmpty()) {
+      return leaf.field().choices().stream()
+          .filter(choice -> !now.equals(Optional.of(choice)) && !choice.equals(NO_CHOICE))
+          .limit(1)
+          .map(JsonValue::of);
+    }
+    return switch (leaf.field().type()) {
+      case "boolean" -> Stream.of(new JsonBoolean(!now.equals(Optional.of("true"))));
+      case "integer", "int-or-string" ->
+          Stream.of(
+              JsonValue.of(now.filter(n -> n.matches("\\d+")).map(Long::parseLong).orElse(1L) + 1));
+      case "string" -> Stream.of(JsonValue.of(OTHER));
+      case "list of strings" -> Stream.of(JsonArray.ofTexts(List.of(OTHER)));
+      case "map of strings" ->
+          Stream.of(
+              present
+                  .map(JsonValue::asMap)
+                  .orElse(JsonObject.EMPTY)
+                  .with("walked", JsonValue.of("by")));
+      default -> Stream.empty();
+    };
+  }
+}

@@ -1,0 +1,81 @@
+package io.acko.adapters.simulation.scenario.driver;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** What nobody should write and somebody does, past the webhook as when that is down. */
+public enum InvalidEdit {
+  SIZE_ZERO,
+  SIZE_NEGATIVE,
+  SIZE_ABOVE_THE_LIMIT,
+  MORE_COPIES_THAN_NODES,
+  NAMESPACES_SWAPPED,
+  NO_NAMESPACES,
+  IMAGE_THAT_NEVER_STARTS,
+  NO_IMAGE,
+  TOO_LITTLE_MEMORY,
+  ENTERPRISE_SECTION,
+  ENTERPRISE_PARAMETER,
+  CONFIG_THAT_IS_A_TEXT,
+  RACK_TWICE,
+  TEMPLATE_THAT_IS_NOT_THERE,
+  DURATION_WITHOUT_SENSE,
+  PARAMETER_WITHOUT_SENSE;
+
+  /** Its servers end as soon as they are started, if the world is told so. */
+  public static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
+
+  private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
+
+  /** A cluster with it. */
+  public JsonObject in(JsonObject cluster) {
+    return switch (this) {
+      case SIZE_ZERO -> put(cluster, "spec.size", JsonValue.of(0));
+      case SIZE_NEGATIVE -> put(cluster, "spec.size", JsonValue.of(-1));
+      case SIZE_ABOVE_THE_LIMIT -> put(cluster, "spec.size", JsonValue.of(9));
+      case MORE_COPIES_THAN_NODES ->
+          put(cluster, NAMESPACES + "[0].replication-factor", JsonValue.of(7));
+      case NAMESPACES_SWAPPED -> put(cluster, NAMESPACES, swapped(cluster));
+      case NO_NAMESPACES -> put(cluster, NAMESPACES, JsonArray.EMPTY);
+      case IMAGE_THAT_NEVER_STARTS -> put(cluster, "spec.image", JsonValue.of(BAD_IMAGE));
+      case NO_IMAGE -> put(cluster, "spec.image", JsonValue.of(""));
+      case TOO_LITTLE_MEMORY ->
+          put(
+              cluster,
+              "spec.podSpec.aerospikeContainer.resources.limits.memory",
+              JsonValue.of("1Mi"));
+      case ENTERPRISE_SECTION -> put(cluster, "spec.aerospikeConfig.xdr", JsonObject.EMPTY);
+      case ENTERPRISE_PARAMETER ->
+          put(cluster, NAMESPACES + "[0].strong-consistency", JsonValue.of(true));
+      case CONFIG_THAT_IS_A_TEXT ->
+          put(cluster, "spec.aerospikeConfig.service", JsonValue.of("proto-fd-max 1"));
+      case RACK_TWICE ->
+          put(
+              put(cluster, "spec.rackConfig.racks[0].id", JsonValue.of(1)),
+              "spec.rackConfig.racks[1].id",
+              JsonValue.of(1));
+      case TEMPLATE_THAT_IS_NOT_THERE ->
+          put(cluster, "spec.templateRef.name", JsonValue.of("nowhere"));
+      case DURATION_WITHOUT_SENSE ->
+          put(cluster, "spec.circuitBreaker.openFor", JsonValue.of("soon"));
+      case PARAMETER_WITHOUT_SENSE ->
+          put(cluster, "spec.aerospikeConfig.service.proto-fd-max", JsonValue.of("many"));
+    };
+  }
+
+  private static JsonObject put(JsonObject cluster, String path, JsonValue value) {
+    return new FieldEdit(path, value).in(cluster);
+  }
+
+  /** With a second one, and that first. */
+  private static JsonArray swapped(JsonObject cluster) {
+    List<JsonValue> all =
+        new ArrayList<>(cluster.map("spec").map("aerospikeConfig").list("namespaces").items());
+    Collections.reverse(all);
+    return JsonArray.of(all);
+  }
+}

@@ -1,0 +1,28 @@
+package io.acko.adapters.simulation.scenario.script;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import java.util.TreeSet;
+
+/** The pods that the operator has taken and whose successors are not ready yet. */
+final class DisruptedPods implements StoreChange.Listener {
+  private final TreeSet<String> away = new TreeSet<>();
+
+  @Override
+  public void changed(StoreChange change) {
+    if (!change.isOf(Kinds.POD)) {
+      return;
+    }
+    boolean gone = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
+    if (gone && change.by() == StoreWriter.OPERATOR) {
+      away.add(change.key().name());
+    } else if (!gone && change.after().pod().ready()) {
+      away.remove(change.key().name());
+    }
+  }
+
+  boolean any() {
+    return !away.isEmpty();
+  }
+}

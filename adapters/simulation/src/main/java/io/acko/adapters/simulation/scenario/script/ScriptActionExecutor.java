@@ -1,0 +1,175 @@
+package io.acko.adapters.simulation.scenario.script;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.TimelineRecorder;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Does what a script says, and tells it. */
+final class ScriptActionExecutor {
+  /** How long a lease lives after its holder was heard of last. */
+  private static final Duration LEASE = Duration.ofSeconds(15);
+
+  private final SimulationEnvironment stage;
+  private final ClusterKey cluster;
+  private final ScriptedNodes nodes;
+  private final ScriptedApiFaults weather;
+  private final TimelineRecorder recorder;
+  private final Map<String, Slowness> slow = new TreeMap<>();
+
+  private record Slowness(Duration by, Instant until) {}
+
+  ScriptActionExecutor(
+      SimulationEnvironment stage,
+      ClusterKey cluster,
+      ScriptedNodes nodes,
+      ScriptedApiFaults weather,
+      TimelineRecorder recorder) {
+    this.stage = stage;
+    this.cluster = cluster;
+    this.nodes = nodes;
+    this.weather = weather;
+    this.recorder = recorder;
+    stage.kubernetes().front().add(weather);
+    stage.fabric().queue(pod -> delay(pod.key().name()));
+  }
+
+  /** Does it; what is given back is why it cannot be done. */
+  Optional<String> perform(ScriptAction deed) {
+    return switch (deed) {
+      case ScriptAction.Apply apply -> done(() -> apply(apply));
+      case ScriptAction.Drain(String word) ->
+          onNode(
+              word,
+              node -> {
+                user("drains " + node);
+                nodes.drain(word, node);
+              });
+      case ScriptAction.Lose(String word) ->
+          onNode(
+              word,
+              node -> {
+                fate(node + " is lost with everything on it");
+                nodes.lose(word, node);
+              });
+      case ScriptAction.Back(String word) ->
+          onNode(
+              word,
+              node -> {
+                fate(node + " takes pods again");
+                nodes.back(word, node);
+              });
+      case ScriptAction.Crash(String name) -> onPod(name, this::crash);
+      case ScriptAction.Delete(String name) -> onPod(name, this::delete);
+      case ScriptAction.ApiTrouble trouble -> done(() -> worsen(trouble));
+      case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
+      case ScriptAction.Force() -> done(this::force);
+      case ScriptAction.OperatorCrash() -> done(stage.operator()::crash);
+      case ScriptAction.LeaderChange() -> done(this::changeLeader);
+    };
+  }
+
+  private static Optional<String> done(Runnable action) {
+    action.run();
+    return Optional.empty();
+  }
+
+  private Optional<String> onNode(String word, Consumer<String> action) {
+    Optional<String> node = nodes.meaning(word);
+    node.ifPresent(action);
+    return node.isPresent()
+        ? Optional.empty()
+        : Optional.of("'" + word + "' is no node, and no pod that runs on one now");
+  }
+
+  private Optional<String> onPod(String name, Consumer<ObjectKey> action) {
+    ObjectKey key = new ObjectKey(Kinds.POD, cluster.namespace(), name);
+    if (stage.kubernetes().store().get(key).isEmpty()) {
+      return Optional.of(
+          "there is no pod '"
+              + name
+              + "' now; there are "
+              + String.join(
+                  ", ", stage.user().pods().stream().map(pod -> pod.key().name()).toList()));
+    }
+    action.accept(key);
+    return Optional.empty();
+  }
+
+  private void apply(ScriptAction.Apply apply) {
+    user(apply.words());
+    var _ =
+        stage
+            .kubernetes()
+            .store()
+            .edit(
+                StoreWriter.USER,
+                ObjectKey.of(cluster),
+                WriteCondition.ANY,
+                whole -> whole.with("spec", apply.spec()));
+  }
+
+  private void crash(ObjectKey pod) {
+    fate("the server in " + pod.name() + " ends");
+    stage.fabric().kill(pod);
+    stage.kubernetes().crash(pod);
+  }
+
+  private void delete(ObjectKey pod) {
+    user("deletes the pod " + pod.name());
+    stage.user().delete(Kinds.POD, pod.name());
+  }
+
+  private void worsen(ScriptAction.ApiTrouble trouble) {
+    fate(trouble.words());
+    weather.begin(trouble);
+  }
+
+  private void slowDown(ScriptAction.Slow deed) {
+    fate(deed.pod() + " answers " + deed.by().toMillis() + " ms later");
+    slow.put(deed.pod(), new Slowness(deed.by(), stage.world().now().plus(deed.length())));
+  }
+
+  private Duration delay(String pod) {
+    return Optional.ofNullable(slow.get(pod))
+        .filter(slowness -> stage.world().now().isBefore(slowness.until()))
+        .map(Slowness::by)
+        .orElse(Duration.ZERO);
+  }
+
+  private void force() {
+    user("asks for one trial (force-reconcile)");
+    stage.user().force();
+  }
+
+  private void changeLeader() {
+    fate("the operator cannot renew its lease any more");
+    stage.operator().lease().hold(false);
+    stage
+        .world()
+        .after(
+            LEASE,
+            () -> {
+              stage.operator().crash();
+              stage.operator().lease().hold(true);
+            });
+  }
+
+  private void user(String text) {
+    recorder.tell(EventLog.Actor.USER, text);
+  }
+
+  private void fate(String text) {
+    recorder.tell(EventLog.Actor.FATE, text);
+  }
+}

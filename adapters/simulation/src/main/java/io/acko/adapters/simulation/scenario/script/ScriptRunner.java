@@ -1,0 +1,173 @@
+package io.acko.adapters.simulation.scenario.script;
+
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.oracle.NoExceptionOracle;
+import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.adapters.simulation.scenario.ClientLoad;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.chart.ObservedProblem;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.adapters.simulation.scenario.chart.TimelineRecorder;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Plays a script from the creation of its cluster until everything has come to rest. */
+public final class ScriptRunner {
+  private static final int TRACE_KEPT = 1;
+  private static final Duration CREATION = Duration.ofMinutes(30);
+
+  /** Long enough for a late consequence, such as a status that is written once more. */
+  private static final Duration AFTERWARDS = Duration.ofMinutes(1);
+
+  private final Script script;
+  private final SimulationEnvironment stage;
+  private final World world;
+  private final TimelineRecorder recorder;
+  private final ScriptedNodes nodes;
+  private final ScriptActionExecutor hand;
+  private final QuiescenceCheck rest;
+  private final DisruptedPods taken = new DisruptedPods();
+  private final OracleViolations findings;
+  private final List<ObservedProblem> problems = new ArrayList<>();
+  private Duration begin = Duration.ZERO;
+
+  private ScriptRunner(Script script) {
+    this.script = script;
+    stage =
+        new SimulationEnvironment(
+            new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.slower()));
+    world = stage.world();
+    ScriptedApiFaults weather = new ScriptedApiFaults(world);
+    recorder = new TimelineRecorder(stage, script.cluster());
+    nodes = new ScriptedNodes(stage, script.nodes(), recorder);
+    hand = new ScriptActionExecutor(stage, script.cluster(), nodes, weather, recorder);
+    rest = new QuiescenceCheck(stage, nodes, weather);
+    findings = new OracleViolations(world);
+    stage.operator().watch(new NoExceptionOracle(findings));
+    stage.kubernetes().store().listen(taken);
+  }
+
+  private static MeshSettings speed(int slower) {
+    MeshSettings fast = MeshSettings.fast();
+    MigrationRate pace = fast.pace();
+    return new MeshSettings(
+        fast.partitions(),
+        fast.tempo(),
+        new MigrationRate(pace.microsAPartition() * slower, pace.microsARecord() * slower));
+  }
+
+  /**
+   * Plays it once; the same script gives the same performance.
+   *
+   * @param title what it is called
+   */
+  public static RunRecording play(Script script, String title) {
+    return play(script, title, OperatorWiring.DIRECT);
+  }
+
+  /** Like {@link #play(Script, String)}, with another wiring of the operator. */
+  public static RunRecording play(Script script, String title, OperatorWiring wiring) {
+    ScriptRunner player = new ScriptRunner(script);
+    player.stage.operator().wireBy(wiring);
+    return player.play(title);
+  }
+
+  private RunRecording play(String title) {
+    create();
+    if (!world.runUntil(rest::holds, CREATION)) {
+      problem("the cluster does not become ready, so that nothing can be tried: " + rest.missing());
+      return recorder.performance(title, problems);
+    }
+    recorder.beginHere();
+    begin = world.clock().elapsed();
+    write();
+    if (script.cues().stream().allMatch(this::come)) {
+      comeToRest();
+    }
+    requireEveryWrite();
+    findings.all().forEach(found -> problem(found.message()));
+    return recorder.performance(title, problems);
+  }
+
+  private void create() {
+    JsonObject whole =
+        JsonObject.build()
+            .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
+            .put("kind", Kinds.CLUSTER)
+            .put(
+                "metadata",
+                JsonObject.build()
+                    .put("name", script.cluster().name())
+                    .put("namespace", script.cluster().namespace())
+                    .build())
+            .put("spec", script.spec())
+            .build();
+    stage.operator().start();
+    var _ =
+        stage.kubernetes().store().create(StoreWriter.USER, ObjectKey.of(script.cluster()), whole);
+  }
+
+  private void write() {
+    for (Script.Writer writer : script.writers()) {
+      String name = "writer-" + writer.namespace();
+      ClientLoad load =
+          new ClientLoad(stage, writer.namespace(), writer.keys(), writer.pause(), name);
+      load.begin();
+    }
+  }
+
+  /** Waits for the moment of a cue and lets it happen; false if its moment does not come. */
+  private boolean come(ScriptEvent cue) {
+    boolean there =
+        switch (cue.moment()) {
+          case Moment.At(Duration since) -> {
+            Duration wait = since.minus(recorder.sinceBegin());
+            world.run(wait.isNegative() ? Duration.ZERO : wait);
+            yield true;
+          }
+          case Moment.Settled() -> world.runUntil(() -> rest.holds() || rest.isAsleep(), left());
+          case Moment.Rolling() -> world.runUntil(taken::any, left());
+        };
+    if (!there) {
+      problem(cue.place() + ": its moment does not come within the limit; " + rest.missing());
+      return false;
+    }
+    hand.perform(cue.deed()).ifPresent(why -> problem(cue.place() + ": " + why));
+    return true;
+  }
+
+  private void comeToRest() {
+    boolean settled = world.runUntil(rest::holds, left());
+    world.run(AFTERWARDS);
+    if (!settled || !world.runUntil(rest::holds, left())) {
+      problem("not everything came to rest: " + rest.missing());
+    }
+  }
+
+  private Duration left() {
+    Duration left = script.limit().minus(recorder.sinceBegin());
+    return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  private void requireEveryWrite() {
+    for (int i = 0; i < stage.loads().size(); i++) {
+      String namespace = script.writers().get(i).namespace();
+      WriteAudit.of(namespace, stage.loads().get(i).client()).ifPresent(this::problem);
+    }
+  }
+
+  private void problem(String text) {
+    problems.add(new ObservedProblem(world.clock().elapsed().minus(begin), text));
+  }
+}

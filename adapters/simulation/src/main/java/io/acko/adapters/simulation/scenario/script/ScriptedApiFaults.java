@@ -1,0 +1,43 @@
+package io.acko.adapters.simulation.scenario.script;
+
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The troubles of the API server that a script wants, each until its end. */
+final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
+  private final World world;
+  private final RandomStream chance;
+  private final List<Trouble> troubles = new ArrayList<>();
+
+  private record Trouble(ApiFault fault, double share, Instant until) {}
+
+  ScriptedApiFaults(World world) {
+    this.world = world;
+    this.chance = world.seed().stream("script-api");
+  }
+
+  void begin(ScriptAction.ApiTrouble deed) {
+    troubles.add(new Trouble(deed.fault(), deed.share(), world.now().plus(deed.length())));
+  }
+
+  boolean isFair() {
+    return troubles.stream().noneMatch(trouble -> world.now().isBefore(trouble.until()));
+  }
+
+  @Override
+  public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
+    for (Trouble trouble : troubles) {
+      if (world.now().isBefore(trouble.until()) && chance.happens(trouble.share())) {
+        return Optional.of(trouble.fault());
+      }
+    }
+    return Optional.empty();
+  }
+}

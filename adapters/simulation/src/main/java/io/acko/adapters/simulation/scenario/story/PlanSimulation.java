@@ -1,0 +1,139 @@
+package io.acko.adapters.simulation.scenario.story;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.World;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.operator.OperatorWiring;
+import io.acko.adapters.simulation.operator.SimulatedLease;
+import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.EventLogRecorder;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster of the user's in an embedded world where everything works, to try a change on.
+ *
+ * <p>What it shows is what the operator does when nothing goes wrong, in an order and with delays
+ * that follow from the seed alone.
+ */
+public final class PlanSimulation {
+  private static final Duration PATIENCE = Duration.ofHours(4);
+
+  /** Long enough for every retry and every wait that ends by itself in such a world. */
+  private static final Duration QUIET = Duration.ofMinutes(5);
+
+  private final ClusterKey cluster;
+  private final World world;
+  private final SimulatedKubernetes kubernetes;
+  private final SimulatedAerospike fabric;
+  private final SimulatedOperator operator;
+  private final EventLogRecorder recorder;
+
+  /** A world with an operator and nothing else in it. */
+  public PlanSimulation(ClusterKey cluster, long seed) {
+    this(cluster, seed, OperatorWiring.DIRECT);
+  }
+
+  public PlanSimulation(ClusterKey cluster, long seed, OperatorWiring wiring) {
+    this.cluster = cluster;
+    world = new World(new Seed(seed));
+    kubernetes = new SimulatedKubernetes(world);
+    fabric = new SimulatedAerospike(world, kubernetes.store());
+    kubernetes.askBeforeStart(fabric::refusal);
+    recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
+    kubernetes.store().listen(recorder);
+    operator = new SimulatedOperator(world, kubernetes, fabric);
+    operator.watch(recorder);
+    operator.wireBy(wiring);
+    operator.start();
+  }
+
+  /** Stores a template that clusters may refer to. */
+  public void template(String name, JsonObject spec) {
+    ObjectKey key = new ObjectKey(Kinds.TEMPLATE, "", name);
+    var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
+  }
+
+  /** Creates the cluster and lets everything happen; the times are those since. */
+  public EventLog create(JsonObject spec) {
+    ObjectKey key = ObjectKey.of(cluster);
+    return after(
+        () -> {
+          var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
+        });
+  }
+
+  /** Gives the cluster another spec and lets everything happen; the times are those since. */
+  public EventLog change(JsonObject spec) {
+    return after(
+        () -> {
+          var _ =
+              kubernetes
+                  .store()
+                  .edit(
+                      StoreWriter.USER,
+                      ObjectKey.of(cluster),
+                      WriteCondition.ANY,
+                      whole -> whole.with("spec", spec));
+        });
+  }
+
+  /** What the status says now. */
+  public ClusterStatus status() {
+    return stored().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
+  }
+
+  /** Whether everything asked for so far has come about. */
+  public boolean isComplete() {
+    ClusterStatus status = status();
+    return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
+        && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
+  }
+
+  /** The ports of a process that only looks, with its caches filled. */
+  public OperatorProcess onlooker() {
+    OperatorProcess process =
+        new OperatorProcess(world, kubernetes, fabric, new SimulatedLease(), _ -> {});
+    world.run(Duration.ofSeconds(1));
+    return process;
+  }
+
+  private EventLog after(Runnable wish) {
+    int known = recorder.entries().size();
+    long calls = kubernetes.front().calls();
+    Duration begin = world.clock().elapsed();
+    wish.run();
+    var _ = world.runUntil(() -> isOver(begin), PATIENCE);
+    List<Entry> entries =
+        recorder.entries().stream().skip(known).map(entry -> entry.since(begin)).toList();
+    Duration end = entries.isEmpty() ? Duration.ZERO : entries.getLast().at();
+    return new EventLog(entries, kubernetes.front().calls() - calls, end);
+  }
+
+  private boolean isOver(Duration begin) {
+    List<Entry> entries = recorder.entries();
+    Duration last = entries.isEmpty() ? begin : entries.getLast().at();
+    Duration latest = last.compareTo(begin) > 0 ? last : begin;
+    boolean quiet = world.clock().elapsed().minus(latest).compareTo(QUIET) >= 0;
+    return quiet || isComplete() || status().breaker().state() instanceof Open;
+  }
+
+  private Optional<StoredObject> stored() {
+    return kubernetes.store().get(ObjectKey.of(cluster));
+  }
+}

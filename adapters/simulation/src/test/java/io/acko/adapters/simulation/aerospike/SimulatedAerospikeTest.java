@@ -1,0 +1,31 @@
+package io.acko.adapters.simulation.aerospike;
+
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.AerospikeInfoReaderContract;
+import io.acko.domain.observation.AerospikeEndpoint;
+import java.util.List;
+
+/** The simulated fabric keeps the contract of the probe. */
+class SimulatedAerospikeTest extends AerospikeInfoReaderContract {
+  private final ThreePods pods = new ThreePods();
+
+  @Override
+  protected AerospikeInfoReader probe() {
+    return pods.fabric().nodes();
+  }
+
+  @Override
+  protected List<AerospikeEndpoint> threeServers() {
+    return pods.servers();
+  }
+
+  @Override
+  protected void mute(AerospikeEndpoint server) {
+    pods.mute(server);
+  }
+
+  @Override
+  protected AerospikeEndpoint nobody() {
+    return ThreePods.nobody();
+  }
+}

@@ -1,0 +1,27 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.ClusterReaderContract;
+import io.acko.application.port.kubernetes.EventRecorder;
+
+/** The simulated adapter keeps the contract of its port. */
+class StoreClusterReaderTest extends ClusterReaderContract {
+  private final StoreContractWorld world = new StoreContractWorld();
+  private final OperatorProcess process = world.process();
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected ClusterReader records() {
+    return process.records();
+  }
+
+  @Override
+  protected EventRecorder board() {
+    return process.notices();
+  }
+}

@@ -1,0 +1,21 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.EventRecorderContract;
+
+/** The simulated adapter keeps the contract of its port. */
+class StoreEventRecorderTest extends EventRecorderContract {
+  private final StoreContractWorld world = new StoreContractWorld();
+  private final EventRecorder tested = world.process().notices();
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected EventRecorder board() {
+    return tested;
+  }
+}

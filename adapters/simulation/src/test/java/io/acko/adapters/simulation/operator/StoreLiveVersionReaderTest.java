@@ -1,0 +1,20 @@
+package io.acko.adapters.simulation.operator;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.LiveVersionReaderContract;
+
+/** The simulated adapter keeps the contract of its port. */
+class StoreLiveVersionReaderTest extends LiveVersionReaderContract {
+  private final StoreContractWorld world = new StoreContractWorld();
+
+  @Override
+  protected ContractWorld world() {
+    return world;
+  }
+
+  @Override
+  protected LiveVersionReader latest() {
+    return world.process().latest();
+  }
+}

@@ -1,0 +1,42 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.scenario.EnvironmentFaults.Family;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EnvironmentFaultsTest {
+  @Test
+  void aStrikeThatIsLeftOutLeavesTheOthersAsTheyWere() {
+    List<Instant> all = clockAfter(1, 2, 3);
+
+    assertThat(all).hasSize(3);
+    assertThat(clockAfter(1, 3)).containsExactly(all.getFirst(), all.getLast());
+  }
+
+  /** What the operator's clock shows after each: that tells both when it struck and how hard. */
+  private static List<Instant> clockAfter(int... strikes) {
+    ChoiceScript list = ChoiceScript.NONE.setting("surroundings", "CLOCK_SKEWED", "true");
+    for (int strike : strikes) {
+      list = list.hit("CLOCK_SKEWED", strike, "struck");
+    }
+    SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 1, MeshSettings.fast());
+    stage.decider().follow(list);
+    new EnvironmentFaults(stage, 1).begin(List.of(Family.CLOCK_SKEWED));
+    List<Instant> shown = new ArrayList<>();
+    for (int second = 0; second < 3_600; second++) {
+      stage.world().run(Duration.ofSeconds(1));
+      if (stage.operator().clock().settings() > shown.size()) {
+        shown.add(stage.operator().clock().now());
+      }
+    }
+    return shown;
+  }
+}

@@ -1,0 +1,130 @@
+package io.acko.adapters.simulation.scenario.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Scenario.Disturbance;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Every seed of a range is played once, whatever the cores, and a failure tells how to go on. */
+class SeedRunnerTest {
+  private static final LocalDate DAY = LocalDate.of(2026, 11, 30);
+
+  /** An operator that writes without the right to, in every second seed. */
+  private static Scenario scenario(long seed) {
+    return Scenario.basic(seed).with(seed % 2 == 0 ? Disturbance.NONE : SeedRunnerTest::unfenced);
+  }
+
+  private static void unfenced(SimulationEnvironment stage) {
+    stage
+        .world()
+        .after(
+            Duration.ofMinutes(2),
+            () -> {
+              ObjectKey pod = stage.user().pods().getFirst().key();
+              stage.operator().lease().hold(false);
+              stage
+                  .kubernetes()
+                  .front()
+                  .write(
+                      Verb.DELETE,
+                      pod,
+                      () ->
+                          stage
+                              .kubernetes()
+                              .store()
+                              .delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
+              stage.operator().lease().hold(true);
+            });
+  }
+
+  @Test
+  void everySeedIsPlayedOnceAndTheProgressIsTold() {
+    List<Long> told = new ArrayList<>();
+    SeedRunSummary summary =
+        new SeedRunner(Scenario::basic, (done, _, _, _) -> told.add(done)).play(7, 5);
+
+    assertThat(told).containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(summary.seeds()).isEqualTo(5);
+    assertThat(summary.failures()).isZero();
+    assertThat(summary.text())
+        .contains("5 seeds in ", " seeds/s, virtual:real ", "basic          5 seeds");
+  }
+
+  @Test
+  void theFailedSeedsAreNamedInOrder() {
+    SeedRunSummary summary =
+        new SeedRunner(SeedRunnerTest::scenario, SeedRunner.Progress.UNSEEN).play(1, 4);
+
+    assertThat(summary.failures()).isEqualTo(2);
+    assertThat(summary.failed()).extracting(SimulationResult::seed).containsExactly(1L, 3L);
+  }
+
+  @Test
+  void aFailureIsReportedWithItsReplayItsLineAndTheSmallestRun() {
+    SimulationResult failed =
+        new SeedRunner(SeedRunnerTest::scenario, SeedRunner.Progress.UNSEEN)
+            .play(1, 1)
+            .failed()
+            .getFirst();
+
+    assertThat(FailureReport.shrunk(failed, () -> scenario(1), new Shrinker(), DAY))
+        .contains(
+            "acko simulate --world basic --seed 1\n",
+            "basic 1 2026-11-30 ",
+            "decisions left",
+            "FOUND",
+            "void nothingIsFound()")
+        .containsPattern(
+            Files.isDirectory(Path.of("../../.git")) ? "commit:  (?!unknown)" : "commit:  ");
+  }
+
+  @Test
+  void aRunThatBreaksOffEndsItAll() {
+    SeedRunner broken =
+        new SeedRunner(
+            seed -> {
+              throw new IllegalArgumentException("seed " + seed);
+            },
+            SeedRunner.Progress.UNSEEN);
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> broken.play(1, 10))
+        .havingRootCause()
+        .withMessageStartingWith("seed ");
+  }
+
+  @Test
+  void ofTwentySeedsTwelveAreBriefFourSwarmOneOfEachOther() {
+    assertThat(
+            LongStream.rangeClosed(-9, 10)
+                .mapToObj(ProfileMix::profile)
+                .collect(Collectors.groupingBy(profile -> profile, Collectors.counting())))
+        .isEqualTo(
+            Map.of(
+                Profile.BRIEF, 12L,
+                Profile.SWARM, 4L,
+                Profile.PROMISE, 1L,
+                Profile.CHAOS, 1L,
+                Profile.DRIVER, 1L,
+                Profile.BASIC, 1L));
+  }
+}

@@ -1,0 +1,217 @@
+package io.acko.adapters.simulation.scenario.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.scenario.SpecBuilder;
+import io.acko.adapters.simulation.scenario.chart.EventLog.Entry;
+import io.acko.adapters.simulation.scenario.chart.ObservedProblem;
+import io.acko.adapters.simulation.scenario.chart.RunRecording;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent.Moment;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a team may do to its cluster in a rehearsal, and what it is told in the end. */
+class ScriptRunnerTest {
+  private static final ClusterKey KEY = new ClusterKey("data", "demo");
+  private static final Moment SETTLED = new Moment.Settled();
+  private static final Moment ROLLING = new Moment.Rolling();
+
+  @Test
+  void recordsThatNoOverwriteBringsBackAreAddedAllTheTime() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(2), 4),
+            cue(at(1_800), new ScriptAction.Lose("demo-0-0")),
+            cue(at(1_800), new ScriptAction.Lose("demo-0-1")));
+
+    assertThat(problems(seen))
+        .as("a hundred each: filled, rewritten and added")
+        .anyMatch(text -> text.matches("2\\d\\d of 3\\d\\d acknowledged records .*"));
+  }
+
+  @Test
+  void aNodeThatIsDrainedDuringARollOfEightServersLosesNothing() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(8), 9),
+            cue(at(10), image(8)),
+            cue(ROLLING, new ScriptAction.Drain("host-c")),
+            cue(SETTLED, new ScriptAction.Back("host-c")));
+
+    assertThat(seen.problems()).isEmpty();
+    assertThat(texts(seen))
+        .containsSubsequence(
+            "drains host-c",
+            "the drain waits: the disruption budget keeps demo-0-2",
+            "the drain of host-c is done",
+            "host-c takes pods again")
+        .containsOnlyOnce("the drain waits: the disruption budget keeps demo-0-2");
+    assertThat(seen.chart().fewestServing()).isEqualTo(7);
+    assertThat(seen.chart().last().acknowledged()).isGreaterThan(100);
+  }
+
+  @Test
+  void aDrainOfAClusterAtRestEvictsAtOnceAndSaysWhenItIsDone() {
+    RunRecording seen =
+        play(script(new SpecBuilder().size(3), 4), cue(at(60), new ScriptAction.Drain("host-c")));
+
+    assertThat(seen.problems()).isEmpty();
+    assertThat(texts(seen))
+        .containsSubsequence("the drain evicts demo-0-0", "the drain of host-c is done")
+        .noneMatch(text -> text.startsWith("the drain waits"));
+  }
+
+  @Test
+  void oneScriptIsOnePerformance() {
+    Script script =
+        script(
+            new SpecBuilder().size(4),
+            5,
+            cue(at(5), image(4)),
+            cue(ROLLING, new ScriptAction.OperatorCrash()));
+
+    assertThat(ScriptRunner.play(script, "one")).isEqualTo(ScriptRunner.play(script, "one"));
+    assertThat(ScriptRunner.play(script.withSeed(2), "one"))
+        .isNotEqualTo(ScriptRunner.play(script, "one"));
+  }
+
+  @Test
+  void whatBefallsAClusterIsOvercome() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(4), 5),
+            cue(at(5), image(4)),
+            cue(ROLLING, new ScriptAction.LeaderChange()),
+            cue(SETTLED, new ScriptAction.Crash("demo-0-1")),
+            cue(SETTLED, new ScriptAction.Delete("demo-0-2")),
+            cue(SETTLED, new ScriptAction.Lose("demo-0-3")),
+            cue(SETTLED, new ScriptAction.Back("demo-0-3")),
+            cue(SETTLED, new ScriptAction.Force()),
+            cue(SETTLED, trouble(Duration.ofMinutes(2))),
+            cue(
+                SETTLED,
+                new ScriptAction.Slow("demo-0-0", Duration.ofSeconds(9), Duration.ofMinutes(1))),
+            cue(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).spec(), "shrinks")));
+
+    assertThat(seen.problems()).isEmpty();
+    assertThat(seen.chart().last().missing()).isZero();
+    assertThat(seen.chart().last().wanted()).isEqualTo(3);
+  }
+
+  @Test
+  void twoNodesThatAreLostAtOnceLoseRecordsAndThatIsSaid() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(4), 6),
+            cue(at(60), new ScriptAction.Lose("demo-0-1")),
+            cue(at(61), new ScriptAction.Lose("demo-0-2")));
+
+    assertThat(seen.holds()).isFalse();
+    assertThat(problems(seen))
+        .anyMatch(text -> text.matches("\\d+ of \\d+ acknowledged records of namespace test .*"));
+    assertThat(texts(seen)).anyMatch(text -> text.endsWith(" acknowledged records are not found"));
+    assertThat(seen.chart().last().missing()).isPositive();
+  }
+
+  @Test
+  void whatDoesNotComeToRestIsSaidWithItsReason() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(3), 4),
+            cue(
+                at(5),
+                new ScriptAction.Apply(new SpecBuilder().size(3).paused(true).spec(), "pauses")),
+            cue(SETTLED, new ScriptAction.Force()));
+
+    assertThat(problems(seen))
+        .singleElement()
+        .asString()
+        .contains("here: its moment does not come within the limit; Paused");
+  }
+
+  @Test
+  void recordsOfAClusterThatSleepsInTheEndAreNotCalledLost() {
+    JsonObject asleep = new SpecBuilder().size(3).claims(true).asleep(true).spec();
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(3).claims(true), 4),
+            cue(at(60), new ScriptAction.Apply(asleep, "sleeps")));
+
+    assertThat(problems(seen))
+        .anyMatch(text -> text.contains("cannot be read back"))
+        .noneMatch(text -> text.contains("not found"));
+  }
+
+  @Test
+  void whatIsNotThereIsSaid() {
+    RunRecording seen =
+        play(
+            script(new SpecBuilder().size(3), 4),
+            cue(at(5), new ScriptAction.Crash("demo-0-7")),
+            cue(at(6), new ScriptAction.Drain("demo-7-7")));
+
+    assertThat(problems(seen))
+        .containsExactly(
+            "here: there is no pod 'demo-0-7' now; there are demo-0-0, demo-0-1, demo-0-2",
+            "here: 'demo-7-7' is no node, and no pod that runs on one now");
+  }
+
+  @Test
+  void aClusterThatNeverBecomesReadyCannotBeRehearsed() {
+    RunRecording seen = play(script(new SpecBuilder().size(3).enterprise(true), 4));
+
+    assertThat(problems(seen)).singleElement().asString().startsWith("the cluster does not become");
+  }
+
+  private static ScriptAction trouble(Duration length) {
+    return new ScriptAction.ApiTrouble(
+        "the API server is ill", ApiFault.unavailable(), 0.5, length);
+  }
+
+  private static ScriptAction image(int size) {
+    return new ScriptAction.Apply(
+        new SpecBuilder().size(size).image("aerospike:ce-8.1.2.0").spec(), "upgrades");
+  }
+
+  private static Moment at(int seconds) {
+    return new Moment.At(Duration.ofSeconds(seconds));
+  }
+
+  private static ScriptEvent cue(Moment moment, ScriptAction deed) {
+    return new ScriptEvent("here", moment, deed);
+  }
+
+  private static Script script(SpecBuilder sheet, int nodes, ScriptEvent... cues) {
+    JsonObject spec = sheet.spec();
+    Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1));
+    return new Script(
+        KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(cues));
+  }
+
+  private static RunRecording play(Script script, ScriptEvent... cues) {
+    return ScriptRunner.play(
+        new Script(
+            script.cluster(),
+            script.spec(),
+            script.seed(),
+            script.nodes(),
+            script.slower(),
+            script.writers(),
+            script.limit(),
+            Arrays.asList(cues)),
+        "test");
+  }
+
+  private static List<String> texts(RunRecording performance) {
+    return performance.timeline().entries().stream().map(Entry::text).toList();
+  }
+
+  private static List<String> problems(RunRecording performance) {
+    return performance.problems().stream().map(ObservedProblem::text).toList();
+  }
+}

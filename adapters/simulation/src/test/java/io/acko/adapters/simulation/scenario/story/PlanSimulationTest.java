@@ -1,0 +1,73 @@
+package io.acko.adapters.simulation.scenario.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.scenario.chart.EventLog;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.Open;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.status.ClusterPhase;
+import org.junit.jupiter.api.Test;
+
+class PlanSimulationTest {
+  private static final JsonObject SPEC = Clusters.specDocument(3);
+
+  @Test
+  void aClusterBecomesReadyAndGrowsAsAsked() {
+    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
+
+    EventLog created = rehearsal.create(SPEC);
+    assertThat(rehearsal.isComplete()).isTrue();
+    assertThat(created.entries())
+        .extracting(EventLog.Entry::text)
+        .contains("pod demo-0-2 is ready");
+
+    EventLog grown = rehearsal.change(SPEC.with("size", JsonValue.of(4)));
+    assertThat(rehearsal.isComplete()).isTrue();
+    assertThat(grown.entries())
+        .extracting(EventLog.Entry::text)
+        .contains("wrote StatefulSet/demo-0", "pod demo-0-3 is ready")
+        .doesNotContain("pod demo-0-2 is ready");
+    assertThat(grown.entries().getFirst().at()).isLessThan(created.took());
+  }
+
+  @Test
+  void whatWaitsForAPersonEndsTheRehearsalAndIsTold() {
+    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
+    rehearsal.create(SPEC);
+
+    rehearsal.change(SPEC.with("paused", JsonValue.of(true)).with("size", JsonValue.of(5)));
+
+    assertThat(rehearsal.isComplete()).isFalse();
+    assertThat(rehearsal.status().phase()).contains(ClusterPhase.PAUSED);
+  }
+
+  @Test
+  void aRefusedChangeOpensTheBreaker() {
+    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
+    rehearsal.create(SPEC);
+    JsonObject config = SPEC.map("aerospikeConfig").with("xdr", JsonObject.EMPTY);
+
+    rehearsal.change(SPEC.with("aerospikeConfig", config));
+
+    assertThat(rehearsal.status().breaker().state()).isInstanceOf(Open.class);
+  }
+
+  @Test
+  void oneSeedIsOneRehearsal() {
+    PlanSimulation one = new PlanSimulation(Clusters.KEY, 7);
+    PlanSimulation other = new PlanSimulation(Clusters.KEY, 7);
+
+    assertThat(one.create(SPEC)).isEqualTo(other.create(SPEC));
+  }
+
+  @Test
+  void anOnlookerSeesTheClusterAsItIs() {
+    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
+    rehearsal.create(SPEC);
+
+    assertThat(rehearsal.onlooker().observer().observe(Clusters.KEY).found().orElseThrow().pods())
+        .hasSize(3);
+  }
+}

@@ -1,0 +1,167 @@
+package io.acko.adapters.ui.file;
+
+import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.SchemaCheck;
+import io.acko.adapters.crd.schema.SchemaDefaults;
+import io.acko.adapters.crd.schema.SchemaViolation;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.ValidationResult.Remark;
+import io.acko.application.usecase.AdmitResource;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Judges the objects of files as the API server and the webhook would: defaults, the definition,
+ * the rules of admission. Templates among the files are the templates there are.
+ */
+public final class OfflineValidator {
+  private static final String API_VERSION = "acko.io/v1alpha1";
+  private static final String SCHEMA = "schema";
+
+  private final Map<String, JsonObject> templates = new TreeMap<>();
+  private final AdmitResource admission;
+
+  public OfflineValidator(List<ParsedResource> files) {
+    files.stream()
+        .filter(given -> kind(given).equals(Optional.of(ResourceKind.TEMPLATE)))
+        .forEach(template -> templates.put(template.name(), template.object()));
+    admission =
+        new AdmitResource(this::template, _ -> new ReadResult.Unknown<>("no cluster is looked at"));
+  }
+
+  /** The kind of ours that an object is of. */
+  public static Optional<ResourceKind> kind(ParsedResource given) {
+    boolean ours = given.apiVersion().startsWith("acko.io/");
+    for (ResourceKind kind : ResourceKind.values()) {
+      if (ours && kind.text().equals(given.kind())) {
+        return Optional.of(kind);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Everything that is to be said of an object, from its first line to its last.
+   *
+   * @param before the object that it would replace
+   */
+  public ValidationResult judge(
+      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+    List<Remark> remarks = new ArrayList<>(basics(given));
+    AdmissionRequest request = request(given, kind, before);
+    switch (admission.judge(request)) {
+      case AdmissionResult.Allowed(List<Finding> warnings) -> add(warnings, false, remarks);
+      case AdmissionResult.Denied(List<Finding> findings, List<Finding> warnings) -> {
+        add(findings, true, remarks);
+        add(warnings, false, remarks);
+      }
+    }
+    Set<String> told = new HashSet<>(remarks.stream().map(Remark::path).toList());
+    SchemaCheck.of(definition(kind), given.object()).stream()
+        .filter(misfit -> !told.contains(misfit.path()))
+        .map(OfflineValidator::remark)
+        .forEach(remarks::add);
+    remarks.sort(Comparator.comparingInt(remark -> given.lines().of(remark.path())));
+    return new ValidationResult(given, remarks);
+  }
+
+  /** The object as it would be stored. */
+  public JsonObject completed(
+      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+    return request(given, kind, before).after();
+  }
+
+  private AdmissionRequest request(
+      ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
+    JsonObject object = SchemaDefaults.complete(definition(kind), given.object());
+    AdmissionRequest request =
+        AdmissionRequest.of(
+            before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
+            kind,
+            before,
+            object);
+    return request.withAfter(admission.withDefaults(request));
+  }
+
+  /** A template of the files. */
+  public ReadResult<JsonObject> template(String name) {
+    return Optional.ofNullable(templates.get(name))
+        .<ReadResult<JsonObject>>map(found -> new ReadResult.Found<>(found))
+        .orElseGet(
+            () -> new ReadResult.Unknown<>("it is not among the given files (add it with -f)"));
+  }
+
+  /** The values of every template of the files, by name. */
+  public Map<String, JsonObject> templateValues() {
+    Map<String, JsonObject> values = new TreeMap<>();
+    templates.forEach(
+        (name, template) ->
+            values.put(
+                name,
+                SchemaDefaults.complete(CustomResourceDefinitions.TEMPLATES, template)
+                    .map("spec")));
+    return values;
+  }
+
+  private static CustomResourceDefinitions definition(ResourceKind kind) {
+    return switch (kind) {
+      case CLUSTER -> CustomResourceDefinitions.CLUSTERS;
+      case TEMPLATE -> CustomResourceDefinitions.TEMPLATES;
+    };
+  }
+
+  private static List<Remark> basics(ParsedResource given) {
+    List<Remark> remarks = new ArrayList<>();
+    if (!given.apiVersion().equals(API_VERSION)) {
+      remarks.add(
+          new Remark(
+              true,
+              SCHEMA,
+              "apiVersion",
+              given.apiVersion(),
+              "is " + given.apiVersion() + ", which is not served",
+              "write " + API_VERSION));
+    }
+    boolean named =
+        !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
+    if (!named) {
+      remarks.add(new Remark(true, SCHEMA, "metadata.name", "", "is missing", "give it a name"));
+    }
+    String namespace = given.namespace();
+    if (!namespace.isEmpty() && !Namespaces.canBe(namespace)) {
+      remarks.add(
+          new Remark(
+              true,
+              SCHEMA,
+              "metadata.namespace",
+              namespace,
+              Namespaces.refusal(namespace),
+              Namespaces.ADVICE));
+    }
+    return remarks;
+  }
+
+  private static void add(List<Finding> findings, boolean error, List<Remark> remarks) {
+    findings.forEach(
+        one ->
+            remarks.add(
+                new Remark(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
+  }
+
+  private static Remark remark(SchemaViolation misfit) {
+    return new Remark(true, SCHEMA, misfit.path(), misfit.value(), misfit.message(), misfit.fix());
+  }
+}

@@ -1,0 +1,23 @@
+package io.acko.adapters.webhook.server;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The webhook that is switched off. */
+public final class DisabledWebhook implements WebhookServer {
+  @Override
+  public void start() {}
+
+  @Override
+  public OptionalInt port() {
+    return OptionalInt.empty();
+  }
+
+  @Override
+  public Optional<String> unreadiness() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,103 @@
+package io.acko.adapters.webhook.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.runtime.CertificateMetrics.Validity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** When a replica may be asked, and what is told of its certificates. */
+class CertificateReloaderTest {
+  private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
+  private static final CertificateIssuer ISSUER =
+      new CertificateIssuer(CertificateTimes.USUAL.lifetime());
+
+  private Instant now = BEGIN;
+  private CertificateLoadResult offer = CertificateLoadResult.nothing("no answer yet");
+  private SortedMap<String, Validity> told = new TreeMap<>();
+  private final ReloadableKeyStore serving = new ReloadableKeyStore();
+  private final CertificateReloader keeper =
+      new CertificateReloader(
+          (_, _) -> offer, serving, terms -> told = terms, () -> now, Duration.ofHours(1));
+
+  private CertifiedKey offered() {
+    CertifiedKey authority = ISSUER.authority(now);
+    CertifiedKey identity =
+        ISSUER.serving(authority, SubjectAltNames.ofService("webhook", "acko"), now);
+    Instant end = identity.certificate().getNotAfter().toInstant();
+    offer =
+        new CertificateLoadResult(
+            Optional.of(identity),
+            new TreeMap<>(Map.of("serving", new Validity(Instant.EPOCH, end))),
+            Optional.empty());
+    return identity;
+  }
+
+  @Test
+  @Tag("B096")
+  @Tag("F167")
+  void aReplicaWithoutACertificateIsNotReadyAndSaysWhy() {
+    keeper.look();
+    assertThat(keeper.unreadiness().orElseThrow()).contains("no answer yet");
+  }
+
+  @Test
+  void aReplicaWithACertificateIsReadyUntilThatEnds() {
+    CertifiedKey identity = offered();
+    keeper.look();
+    assertThat(keeper.unreadiness()).isEmpty();
+    now = identity.certificate().getNotAfter().toInstant();
+    assertThat(keeper.unreadiness().orElseThrow()).contains("expired");
+  }
+
+  @Test
+  void whatIsServedStaysWhileNothingBetterIsOffered() {
+    CertifiedKey identity = offered();
+    keeper.look();
+    offer = CertificateLoadResult.nothing("no answer");
+    assertThat(keeper.look()).contains("no answer");
+    assertThat(serving.served()).contains(identity);
+    assertThat(keeper.unreadiness()).isEmpty();
+  }
+
+  @Test
+  void theEndOfEveryCertificateIsTold() {
+    CertifiedKey identity = offered();
+    keeper.look();
+    assertThat(told)
+        .isEqualTo(
+            Map.of(
+                "serving",
+                new Validity(Instant.EPOCH, identity.certificate().getNotAfter().toInstant())));
+  }
+
+  @Test
+  void aLookThatFailsInAnyWayIsFollowedByAnother() throws InterruptedException {
+    offered();
+    AtomicInteger looks = new AtomicInteger();
+    CountDownLatch used = new CountDownLatch(1);
+    CertificateSource source =
+        (_, _) -> {
+          if (looks.getAndIncrement() == 0) {
+            throw new StackOverflowError("the first look");
+          }
+          return offer;
+        };
+    try (CertificateReloader failing =
+        new CertificateReloader(
+            source, serving, _ -> used.countDown(), () -> now, Duration.ofHours(1))) {
+      failing.start();
+      assertThat(used.await(1, TimeUnit.MINUTES)).isTrue();
+    }
+    assertThat(serving.served()).isPresent();
+  }
+}

@@ -1,0 +1,42 @@
+package io.acko.application.observer;
+
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.spec.ClusterKey;
+
+/** Sees clusters with the values of their templates where their authors leave them open. */
+public final class TemplateResolvingObserver implements ClusterObserver {
+  private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
+
+  private final ClusterObserver clusters;
+  private final TemplateRepository templates;
+  private final TimeSource time;
+
+  public TemplateResolvingObserver(
+      ClusterObserver clusters, TemplateRepository templates, TimeSource time) {
+    this.clusters = clusters;
+    this.templates = templates;
+    this.time = time;
+  }
+
+  @Override
+  public ReadResult<ObservedCluster> observe(ClusterKey key) {
+    return clusters
+        .observe(key)
+        .map(cluster -> cluster.withResource(completed(cluster.resource())));
+  }
+
+  /** A resource as a pass over it would see it. */
+  public ClusterResource completed(ClusterResource resource) {
+    TemplateResolver choice = resource.templateChoice();
+    ReadResult<JsonObject> live =
+        resource.spec().templateName().map(templates::template).orElse(NONE);
+    return resource.with(choice.with(live, time.now()));
+  }
+}

@@ -1,8 +1,0 @@
-package io.acko.application.port;
-
-import java.time.Instant;
-
-/** Tells the time. */
-public interface Timekeeper {
-  Instant now();
-}

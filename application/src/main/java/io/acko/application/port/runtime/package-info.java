@@ -1,0 +1,7 @@
+/**
+ * Ports to the Aerospike nodes and to the operator process: time, threads, leadership, listeners.
+ */
+@NullMarked
+package io.acko.application.port.runtime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.acko.application.reconcile;
+
+import io.acko.application.port.kubernetes.LiveVersionReader.Latest;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedRuntimeConfig;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+import java.util.SortedMap;
+
+/** What the world answered to a call. */
+public sealed interface PortResponse {
+  record Sighted(ReadResult<ObservedCluster> sighting) implements PortResponse {}
+
+  record Probed(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) implements PortResponse {}
+
+  record Consulted(ObservedRuntimeConfig settings) implements PortResponse {}
+
+  /** What of the plan would be refused, in its order. */
+  record Rehearsed(List<Refusal> refusals) implements PortResponse {}
+
+  /** Why one object would be refused. */
+  record Refusal(ObjectRef object, Failure failure) {}
+
+  /** What is stored at this moment. */
+  record Rechecked(Latest latest) implements PortResponse {}
+
+  record Ran(StepOutcome outcome) implements PortResponse {}
+
+  record Told() implements PortResponse {}
+}

@@ -1,0 +1,81 @@
+package io.acko.application.port.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link ClusterEditor} does alike. */
+public abstract class ClusterEditorContract {
+
+  protected abstract ContractWorld world();
+
+  protected abstract ClusterEditor editor();
+
+  @Test
+  void aChangeIsInTheResourceAfterwardsAndCountsAsANewGeneration() {
+    ClusterResource cluster = world().createCluster();
+
+    StepOutcome outcome = editor().edit(cluster.key(), seen(cluster), paused(cluster));
+
+    ClusterResource now = world().cluster(cluster.key()).orElseThrow();
+    assertThat(outcome).isEqualTo(new StepOutcome.Done(now.version()));
+    assertThat(now.spec().paused()).isTrue();
+    assertThat(now.spec().size()).isEqualTo(1);
+    assertThat(now.generation()).isEqualTo(cluster.generation() + 1);
+  }
+
+  @Test
+  void aResourceThatChangedSinceItWasSeenStaysAsItIs() {
+    ClusterResource cluster = world().createCluster();
+    world().touch(cluster.key());
+
+    assertThat(editor().edit(cluster.key(), seen(cluster), paused(cluster)))
+        .isInstanceOf(StepOutcome.Conflict.class);
+
+    assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
+  }
+
+  @Test
+  void anotherResourceOfTheSameNameStaysAsItIs() {
+    ClusterResource cluster = world().createCluster();
+    ClusterResource other = world().makeAnew(cluster.key());
+
+    StepOutcome outcome =
+        editor()
+            .edit(
+                cluster.key(),
+                new WritePrecondition(new Uid("gone"), other.version()),
+                paused(cluster));
+
+    assertThat(outcome).isInstanceOf(StepOutcome.Conflict.class);
+    assertThat(world().cluster(cluster.key()).orElseThrow().spec().paused()).isFalse();
+  }
+
+  @Test
+  void aResourceThatIsNotThereIsATransientFailure() {
+    ClusterResource cluster = world().createCluster();
+    ClusterKey nobody = new ClusterKey(cluster.key().namespace(), "nobody");
+
+    assertThat(editor().edit(nobody, seen(cluster), paused(cluster)))
+        .isInstanceOfSatisfying(
+            StepOutcome.Failed.class,
+            failed -> assertThat(failed.failure().kind()).isEqualTo(FailureKind.TRANSIENT));
+  }
+
+  private static WritePrecondition seen(ClusterResource cluster) {
+    return new WritePrecondition(cluster.uid(), cluster.version());
+  }
+
+  private static JsonObject paused(ClusterResource cluster) {
+    return cluster.written().with("paused", JsonValue.of(true));
+  }
+}

@@ -1,0 +1,93 @@
+package io.acko.application.port.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link ClusterReader} does alike. */
+public abstract class ClusterReaderContract {
+  private static final ClusterStatus RECONCILED =
+      ClusterStatus.NONE.reconciledAt(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
+
+  protected abstract ContractWorld world();
+
+  protected abstract ClusterReader records();
+
+  protected abstract EventRecorder board();
+
+  @Test
+  void aStoredClusterIsReadWhole() {
+    ClusterResource cluster = world().createCluster(Map.of("mine", "kept"), Set.of());
+    world().writeStatus(cluster.key(), RECONCILED);
+
+    JsonObject object = stored(cluster.key()).orElseThrow();
+
+    assertThat(object.text("kind")).contains("AerospikeCluster");
+    assertThat(object.text("metadata", "name")).contains(cluster.key().name());
+    assertThat(object.text("metadata", "uid")).contains(cluster.uid().text());
+    assertThat(object.text("metadata", "resourceVersion"))
+        .contains(world().cluster(cluster.key()).orElseThrow().version().text());
+    assertThat(object.text("metadata", "annotations", "mine")).contains("kept");
+    assertThat(object.text("spec", "size")).contains("1");
+    assertThat(object.text("status", "lastReconcileTime")).contains("2026-01-02T03:04:05Z");
+  }
+
+  @Test
+  void aClusterThatIsNotThereIsKnownNotToBe() {
+    String namespace = world().createCluster().key().namespace();
+
+    assertThat(stored(new ClusterKey(namespace, "nobody"))).isEmpty();
+  }
+
+  @Test
+  void eventsOfOneClusterAreReadAndOfNoOther() {
+    ClusterResource one = world().createCluster();
+    ClusterResource other = world().createCluster();
+    board()
+        .tell(
+            one, new ClusterEvent(ClusterEvent.Severity.WARNING, "Opened", "stopped", "opened-1"));
+    board()
+        .tell(
+            other, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Created", "made", "created-1"));
+
+    assertThat(known(records().events(one.key())))
+        .singleElement()
+        .satisfies(
+            told -> {
+              assertThat(told.severity()).isEqualTo(ClusterEvent.Severity.WARNING);
+              assertThat(told.reason()).isEqualTo("Opened");
+              assertThat(told.message()).isEqualTo("stopped");
+            });
+  }
+
+  @Test
+  void aClusterNobodyToldOfHasNoEvents() {
+    List<Event> none = known(records().events(world().createCluster().key()));
+
+    assertThat(none).isEmpty();
+  }
+
+  private Optional<JsonObject> stored(ClusterKey key) {
+    ReadResult<JsonObject> result = records().stored(key);
+    assertThat(result).isNotInstanceOf(ReadResult.Unknown.class);
+    return result.found();
+  }
+
+  private static <T> T known(Reading<T> reading) {
+    return reading.known().orElseThrow(() -> new AssertionError(reading.toString()));
+  }
+}

@@ -1,0 +1,96 @@
+package io.acko.application.port.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.LiveVersionReader.Stored;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link LiveVersionReader} does alike. */
+public abstract class LiveVersionReaderContract {
+  protected abstract ContractWorld world();
+
+  protected abstract LiveVersionReader latest();
+
+  @Test
+  void aClusterItsSetsAndItsPodsAreReadInTheVersionsInWhichTheyAreStored() {
+    ClusterResource cluster = world().createCluster();
+    ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
+    String pod = cluster.names().pod(0, 0);
+    world().createPod(cluster.key(), pod, set.ref(), set.uid());
+
+    assertThat(read(cluster).all())
+        .containsEntry(cluster.names().self(), cluster.version())
+        .containsEntry(set.ref(), world().object(cluster.key(), set.ref()).get().version())
+        .containsKey(new ObjectRef(ObjectKind.POD, pod))
+        .hasSize(3);
+  }
+
+  @Test
+  void aChangeShowsAtOnce() {
+    ClusterResource cluster = world().createCluster();
+    ObservedObject set = world().create(cluster.key(), Fixtures.statefulSet(cluster));
+    ObservedResourceVersions before = read(cluster);
+
+    world().touch(cluster.key());
+    assertThat(before.firstDifference(read(cluster))).contains(cluster.names().self());
+
+    ObservedResourceVersions between = read(cluster);
+    world().touch(cluster.key(), set.ref());
+    assertThat(between.firstDifference(read(cluster))).contains(set.ref());
+  }
+
+  @Test
+  void ofWhatAnotherClusterHasNothingIsRead() {
+    ClusterResource cluster = world().createCluster();
+    ClusterResource other = world().createCluster();
+    ObservedObject set = world().create(other.key(), Fixtures.statefulSet(other));
+    world().createPod(other.key(), other.names().pod(0, 0), set.ref(), set.uid());
+
+    assertThat(read(cluster).all()).containsOnlyKeys(cluster.names().self());
+  }
+
+  @Test
+  void whatElseTheClusterHasDoesNotMatter() {
+    ClusterResource cluster = world().createCluster();
+    ObservedResourceVersions before = read(cluster);
+
+    world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
+
+    assertThat(before.firstDifference(read(cluster))).isEmpty();
+  }
+
+  @Test
+  void ofAClusterThatIsNotThereNothingIsRead() {
+    ClusterResource cluster = world().createCluster();
+    world().deleteCluster(cluster.key());
+
+    assertThat(read(cluster)).isEqualTo(ObservedResourceVersions.NONE);
+  }
+
+  @Test
+  void claimsCountOnceTheClusterIsBeingDeleted() {
+    ClusterResource cluster = world().createCluster(Map.of(), Set.of(ObjectNames.FINALIZER));
+    ObservedObject claim = world().create(cluster.key(), Fixtures.claim(cluster));
+    assertThat(read(cluster).all()).doesNotContainKey(claim.ref());
+
+    world().deleteCluster(cluster.key());
+
+    assertThat(read(cluster).all()).containsKey(claim.ref());
+  }
+
+  private ObservedResourceVersions read(ClusterResource cluster) {
+    assertThat(latest().of(cluster.key(), ObservedResourceVersions.NONE))
+        .isInstanceOf(Stored.class);
+    return ((Stored) latest().of(cluster.key(), ObservedResourceVersions.NONE)).versions();
+  }
+}

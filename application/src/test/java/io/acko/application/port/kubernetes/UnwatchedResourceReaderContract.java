@@ -1,0 +1,74 @@
+package io.acko.application.port.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.ContractWorld;
+import io.acko.application.port.Fixtures;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link UnwatchedResourceReader} does alike. */
+public abstract class UnwatchedResourceReaderContract {
+
+  protected abstract ContractWorld world();
+
+  protected abstract UnwatchedResourceReader surveyor();
+
+  private ObjectLookup lookup(ClusterResource cluster, ObjectRef ref) {
+    return surveyor()
+        .survey(
+            cluster.key(),
+            new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
+        .of(ref);
+  }
+
+  @Test
+  void anObjectIsFoundAsItIsAtThisMoment() {
+    ClusterResource cluster = world().createCluster();
+    ObservedObject written =
+        world().create(cluster.key(), Fixtures.configMap(cluster, Map.of("a", "b")));
+
+    assertThat(lookup(cluster, written.ref()))
+        .isInstanceOfSatisfying(
+            ObjectLookup.Found.class,
+            found -> {
+              assertThat(found.object().uid()).isEqualTo(written.uid());
+              assertThat(found.object().version()).isEqualTo(written.version());
+              assertThat(found.object().owner()).contains(cluster.uid());
+              assertThat(Fixtures.configMap(cluster, Map.of("a", "b")).isHeldBy(found.object()))
+                  .isTrue();
+            });
+  }
+
+  @Test
+  void anObjectThatIsNotThereIsAbsent() {
+    ClusterResource cluster = world().createCluster();
+
+    assertThat(lookup(cluster, Fixtures.configMap(cluster, Map.of()).ref()))
+        .isEqualTo(new ObjectLookup.Absent());
+  }
+
+  @Test
+  void machinesAreToldOnlyToWhoeverAsksForThem() {
+    ClusterResource cluster = world().createCluster();
+    UnwatchedResources unasked =
+        surveyor()
+            .survey(
+                cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>()));
+    UnwatchedResources asked =
+        surveyor()
+            .survey(
+                cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), true, new TreeSet<>()));
+
+    assertThat(unasked.machines().known()).isEmpty();
+    assertThat(asked.machines().known()).isPresent();
+  }
+}

@@ -1,0 +1,161 @@
+package io.acko.application.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.application.reconcile.ObedientServers;
+import io.acko.application.reconcile.ReconcileMemory;
+import io.acko.application.reconcile.WillingWriter;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ResourceVersion;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The loop with an execution that runs passes when the test says so. */
+class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener {
+  private final Deque<Runnable> started = new ArrayDeque<>();
+  private final List<ReconcileReport> reports = new ArrayList<>();
+  private final List<ClusterKey> gone = new ArrayList<>();
+  private Optional<Runnable> wake = Optional.empty();
+  private Optional<Instant> alarm = Optional.empty();
+  private Instant now = Clusters.NOON;
+  private boolean leads = true;
+  private int writes;
+  private ClusterObserver observer =
+      _ -> new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3))));
+  private final ReconcileLoop loop = loop();
+
+  @Test
+  void startsOnePassForManyChangesOnceTheyAreGathered() {
+    loop.changed(Clusters.KEY);
+    loop.changed(Clusters.KEY);
+    assertThat(started).isEmpty();
+    forward();
+    assertThat(started).hasSize(1);
+  }
+
+  @Test
+  void writesNothingOnceItDoesNotLeadAnyMore() {
+    leads = false;
+    loop.changed(Clusters.KEY);
+    forward();
+    started.remove().run();
+    assertThat(writes).isZero();
+    assertThat(reports).hasSize(1);
+  }
+
+  @Test
+  void comesBackAfterAMistakeOfItsOwn() {
+    observer =
+        _ -> {
+          throw new IllegalStateException("a mistake");
+        };
+    loop.changed(Clusters.KEY);
+    forward();
+    started.remove().run();
+    assertThat(reports.getFirst().remark()).contains("mistake");
+    assertThat(alarm).isPresent();
+    now = alarm.orElseThrow();
+    wake.orElseThrow().run();
+    assertThat(started).hasSize(1);
+  }
+
+  @Test
+  void forgetsAClusterThatIsGone() {
+    observer = _ -> new ReadResult.NotFound<>();
+    loop.changed(Clusters.KEY);
+    forward();
+    started.remove().run();
+    assertThat(gone).containsExactly(Clusters.KEY);
+    assertThat(loop.memoryOf(Clusters.KEY)).isEqualTo(ReconcileMemory.EMPTY);
+  }
+
+  @Test
+  void startsNothingAfterItWasStopped() {
+    loop.changed(Clusters.KEY);
+    loop.stop();
+    forward();
+    assertThat(started).isEmpty();
+  }
+
+  @Test
+  void keepsWhatAPassWroteForTheNext() {
+    loop.changed(Clusters.KEY);
+    forward();
+    started.remove().run();
+    assertThat(loop.memoryOf(Clusters.KEY).guard().written()).isNotEmpty();
+  }
+
+  private void forward() {
+    now = alarm.orElseThrow();
+    wake.orElseThrow().run();
+  }
+
+  private ReconcileLoop loop() {
+    ResourceWriter writer =
+        new WillingWriter(
+            () -> {
+              writes++;
+              return new StepOutcome.Done(new ResourceVersion("500"));
+            });
+    StatusWriter statusWriter =
+        (_, _, _) -> {
+          writes++;
+          return new StepOutcome.Done(new ResourceVersion("501"));
+        };
+    return new ReconcileLoop(
+        new ReconcileCluster(
+            new Reconciler("test", CircuitBreakerConfig.DEFAULT),
+            key -> observer.observe(key),
+            (_, _) -> new LiveVersionReader.Stored(ObservedResourceVersions.NONE),
+            (_, _) -> new TreeMap<>(),
+            new ObedientServers(),
+            writer,
+            statusWriter,
+            (_, _) -> writes++,
+            () -> leads,
+            () -> now),
+        this,
+        () -> now,
+        this);
+  }
+
+  @Override
+  public void start(ClusterKey key, Runnable pass) {
+    started.add(pass);
+  }
+
+  @Override
+  public void wakeAt(Instant at, Runnable toWake) {
+    alarm = Optional.of(at);
+    wake = Optional.of(toWake);
+  }
+
+  @Override
+  public void passed(ReconcileReport report) {
+    reports.add(report);
+  }
+
+  @Override
+  public void forgotten(ClusterKey key) {
+    gone.add(key);
+  }
+}

@@ -1,0 +1,136 @@
+package io.acko.application.usecase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class AdmitResourceTest {
+  private final List<String> asked = new ArrayList<>();
+
+  private AdmitResource withTemplate(ReadResult<JsonObject> template) {
+    TemplateRepository catalog =
+        name -> {
+          asked.add(name);
+          return template;
+        };
+    return new AdmitResource(catalog, _ -> new ReadResult.NotFound<>());
+  }
+
+  private static AdmitResource withCluster(ReadResult<ObservedCluster> sighting) {
+    ClusterObserver observer = _ -> sighting;
+    return new AdmitResource(_ -> new ReadResult.NotFound<>(), observer);
+  }
+
+  private static AdmissionRequest create(JsonObject spec) {
+    return AdmissionRequest.of(
+        AdmissionOperation.CREATE,
+        ResourceKind.CLUSTER,
+        Optional.empty(),
+        JsonObject.build()
+            .put("metadata", Doc.of("{name: demo, namespace: data}"))
+            .put("spec", spec)
+            .build());
+  }
+
+  private static JsonObject templated() {
+    return Clusters.specDocument(3).without("size").overlaidBy(Doc.of("{templateRef: {name: t}}"));
+  }
+
+  private static ReadResult<JsonObject> template(String spec) {
+    return new ReadResult.Found<>(JsonObject.build().put("spec", Doc.of(spec)).build());
+  }
+
+  @Test
+  void looksUpTheTemplateThatTheClusterRefersToAndNoOther() {
+    assertThat(withTemplate(template("{size: 3}")).judge(create(templated())))
+        .isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(asked).containsExactly("t");
+    asked.clear();
+    withTemplate(template("{}")).judge(create(Clusters.specDocument(3)));
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void judgesWithTheTemplatesValuesAndSaysWhoseTheyAre() {
+    AdmissionResult admission = withTemplate(template("{size: 1}")).judge(create(templated()));
+    assertThat(((AdmissionResult.Denied) admission).findings())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.rule()).isEqualTo("config-replication-factor");
+              assertThat(finding.message()).contains("is 2 and the cluster has 1 nodes");
+            });
+    AdmissionResult enterprise =
+        withTemplate(template("{size: 3, image: \"aerospike:ee-8.1.1.1\"}"))
+            .judge(create(templated().without("image")));
+    assertThat(((AdmissionResult.Denied) enterprise).findings())
+        .extracting(Finding::text)
+        .anyMatch(text -> text.contains("image-enterprise") && text.contains("template t"));
+  }
+
+  @Test
+  void aTemplateThatCannotBeSeenIsToldAndRefusesNothing() {
+    for (ReadResult<JsonObject> reading :
+        List.<ReadResult<JsonObject>>of(
+            new ReadResult.Unknown<>("the cache is empty"), new ReadResult.NotFound<>())) {
+      AdmissionResult admission = withTemplate(reading).judge(create(templated()));
+      assertThat(admission).isInstanceOf(AdmissionResult.Allowed.class);
+      assertThat(admission.warnings())
+          .extracting(Finding::path)
+          .containsExactly("spec.templateRef.name");
+    }
+  }
+
+  @Test
+  void fillsInDefaults() {
+    JsonObject spec = Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {hostNetwork: true}}"));
+    AdmitResource admit = withTemplate(template("{}"));
+    assertThat(admit.withDefaults(create(spec)).map("spec"))
+        .isEqualTo(
+            spec.overlaidBy(
+                Doc.of("{podSpec: {multiPodPerHost: false, dnsPolicy: ClusterFirstWithHostNet}}")));
+    AdmissionRequest complete = create(Clusters.specDocument(3));
+    assertThat(admit.withDefaults(complete)).isEqualTo(complete.after());
+  }
+
+  /** Autoscalers bring a cluster below its replication factor no more. */
+  @Test
+  @Tag("F054")
+  void aScaleIsJudgedLikeEveryOtherUpdate() {
+    AdmitResource admit =
+        withCluster(new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
+    assertThat(admit.scale(Clusters.KEY, 2)).isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(admit.scale(Clusters.KEY, 1)).isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(admit.scale(Clusters.KEY, 9)).isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(admit.scale(Clusters.KEY, 0)).isInstanceOf(AdmissionResult.Denied.class);
+  }
+
+  /** Unknown permits nothing: the autoscaler asks again. */
+  @Test
+  void aScaleOfAClusterThatCannotBeSeenIsRefusedForNow() {
+    assertThat(withCluster(new ReadResult.Unknown<>("the caches are cold")).scale(Clusters.KEY, 2))
+        .isInstanceOfSatisfying(
+            AdmissionResult.Denied.class,
+            denied ->
+                assertThat(denied.findings().getFirst().text())
+                    .contains("the caches are cold", "try again"));
+    assertThat(withCluster(new ReadResult.NotFound<>()).scale(Clusters.KEY, 2))
+        .isInstanceOf(AdmissionResult.Allowed.class);
+  }
+}

@@ -1,0 +1,138 @@
+package io.acko.application.usecase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ResourceVersion;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EditClusterTest {
+  private static final ClusterKey KEY = new ClusterKey("data", "demo");
+
+  private final Desk desk = new Desk();
+  private final EditCluster tested = new EditCluster(desk, desk);
+
+  @Test
+  void aPauseIsWrittenForTheVersionThatWasSeenAndForNoOther() {
+    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+
+    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
+
+    assertThat(desk.seen).extracting(WritePrecondition::version).containsExactly(version("7"));
+    assertThat(desk.stored.orElseThrow().text("spec", "paused")).contains("true");
+    assertThat(desk.stored.orElseThrow().text("spec", "size")).contains("3");
+  }
+
+  @Test
+  void whatIsSoAlreadyIsNotWritten() {
+    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY.with("paused", JsonValue.of(true))));
+
+    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Already.class);
+    assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(tested.ask(KEY, new ResumeEdit())).isInstanceOf(EditResult.Already.class);
+
+    assertThat(desk.seen).hasSize(1);
+    assertThat(desk.stored.orElseThrow().at("spec", "paused")).isEmpty();
+  }
+
+  @Test
+  void aResourceThatChangedMeanwhileIsLookedAtAgain() {
+    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    desk.answers.add(new StepOutcome.Conflict("changed"));
+
+    assertThat(tested.ask(KEY, new PauseEdit())).isInstanceOf(EditResult.Done.class);
+    assertThat(desk.seen).hasSize(2);
+  }
+
+  @Test
+  void aResourceThatKeepsChangingIsLeftAlone() {
+    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    for (int i = 0; i < 20; i++) {
+      desk.answers.add(new StepOutcome.Conflict("changed"));
+    }
+
+    assertThat(tested.ask(KEY, new PauseEdit()))
+        .isEqualTo(new EditResult.Refused("keeps changing", "try again in a moment"));
+    assertThat(desk.seen.size()).isLessThan(20);
+  }
+
+  @Test
+  void whatCannotBeReadOrIsNotThereIsNotWritten() {
+    assertThat(tested.ask(KEY, new PauseEdit()))
+        .isInstanceOfSatisfying(
+            EditResult.Refused.class, no -> assertThat(no.why()).isEqualTo("does not exist"));
+    desk.blind = true;
+    assertThat(tested.ask(KEY, new PauseEdit()))
+        .isInstanceOfSatisfying(
+            EditResult.Refused.class, no -> assertThat(no.why()).contains("cannot be read"));
+    assertThat(desk.seen).isEmpty();
+  }
+
+  @Test
+  void aRefusalOfTheApiServerIsToldInItsWords() {
+    desk.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    desk.answers.add(
+        new StepOutcome.Failed(
+            new Failure.Rejected(FailureReason.FORBIDDEN, "demo may not be patched by you")));
+
+    assertThat(tested.ask(KEY, new PauseEdit()))
+        .isInstanceOfSatisfying(
+            EditResult.Refused.class, no -> assertThat(no.why()).contains("by you"));
+  }
+
+  private static JsonObject cluster(String version, JsonObject spec) {
+    JsonObject metadata =
+        JsonObject.build().put("uid", "u").put("resourceVersion", version).build();
+    return JsonObject.build()
+        .put("metadata", metadata)
+        .put("spec", spec.with("size", JsonValue.of(3)))
+        .build();
+  }
+
+  private static ResourceVersion version(String text) {
+    return new ResourceVersion(text);
+  }
+
+  /** An API server with one cluster. */
+  private static final class Desk implements ClusterReader, ClusterEditor {
+    private Optional<JsonObject> stored = Optional.empty();
+    private boolean blind;
+    private final Deque<StepOutcome> answers = new ArrayDeque<>();
+    private final List<WritePrecondition> seen = new ArrayList<>();
+
+    @Override
+    public ReadResult<JsonObject> stored(ClusterKey key) {
+      return blind ? new ReadResult.Unknown<>("no answer") : ReadResult.of(stored);
+    }
+
+    @Override
+    public Reading<List<Event>> events(ClusterKey key) {
+      return new Reading.Known<>(List.of());
+    }
+
+    @Override
+    public StepOutcome edit(ClusterKey key, WritePrecondition precondition, JsonObject spec) {
+      seen.add(precondition);
+      if (!answers.isEmpty()) {
+        return answers.removeFirst();
+      }
+      stored = stored.map(object -> object.with("spec", spec));
+      return new StepOutcome.Done(version("8"));
+    }
+  }
+}

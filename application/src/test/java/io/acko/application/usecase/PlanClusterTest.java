@@ -1,0 +1,366 @@
+package io.acko.application.usecase;
+
+import static io.acko.domain.Clusters.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PodImpact;
+import io.acko.application.plan.PodImpact.Action;
+import io.acko.application.plan.PreviewResult;
+import io.acko.application.plan.RenderedManifests;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.reconcile.ObedientServers;
+import io.acko.domain.Clusters;
+import io.acko.domain.TestPod;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.Step;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class PlanClusterTest {
+  private static final Reconciler RECONCILIATION =
+      new Reconciler("tested", CircuitBreakerConfig.DEFAULT);
+  private static final TemplateRepository NO_TEMPLATES = _ -> new ReadResult.NotFound<>();
+  private static final AerospikeInfoReader MUTE = (_, _) -> new TreeMap<>();
+
+  @Test
+  void ofANewClusterTheFirstPassIsTold() {
+    ChangePreview preview =
+        preview(_ -> new ReadResult.NotFound<>(), ClusterSpec.read(Clusters.specDocument(3)));
+
+    assertThat(preview.seen()).isEmpty();
+    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.MADE).hasSize(3);
+    assertThat(preview.next().plan().steps())
+        .extracting(step -> step.target().kind().kind())
+        .contains("ConfigMap", "StatefulSet", "Service");
+    assertThat(preview.dangers()).isEmpty();
+  }
+
+  @Test
+  void theNextPassIsTheOneThatDecideGivesForTheStoredClusterWithTheOtherSpec() {
+    ObservedCluster running = running(3, 3);
+    ClusterSpec wanted = Clusters.spec(4);
+
+    ChangePreview preview = preview(running, wanted);
+
+    ClusterResource other =
+        Clusters.resource(wanted, running.resource().generation() + 1, running.resource().status());
+    ReconcileDecision decided =
+        RECONCILIATION.decide(running.withResource(other).withNodes(new TreeMap<>()), NOON);
+    assertThat(preview.next().plan()).isEqualTo(decided.plan());
+    assertThat(preview.next().course()).isEqualTo(decided.course());
+  }
+
+  @Test
+  void anUnchangedClusterHasNothingToDo() {
+    ChangePreview preview = preview(running(3, 3), Clusters.spec(3));
+
+    assertThat(preview.next().plan().steps()).isEmpty();
+    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.STAYS);
+    assertThat(preview.configuration()).isEmpty();
+    assertThat(preview.dangers()).isEmpty();
+  }
+
+  @Test
+  void anOperationTellsWhichPodsAreRestartedForIt() {
+    JsonObject operation =
+        JsonObject.build()
+            .put("kind", "PodRestart")
+            .put("id", "one")
+            .put("podList", JsonArray.ofTexts(List.of("demo-0-1")))
+            .build();
+    ClusterSpec wanted =
+        ClusterSpec.read(Clusters.specDocument(3).with("operations", JsonArray.of(operation)));
+
+    ChangePreview preview = preview(running(3, 3), wanted);
+
+    assertThat(preview.pods())
+        .extracting(PodImpact::fate)
+        .containsExactly(Action.STAYS, Action.RESTART, Action.STAYS);
+    assertThat(preview.pods().get(1).why()).containsExactly("operation one asks for it");
+  }
+
+  @Test
+  void aLargerClusterGetsPods() {
+    ChangePreview preview = preview(running(3, 3), Clusters.spec(5));
+
+    assertThat(preview.pods())
+        .extracting(PodImpact::fate)
+        .containsExactly(Action.STAYS, Action.STAYS, Action.STAYS, Action.MADE, Action.MADE);
+    assertThat(preview.dangers()).isEmpty();
+  }
+
+  @Test
+  void aSmallerClusterIsNoDangerAsLongAsTwoCopiesRemain() {
+    assertThat(preview(running(5, 5), Clusters.spec(3)).dangers()).isEmpty();
+    assertThat(preview(running(3, 3), Clusters.spec(2)).dangers()).isEmpty();
+  }
+
+  @Test
+  void aSmallerClusterTellsWhichPodsGoAndWhereOneCopyIsLeft() {
+    ChangePreview preview = preview(running(3, 3), Clusters.spec(1));
+
+    assertThat(preview.pods())
+        .filteredOn(pod -> pod.fate() == Action.REMOVED)
+        .extracting(PodImpact::pod)
+        .containsExactly("demo-0-1", "demo-0-2");
+    assertThat(preview.dangers())
+        .singleElement()
+        .satisfies(danger -> assertThat(danger.what()).contains("will have one copy"));
+  }
+
+  @Test
+  void fewerCopiesInMemoryAreADangerHoweverTheyAreBroughtAbout() {
+    UnaryOperator<JsonObject> single =
+        config -> namespace(config, "replication-factor", JsonValue.of(1));
+    for (ClusterSpec wanted : List.of(spec(3, single), dynamic(spec(3, single)))) {
+      assertThat(preview(running(3, 3), wanted).dangers())
+          .singleElement()
+          .satisfies(danger -> assertThat(danger.what()).contains("one copy", "for good"));
+    }
+  }
+
+  @Test
+  void aRestartOfMemoryWithTwoCopiesIsNoDanger() {
+    ChangePreview preview =
+        preview(
+            running(3, 3), spec(3, config -> service(config, "auto-pin", JsonValue.of("numa"))));
+
+    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
+    assertThat(preview.dangers()).isEmpty();
+  }
+
+  @Test
+  void whatLeavesWithTheOnlyCopyIsADanger() {
+    UnaryOperator<JsonObject> single =
+        config -> namespace(config, "replication-factor", JsonValue.of(1));
+
+    assertThat(preview(running(spec(3, single), 3, 3), spec(2, single)).dangers())
+        .singleElement()
+        .satisfies(danger -> assertThat(danger.what()).contains("demo-0-2 go too"));
+  }
+
+  @Test
+  void aLiveParameterIsToldWithItsCommandAndNeedsARestartOnlyUnlessChangesMayBeLive() {
+    UnaryOperator<JsonObject> change =
+        config -> service(config, "proto-fd-max", JsonValue.of(20000));
+
+    ChangePreview live = preview(running(3, 3), dynamic(spec(3, change)));
+    assertThat(live.pods()).extracting(PodImpact::fate).containsOnly(Action.LIVE);
+    assertThat(live.configuration())
+        .singleElement()
+        .satisfies(
+            rack -> {
+              assertThat(rack.pods()).hasSize(3);
+              assertThat(rack.change().orElseThrow().kind()).isEqualTo(ChangeImpact.LIVE);
+              assertThat(rack.change().orElseThrow().commands())
+                  .containsExactly(
+                      new SetConfigCommand("set-config:context=service;proto-fd-max=20000"));
+            });
+    assertThat(live.dangers()).isEmpty();
+
+    ChangePreview restart = preview(running(3, 3), spec(3, change));
+    assertThat(restart.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
+    assertThat(restart.pods().getFirst().why().getFirst()).contains("enableDynamicConfigUpdate");
+  }
+
+  @Test
+  void aRestartOfMemoryWithOneCopyLosesItForGood() {
+    UnaryOperator<JsonObject> single =
+        config -> namespace(config, "replication-factor", JsonValue.of(1));
+    ObservedCluster running = running(spec(3, single), 3, 3);
+
+    ChangePreview preview =
+        preview(
+            running,
+            spec(3, config -> service(single.apply(config), "auto-pin", JsonValue.of("numa"))));
+
+    assertThat(preview.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
+    assertThat(preview.dangers())
+        .singleElement()
+        .satisfies(danger -> assertThat(danger.what()).contains("for good"));
+  }
+
+  @Test
+  void aRestartOfTheOnlyCopyLosesNothingWhereItIsAFileOnAClaim() {
+    ObservedCluster running = running(onAFile("persistentVolume"), 3, 3);
+    ChangePreview kept = preview(running, image(onAFile("persistentVolume")));
+    ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), image(onAFile("emptyDir")));
+
+    assertThat(kept.pods()).extracting(PodImpact::fate).containsOnly(Action.RESTART);
+    assertThat(kept.dangers()).singleElement().asString().contains("cannot be read while");
+    assertThat(lost.dangers()).singleElement().asString().contains("for good");
+  }
+
+  @Test
+  void hibernationIsToldAsWhatStopsTheWholeService() {
+    ChangePreview kept =
+        preview(running(onAFile("persistentVolume"), 3, 3), asleep("persistentVolume"));
+    ChangePreview lost = preview(running(onAFile("emptyDir"), 3, 3), asleep("emptyDir"));
+
+    assertThat(kept.pods()).extracting(PodImpact::fate).containsOnly(Action.SLEEPS).hasSize(3);
+    assertThat(kept.dangers())
+        .singleElement()
+        .satisfies(
+            danger -> {
+              assertThat(danger.harm()).isEqualTo(ChangeRisk.Type.SERVICE);
+              assertThat(danger.where()).contains("demo-0-0", "demo-0-1", "demo-0-2");
+              assertThat(danger.what()).contains("nobody can read or write");
+            });
+    assertThat(lost.dangers())
+        .extracting(ChangeRisk::harm)
+        .containsExactly(ChangeRisk.Type.SERVICE, ChangeRisk.Type.RECORDS);
+  }
+
+  private static ClusterSpec asleep(String source) {
+    JsonObject wish = JsonObject.build().put("hibernated", true).build();
+    return ClusterSpec.read(onAFile(source).document().with("lifecycle", wish));
+  }
+
+  @Test
+  void aRefusedSpecIsToldWithItsReasonsAndHasNoSteps() {
+    ChangePreview preview =
+        preview(running(3, 3), spec(3, config -> config.with("xdr", JsonObject.EMPTY)));
+
+    assertThat(preview.next().course()).isInstanceOf(ReconcileMode.Invalid.class);
+    assertThat(preview.next().plan().steps()).isEmpty();
+    assertThat(preview.rejection()).isPresent();
+  }
+
+  @Test
+  void aPausedClusterDoesNothingAndTheRestIsToldAllTheSame() {
+    ClusterSpec paused =
+        ClusterSpec.read(Clusters.specDocument(5).with("paused", JsonValue.of(true)));
+
+    ChangePreview preview = preview(running(3, 3), paused);
+
+    assertThat(preview.next().course()).isInstanceOf(ReconcileMode.Paused.class);
+    assertThat(preview.pods()).filteredOn(pod -> pod.fate() == Action.MADE).hasSize(2);
+  }
+
+  @Test
+  void thePassAfterSeesWhatTheFirstWouldWrite() {
+    ChangePreview preview = preview(running(3, 3), Clusters.spec(4));
+
+    assertThat(preview.next().plan().steps()).isNotEmpty();
+    assertThat(preview.then().orElseThrow().plan().steps())
+        .as("nothing is written twice")
+        .noneMatch(Step.Apply.class::isInstance);
+  }
+
+  @Test
+  void whatCannotBeSeenIsNotGuessed() {
+    assertThat(
+            new PlanCluster(
+                    RECONCILIATION,
+                    _ -> new ReadResult.Unknown<>("403"),
+                    NO_TEMPLATES,
+                    MUTE,
+                    new ObedientServers(),
+                    () -> NOON)
+                .plan(Clusters.KEY, Clusters.spec(3)))
+        .isEqualTo(new PreviewResult.Unavailable("403"));
+  }
+
+  private static ChangePreview preview(ObservedCluster running, ClusterSpec wanted) {
+    return preview(_ -> new ReadResult.Found<>(running), wanted);
+  }
+
+  private static ChangePreview preview(ClusterObserver observer, ClusterSpec wanted) {
+    PreviewResult outlook =
+        new PlanCluster(
+                RECONCILIATION, observer, NO_TEMPLATES, MUTE, new ObedientServers(), () -> NOON)
+            .plan(Clusters.KEY, wanted);
+    return ((PreviewResult.Available) outlook).preview();
+  }
+
+  private static ObservedCluster running(int size, int ready) {
+    return running(Clusters.spec(size), size, ready);
+  }
+
+  /** A cluster whose objects and pods are as its spec wants them. */
+  private static ObservedCluster running(ClusterSpec spec, int size, int ready) {
+    ObservedCluster bare = Clusters.bare(Clusters.resource(spec));
+    ObservedCluster made = Clusters.after(bare, RECONCILIATION.decide(bare, NOON).plan().steps());
+    String hash =
+        RenderedManifests.podSpecHash(
+                made.object(made.resource().names().statefulSet(0)).orElseThrow().body())
+            .orElseThrow();
+    ObservedCluster running = Clusters.withPods(made, size, ready);
+    return ObservedCluster.of(
+            running.resource(),
+            running.objects(),
+            running.pods().stream().map(pod -> madeFrom(hash, pod)).toList(),
+            running.kubernetes().seenUpTo())
+        .withNodes(running.aerospike().nodes());
+  }
+
+  private static ObservedPod madeFrom(String hash, ObservedPod pod) {
+    return TestPod.from(pod).podSpecHash(hash).build();
+  }
+
+  private static ClusterSpec spec(int size, UnaryOperator<JsonObject> change) {
+    JsonObject document = Clusters.specDocument(size);
+    return ClusterSpec.read(
+        document.with("aerospikeConfig", change.apply(document.map("aerospikeConfig"))));
+  }
+
+  private static ClusterSpec dynamic(ClusterSpec spec) {
+    return ClusterSpec.read(spec.document().with("enableDynamicConfigUpdate", JsonValue.of(true)));
+  }
+
+  private static ClusterSpec image(ClusterSpec spec) {
+    return ClusterSpec.read(spec.document().with("image", JsonValue.of("aerospike:ce-8.1.2.0")));
+  }
+
+  private static JsonObject service(JsonObject config, String name, JsonValue value) {
+    return config.with("service", config.map("service").with(name, value));
+  }
+
+  private static JsonObject namespace(JsonObject config, String name, JsonValue value) {
+    JsonObject namespace = config.list("namespaces").maps().getFirst().with(name, value);
+    return config.with("namespaces", JsonArray.of(namespace));
+  }
+
+  private static ClusterSpec onAFile(String source) {
+    JsonObject engine =
+        JsonObject.build()
+            .put("type", "device")
+            .put("file", "/opt/aerospike/data/test.dat")
+            .put("filesize", 4294967296L)
+            .build();
+    JsonObject claim = JsonObject.build().put("size", "5Gi").build();
+    JsonObject volume =
+        JsonObject.build()
+            .put("name", "data")
+            .put(
+                "source",
+                JsonObject.EMPTY.with(source, source.equals("emptyDir") ? JsonObject.EMPTY : claim))
+            .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
+            .build();
+    UnaryOperator<JsonObject> single =
+        config -> namespace(config, "replication-factor", JsonValue.of(1));
+    JsonObject document =
+        spec(3, config -> namespace(single.apply(config), "storage-engine", engine)).document();
+    return ClusterSpec.read(
+        document.with("storage", JsonObject.EMPTY.with("volumes", JsonArray.of(List.of(volume)))));
+  }
+}

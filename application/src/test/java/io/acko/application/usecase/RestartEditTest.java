@@ -1,0 +1,103 @@
+package io.acko.application.usecase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestartEditTest {
+  private static final RestartEdit ALL = new RestartEdit("new", List.of());
+
+  @Test
+  void allPodsOrNamedOnesAreAskedForByANewId() {
+    assertThat(operation(ALL, JsonObject.EMPTY))
+        .isEqualTo(JsonObject.build().put("kind", "PodRestart").put("id", "new").build());
+    assertThat(
+            operation(new RestartEdit("new", List.of("demo-0-1")), JsonObject.EMPTY)
+                .list("podList"))
+        .isEqualTo(JsonArray.ofTexts(List.of("demo-0-1")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "old, InProgress, false",
+    "old, Completed, true",
+    "old, Error, true",
+    "older, Completed, false",
+    "'', '', false"
+  })
+  void anOperationThatIsNotDoneIsNotReplaced(String progressId, String phase, boolean free) {
+    JsonObject status =
+        JsonObject.build()
+            .put("id", progressId)
+            .put("phase", phase)
+            .put("kind", "PodRestart")
+            .build();
+    JsonObject stored = stored(status, "old");
+
+    SpecEdit.Intent intent = ALL.on(stored);
+
+    if (free) {
+      assertThat(intent).isInstanceOf(SpecEdit.Change.class);
+    } else {
+      assertThat(intent)
+          .isInstanceOfSatisfying(
+              SpecEdit.Refuse.class, no -> assertThat(no.why()).contains("PodRestart old"));
+    }
+  }
+
+  @Test
+  void aPodTheStatusDoesNotListIsRefusedByName() {
+    assertThat(
+            new RestartEdit("new", List.of("demo-0-1", "demo-0-7"))
+                .on(stored(JsonObject.EMPTY, "")))
+        .isInstanceOfSatisfying(
+            SpecEdit.Refuse.class,
+            no -> {
+              assertThat(no.why()).contains("demo-0-7").doesNotContain("demo-0-1");
+              assertThat(no.fix()).contains("demo-0-0").contains("demo-0-1");
+            });
+  }
+
+  @Test
+  void aPausedClusterIsToldToWait() {
+    JsonObject paused = stored(JsonObject.EMPTY, "");
+    JsonObject stored = paused.with("spec", paused.map("spec").with("paused", JsonValue.of(true)));
+
+    assertThat(ALL.on(stored))
+        .isInstanceOfSatisfying(
+            SpecEdit.Change.class, change -> assertThat(change.told()).contains("paused"));
+  }
+
+  private static JsonObject operation(RestartEdit restart, JsonObject status) {
+    assertThat(restart.on(stored(status, ""))).isInstanceOf(SpecEdit.Change.class);
+    return ((SpecEdit.Change) restart.on(stored(status, "")))
+        .spec()
+        .list("operations")
+        .maps()
+        .getFirst();
+  }
+
+  private static JsonObject stored(JsonObject progress, String id) {
+    JsonObject pods =
+        JsonObject.build()
+            .put("demo-0-0", JsonObject.EMPTY)
+            .put("demo-0-1", JsonObject.EMPTY)
+            .build();
+    JsonObject before = JsonObject.build().put("kind", "PodRestart").put("id", id).build();
+    return JsonObject.build()
+        .put(
+            "spec",
+            id.isEmpty()
+                ? JsonObject.EMPTY
+                : JsonObject.build().put("operations", JsonArray.of(before)).build())
+        .put(
+            "status", JsonObject.build().put("pods", pods).put("operationStatus", progress).build())
+        .build();
+  }
+}

@@ -1,0 +1,3 @@
+package io.acko.planted.layers.domain.misc;
+
+public record Unlisted(int size) {}

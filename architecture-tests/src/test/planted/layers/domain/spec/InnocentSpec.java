@@ -1,0 +1,3 @@
+package io.acko.planted.layers.domain.spec;
+
+public record InnocentSpec(int size) {}

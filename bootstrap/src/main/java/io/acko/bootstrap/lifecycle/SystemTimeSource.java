@@ -1,0 +1,12 @@
+package io.acko.bootstrap.lifecycle;
+
+import io.acko.application.port.runtime.TimeSource;
+import java.time.Instant;
+
+/** The machine's clock. */
+public final class SystemTimeSource implements TimeSource {
+  @Override
+  public Instant now() {
+    return Instant.now();
+  }
+}

@@ -1,0 +1,93 @@
+package io.acko.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import com.google.inject.Singleton;
+import com.google.inject.name.Named;
+import io.acko.adapters.aerospike.AerospikeModule;
+import io.acko.adapters.cli.command.CliServices;
+import io.acko.adapters.kubernetes.KubernetesModule;
+import io.acko.adapters.kubernetes.client.KubernetesSession;
+import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
+import io.acko.application.port.kubernetes.ClusterAnnotator;
+import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.EditCluster;
+import io.acko.application.usecase.ForceRetry;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.reconcile.Reconciler;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** A person's command against a real API server: it looks once, and never fights for the lead. */
+public final class CliServicesModule extends AbstractModule {
+  private final Optional<Path> kubeconfig;
+  private final Duration requestTimeout;
+  private final String identity;
+  private final TimeSource time;
+
+  /**
+   * @param identity names this process and no other
+   */
+  public CliServicesModule(
+      Optional<Path> kubeconfig, Duration requestTimeout, String identity, TimeSource time) {
+    this.kubeconfig = kubeconfig;
+    this.requestTimeout = requestTimeout;
+    this.identity = identity;
+    this.time = time;
+  }
+
+  @Override
+  protected void configure() {
+    install(new KubernetesModule());
+    install(new AerospikeModule());
+    bind(TimeSource.class).toInstance(time);
+    bind(KubernetesSettings.class)
+        .toInstance(
+            KubernetesSettings.usual(
+                    kubeconfig, LeaseSettings.usual("default", identity), OperatorModule.VERSION)
+                .within(requestTimeout));
+  }
+
+  @Provides
+  @Singleton
+  static PlanCluster plan(
+      @Named(KubernetesModule.UNCACHED) ClusterObserver observer,
+      @Named(KubernetesModule.UNCACHED) TemplateRepository templates,
+      AerospikeInfoReader probe,
+      AerospikeCommander control,
+      TimeSource time) {
+    return new PlanCluster(
+        new Reconciler(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
+        observer,
+        templates,
+        probe,
+        control,
+        time);
+  }
+
+  @Provides
+  @Singleton
+  static CliServices tool(
+      ClusterAnnotator annotator,
+      ClusterReader records,
+      ClusterEditor editor,
+      PlanCluster plan,
+      KubernetesSession session) {
+    return new CliServices(
+        new ForceRetry(annotator),
+        new EditCluster(records, editor),
+        plan,
+        records,
+        session.namespace(),
+        session::close);
+  }
+}

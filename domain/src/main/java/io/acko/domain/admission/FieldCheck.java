@@ -1,0 +1,119 @@
+package io.acko.domain.admission;
+
+import io.acko.domain.spec.ClusterSpec;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides when a rule reports a single field. The field's value is the first message argument.
+ *
+ * <p>The field itself is read from the JSON, because the typed spec hides malformed values.
+ * Conditions on other fields use the typed spec; see {@link #when}. By default a {@link
+ * ValidationRule} checks the field at its own path; {@link #at} and {@link #in} select other
+ * fields.
+ */
+public record FieldCheck(
+    Function<SpecField, Stream<RuleMatch>> check, Predicate<ClusterSpec> condition) {
+
+  /** Reports the field if it matches, even if it is absent. */
+  public static FieldCheck ifField(Predicate<SpecField> matches) {
+    return of(field -> Stream.of(field).filter(matches).map(SpecField::spot));
+  }
+
+  /** Reports the field if it is set. */
+  public static FieldCheck ifSet() {
+    return ifField(SpecField::isPresent);
+  }
+
+  /** Reports the field if it is set to {@code true}. */
+  public static FieldCheck ifTrue() {
+    return ifField(SpecField::isTrue);
+  }
+
+  /** Reports a non-empty scalar that matches. */
+  public static FieldCheck ifText(Predicate<String> matches) {
+    return ifField(field -> field.text().filter(matches).isPresent());
+  }
+
+  /** Reports a required scalar that is absent or empty. */
+  public static FieldCheck ifMissing() {
+    return ifMissingOr(_ -> false);
+  }
+
+  /** Reports a required scalar that is absent, is empty or matches. */
+  public static FieldCheck ifMissingOr(Predicate<String> matches) {
+    return of(
+        field ->
+            field.isPresent()
+                ? Stream.of(field)
+                    .filter(_ -> field.text().map(matches::test).orElse(true))
+                    .map(SpecField::spot)
+                : Stream.of(field.missing("")));
+  }
+
+  /** Reports a required list that is absent or empty. */
+  public static FieldCheck ifEmptyList() {
+    return of(
+        field ->
+            Stream.of(field).filter(_ -> field.value().asList().isEmpty()).map(SpecField::missing));
+  }
+
+  /** Reports a non-empty scalar that is not one of the allowed values. */
+  public static FieldCheck ifNotOneOf(Collection<String> allowed) {
+    return ifText(text -> !allowed.contains(text));
+  }
+
+  /** Reports a non-empty scalar that is not the API value of one of the constants. */
+  public static <E> FieldCheck ifNotOneOf(E[] constants, Function<E, String> apiValue) {
+    return ifNotOneOf(Arrays.stream(constants).map(apiValue).toList());
+  }
+
+  /** Reports a field that is set to anything but an integer in the inclusive range. */
+  public static FieldCheck ifNotInRange(int min, int max) {
+    return ifField(field -> field.isPresent() && !field.isInRange(min, max));
+  }
+
+  /** Reports a field that is set to anything but an integer of at least {@code min}. */
+  public static FieldCheck ifNotAtLeast(int min) {
+    return ifNotInRange(min, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Reports each entry of a map whose key and value match; the key is the second message argument.
+   * A value that is not a scalar is tested as {@code "{}"}.
+   */
+  public static FieldCheck ifEntry(BiPredicate<String, String> matches) {
+    return of(
+        map ->
+            map.map().entries().keySet().stream()
+                .filter(key -> matches.test(key, map.at(key).value().asText().orElse("{}")))
+                .map(key -> map.at(key).spot(key)));
+  }
+
+  private static FieldCheck of(Function<SpecField, Stream<RuleMatch>> check) {
+    return new FieldCheck(check, _ -> true);
+  }
+
+  /** Restricts the check to clusters whose effective spec satisfies the condition. */
+  public FieldCheck when(Predicate<ClusterSpec> other) {
+    return new FieldCheck(check, condition.and(other));
+  }
+
+  /** Checks the fields at these paths below the effective spec; see {@link SpecField#select}. */
+  public Function<ValidationInput, Stream<RuleMatch>> at(String... paths) {
+    return in(subject -> Stream.of(subject.spec()), paths);
+  }
+
+  /** Checks the fields at these paths below each parent; see {@link SpecField#select}. */
+  public Function<ValidationInput, Stream<RuleMatch>> in(
+      Function<ValidationInput, Stream<SpecField>> parents, String... paths) {
+    return subject ->
+        condition.test(subject.cluster())
+            ? parents.apply(subject).flatMap(parent -> parent.select(paths)).flatMap(check)
+            : Stream.empty();
+  }
+}

@@ -1,0 +1,60 @@
+package io.acko.domain.admission;
+
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the peer's webhook has written into server configurations, and what is only kept. */
+final class LegacyConfigDefaults {
+  private static final String CONFIG = "spec.aerospikeConfig.";
+
+  private LegacyConfigDefaults() {}
+
+  /** One for each value that the stored object has as the peer wrote it. */
+  static List<FieldDefault> of(AdmissionRequest request) {
+    Optional<JsonObject> template = template(request);
+    if (request.before().isEmpty() || template.isEmpty()) {
+      return List.of();
+    }
+    return written(request.after()).entrySet().stream()
+        .filter(one -> at(request.before().get(), one.getKey()).equals(Optional.of(one.getValue())))
+        .filter(one -> at(template.get(), one.getKey()).isEmpty())
+        .map(one -> new FieldDefault(one.getKey(), _ -> true, one.getValue()))
+        .toList();
+  }
+
+  private static TreeMap<String, JsonValue> written(JsonObject object) {
+    TreeMap<String, JsonValue> defaults = new TreeMap<>();
+    defaults.put(
+        CONFIG + "service.cluster-name", JsonValue.of(object.text("metadata", "name").orElse("")));
+    defaults.put(CONFIG + "service.proto-fd-max", JsonValue.of(15_000));
+    defaults.put(CONFIG + "network.service.port", JsonValue.of(3000));
+    defaults.put(CONFIG + "network.fabric.port", JsonValue.of(3001));
+    defaults.put(CONFIG + "network.heartbeat.port", JsonValue.of(3002));
+    defaults.put(CONFIG + "network.heartbeat.mode", JsonValue.of("mesh"));
+    return defaults;
+  }
+
+  /** What template and overrides say, since nothing may beat that; nothing if it is unknown. */
+  private static Optional<JsonObject> template(AdmissionRequest request) {
+    JsonObject overrides = request.after().map("spec").map("overrides");
+    return AdmissionRequest.templateName(request.after())
+        .map(request::template)
+        .map(
+            result ->
+                result instanceof ReadResult.NotFound
+                    ? Optional.of(JsonObject.EMPTY)
+                    : result.found())
+        .orElse(Optional.of(JsonObject.EMPTY))
+        .map(object -> object.map("spec").overlaidBy(overrides))
+        .map(spec -> JsonObject.build().put("spec", spec).build());
+  }
+
+  private static Optional<JsonValue> at(JsonObject object, String path) {
+    return FieldPath.parse(path).in(object);
+  }
+}

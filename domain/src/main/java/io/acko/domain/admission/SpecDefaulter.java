@@ -1,0 +1,87 @@
+package io.acko.domain.admission;
+
+import io.acko.domain.json.FieldPath;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.MonitoringDefaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Fills in what a resource leaves open and what must not change later by itself, such as the tag of
+ * an image.
+ *
+ * <p>What the server or the renderer completes alike is left open: written into the spec it would
+ * beat a template. Where the peer has written it already, a change that drops it gets it back,
+ * because the pods bear a digest of the configuration and would all restart for nothing.
+ */
+public final class SpecDefaulter {
+  private static final JsonArray READ_WRITE_ONCE = JsonArray.ofTexts(List.of("ReadWriteOnce"));
+
+  private SpecDefaulter() {}
+
+  /** The object with its defaults; the same object if nothing is missing. */
+  public static JsonObject complete(AdmissionRequest request) {
+    JsonObject object = request.after();
+    for (FieldDefault one : defaults(request)) {
+      object = one.in(object, request.before());
+    }
+    return object;
+  }
+
+  private static List<FieldDefault> defaults(AdmissionRequest request) {
+    return switch (request.kind()) {
+      case CLUSTER -> ofCluster(request);
+      case TEMPLATE -> ofTemplate();
+    };
+  }
+
+  private static List<FieldDefault> ofCluster(AdmissionRequest request) {
+    Predicate<JsonObject> exports = object -> isTrue(object, "spec.monitoring.enabled");
+    Predicate<JsonObject> scrapes =
+        exports.and(object -> isTrue(object, "spec.monitoring.serviceMonitor.enabled"));
+    Predicate<JsonObject> onHost = object -> isTrue(object, "spec.podSpec.hostNetwork");
+    List<FieldDefault> defaults = new ArrayList<>();
+    defaults.add(
+        new FieldDefault(
+            "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringDefaults.IMAGE)));
+    defaults.add(
+        new FieldDefault("spec.monitoring.port", exports, JsonValue.of(MonitoringDefaults.PORT)));
+    defaults.add(
+        new FieldDefault(
+            "spec.monitoring.serviceMonitor.interval",
+            scrapes,
+            JsonValue.of(MonitoringDefaults.INTERVAL)));
+    defaults.add(new FieldDefault("spec.podSpec.multiPodPerHost", onHost, JsonValue.of(false)));
+    defaults.add(
+        new FieldDefault(
+            "spec.podSpec.dnsPolicy", onHost, JsonValue.of("ClusterFirstWithHostNet")));
+    defaults.addAll(LegacyConfigDefaults.of(request));
+    return defaults;
+  }
+
+  private static List<FieldDefault> ofTemplate() {
+    Predicate<JsonObject> schedules = object -> isSection(object, "spec.scheduling");
+    Predicate<JsonObject> stores = object -> isSection(object, "spec.storage");
+    return List.of(
+        new FieldDefault(
+            "spec.scheduling.podAntiAffinityLevel", schedules, JsonValue.of("preferred")),
+        new FieldDefault("spec.storage.volumeMode", stores, JsonValue.of("Filesystem")),
+        new FieldDefault("spec.storage.accessModes", stores, READ_WRITE_ONCE));
+  }
+
+  private static boolean isTrue(JsonObject object, String path) {
+    return text(object, path).equals(Optional.of("true"));
+  }
+
+  private static boolean isSection(JsonObject object, String path) {
+    return FieldPath.parse(path).in(object).filter(JsonObject.class::isInstance).isPresent();
+  }
+
+  private static Optional<String> text(JsonObject object, String path) {
+    return FieldPath.parse(path).in(object).flatMap(JsonValue::asText);
+  }
+}

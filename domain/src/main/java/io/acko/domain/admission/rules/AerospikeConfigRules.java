@@ -1,0 +1,43 @@
+package io.acko.domain.admission.rules;
+
+import io.acko.domain.admission.RuleMatch;
+import io.acko.domain.admission.ValidationInput;
+import io.acko.domain.admission.ValidationRule;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
+import io.acko.domain.failure.RuleMessage;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the table of the server's version says of the configuration, as rules of admission. */
+final class AerospikeConfigRules {
+  private static final String CONFIG = "spec.aerospikeConfig";
+
+  static final List<ValidationRule> ALL =
+      Stream.concat(
+              Stream.of(
+                  ValidationRule.refusing(
+                      "config-not-a-map",
+                      CONFIG,
+                      "'{}' is no configuration",
+                      "write the sections of aerospike.conf below it",
+                      AerospikeConfigRules::notAMap)),
+              ConfigValidationResult.RULES.stream().map(AerospikeConfigRules::rule))
+          .toList();
+
+  private AerospikeConfigRules() {}
+
+  private static ValidationRule rule(RuleMessage rule) {
+    RuleMessage text =
+        new RuleMessage(
+            rule.id(), rule.severity(), CONFIG + "." + rule.path(), rule.message(), rule.fix());
+    return ValidationRule.selecting(text, ValidationInput::said).ofBothKinds();
+  }
+
+  private static Stream<RuleMatch> notAMap(ValidationInput subject) {
+    return Stream.concat(
+            Stream.of(subject.spec().at("aerospikeConfig")),
+            subject.racks().map(rack -> rack.at("aerospikeConfig")))
+        .filter(config -> config.isPresent() && !config.isMap())
+        .map(config -> config.spot());
+  }
+}

@@ -1,0 +1,161 @@
+package io.acko.domain.admission.rules;
+
+import io.acko.domain.admission.RuleMatch;
+import io.acko.domain.admission.ValidationInput;
+import io.acko.domain.admission.ValidationRule;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.PodSettings.ManagementPolicy;
+import io.acko.domain.spec.Rack;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a cluster that is there already may not become, or not in one step. */
+final class UpdateRules {
+  private static final String RACKS = "spec.rackConfig.racks";
+  private static final String OPERATIONS = "spec.operations";
+
+  static final List<ValidationRule> ALL =
+      List.of(
+          ValidationRule.telling(
+              "operation-changed-while-running",
+              OPERATIONS,
+              "takes the place of operation '{}', which is under way and is given up",
+              "wait for it to end if its other pods are to be restarted too",
+              of(UpdateRules::operationReplaced)),
+          ValidationRule.refusing(
+              "racks-added-and-removed",
+              RACKS,
+              "would add racks {} and remove racks {} in one step",
+              "add first, wait until the data has moved, then remove",
+              of(UpdateRules::addedAndRemoved)),
+          ValidationRule.telling(
+              "racks-switched",
+              "spec.rackConfig",
+              "is {}: every pod gets another name, the new ones are made before the old ones go",
+              "keep it as it was unless that is wanted, it moves all data",
+              of(UpdateRules::switched)),
+          ValidationRule.telling(
+              "racks-reordered",
+              RACKS,
+              "would move pods between racks that stay, {}: what pods are left over go to the racks"
+                  + " listed first",
+              "list the racks in the order in which they were",
+              of(UpdateRules::reordered)),
+          ValidationRule.refusing(
+              "pod-management-changed",
+              "spec.podSpec.podManagementPolicy",
+              "'{}' was '{}', which a StatefulSet keeps for ever",
+              "keep it as it was, or move to new racks under another cluster",
+              of(UpdateRules::podManagement)),
+          ValidationRule.telling(
+              "server-downgraded",
+              "spec.image",
+              "'{}' is an older server than '{}': it may not read what the newer one has written",
+              "keep the newer one, or make sure that its release notes allow the way back",
+              of(UpdateRules::downgraded)));
+
+  private UpdateRules() {}
+
+  /** A check that compares two states, and finds nothing where there is one. */
+  static Function<ValidationInput, Stream<RuleMatch>> of(
+      BiFunction<ValidationInput, ValidationInput, Stream<RuleMatch>> check) {
+    return after -> after.before().stream().flatMap(before -> check.apply(before, after));
+  }
+
+  private static Stream<RuleMatch> operationReplaced(
+      ValidationInput before, ValidationInput after) {
+    boolean running =
+        before
+            .object()
+            .text("status", "operationStatus", "phase")
+            .filter("InProgress"::equals)
+            .isPresent();
+    String then = operation(before);
+    return running && after.cluster().operation().isPresent() && !operation(after).equals(then)
+        ? Stream.of(RuleMatch.missing(OPERATIONS, then))
+        : Stream.empty();
+  }
+
+  private static String operation(ValidationInput subject) {
+    return subject.cluster().operation().map(one -> one.kind().text() + " " + one.id()).orElse("");
+  }
+
+  private static Stream<RuleMatch> addedAndRemoved(ValidationInput before, ValidationInput after) {
+    Set<String> old = racks(before);
+    Set<String> now = racks(after);
+    Set<String> added = new TreeSet<>(now);
+    added.removeAll(old);
+    Set<String> removed = new TreeSet<>(old);
+    removed.removeAll(now);
+    boolean both = !added.isEmpty() && !removed.isEmpty() && !old.isEmpty() && !now.isEmpty();
+    return both
+        ? Stream.of(RuleMatch.missing(RACKS, String.join(", ", added), String.join(", ", removed)))
+        : Stream.empty();
+  }
+
+  /** Returns the ids of the racks that the spec lists. */
+  private static Set<String> racks(ValidationInput subject) {
+    return subject.cluster().racks().stream()
+        .filter(rack -> rack.id() != Rack.IMPLICIT.id())
+        .map(rack -> String.valueOf(rack.id()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<RuleMatch> reordered(ValidationInput before, ValidationInput after) {
+    SortedMap<Integer, Integer> had = pods(before);
+    SortedMap<Integer, Integer> have = pods(after);
+    boolean sameRacks = had.keySet().equals(have.keySet()) && before.size().equals(after.size());
+    return sameRacks && !had.equals(have)
+        ? Stream.of(RuleMatch.missing(RACKS, "from " + had + " to " + have))
+        : Stream.empty();
+  }
+
+  /** How many pods each rack has by its id. */
+  private static SortedMap<Integer, Integer> pods(ValidationInput subject) {
+    SortedMap<Integer, Integer> pods = new TreeMap<>();
+    List<Integer> sizes = subject.cluster().rackSizes();
+    for (int i = 0; i < sizes.size(); i++) {
+      pods.put(subject.cluster().racks().get(i).id(), sizes.get(i));
+    }
+    return pods;
+  }
+
+  private static Stream<RuleMatch> switched(ValidationInput before, ValidationInput after) {
+    boolean had = !racks(before).isEmpty();
+    boolean has = !racks(after).isEmpty();
+    return had == has
+        ? Stream.empty()
+        : Stream.of(RuleMatch.missing("spec.rackConfig", has ? "new" : "gone"));
+  }
+
+  /** Reads the JSON, so that a malformed stored value can be corrected to either policy. */
+  private static Stream<RuleMatch> podManagement(ValidationInput before, ValidationInput after) {
+    String then = before.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
+    String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
+    boolean ran =
+        Stream.of(ManagementPolicy.values()).anyMatch(policy -> policy.text().equals(then));
+    return then.equals(now) || !ran || !before.isWhole() || !after.isWhole()
+        ? Stream.empty()
+        : Stream.of(RuleMatch.of("spec.podSpec.podManagementPolicy", JsonValue.of(now), then));
+  }
+
+  private static Stream<RuleMatch> downgraded(ValidationInput before, ValidationInput after) {
+    String then = before.cluster().image();
+    String now = after.cluster().image();
+    return ImageReference.of(then).version().stream()
+        .filter(
+            old ->
+                ImageReference.of(now)
+                    .version()
+                    .filter(next -> next.compareTo(old) < 0)
+                    .isPresent())
+        .map(_ -> RuleMatch.of("spec.image", JsonValue.of(now), then));
+  }
+}

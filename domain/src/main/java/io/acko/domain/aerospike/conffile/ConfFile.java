@@ -1,0 +1,66 @@
+package io.acko.domain.aerospike.conffile;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A whole {@code aerospike.conf} as a tree: what {@link ConfWriter} writes and {@link ConfParser}
+ * reads (8.1.2, reference §1).
+ */
+public record ConfFile(List<ConfItem> items) {
+
+  public ConfFile {
+    items = List.copyOf(items);
+  }
+
+  /** The first block of this name at the top. */
+  public Optional<ConfBlock> block(String name) {
+    return block(items, name);
+  }
+
+  /** The blocks of this name at the top, in order. */
+  public List<ConfBlock> blocks(String name) {
+    return items.stream()
+        .filter(ConfBlock.class::isInstance)
+        .map(ConfBlock.class::cast)
+        .filter(block -> block.name().equals(name))
+        .toList();
+  }
+
+  /** This with the blocks under a path of names changed; as it is if there are none. */
+  public ConfFile change(UnaryOperator<ConfBlock> change, String... path) {
+    return new ConfFile(changed(items, List.of(path), change));
+  }
+
+  /** The text of the file. */
+  public String text() {
+    return ConfWriter.of(this);
+  }
+
+  static Optional<ConfBlock> block(List<ConfItem> items, String name) {
+    return items.stream()
+        .filter(ConfBlock.class::isInstance)
+        .map(ConfBlock.class::cast)
+        .filter(block -> block.name().equals(name))
+        .findFirst();
+  }
+
+  private static List<ConfItem> changed(
+      List<ConfItem> items, List<String> path, UnaryOperator<ConfBlock> change) {
+    return items.stream()
+        .map(
+            item ->
+                item instanceof ConfBlock block && block.name().equals(path.getFirst())
+                    ? inside(block, path.subList(1, path.size()), change)
+                    : item)
+        .toList();
+  }
+
+  private static ConfItem inside(
+      ConfBlock block, List<String> path, UnaryOperator<ConfBlock> change) {
+    return path.isEmpty()
+        ? change.apply(block)
+        : new ConfBlock(block.name(), block.label(), changed(block.items(), path, change));
+  }
+}

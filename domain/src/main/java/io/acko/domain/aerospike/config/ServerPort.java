@@ -1,0 +1,24 @@
+package io.acko.domain.aerospike.config;
+
+/** The ports that containers and Services name, each with the number it has unless configured. */
+public enum ServerPort {
+  SERVICE("service", 3000),
+  FABRIC("fabric", 3001),
+  HEARTBEAT("heartbeat", 3002);
+
+  private final String text;
+  private final int number;
+
+  ServerPort(String text, int number) {
+    this.text = text;
+    this.number = number;
+  }
+
+  public String text() {
+    return text;
+  }
+
+  public int number() {
+    return number;
+  }
+}

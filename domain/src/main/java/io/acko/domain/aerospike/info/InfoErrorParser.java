@@ -1,0 +1,52 @@
+package io.acko.domain.aerospike.info;
+
+import io.acko.domain.aerospike.info.InfoResponse.Refused;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The forms in which servers say no, whatever the command (8.1.2). */
+final class InfoErrorParser {
+  private static final Pattern NUMBERED =
+      Pattern.compile("(?:ERROR|FAIL):(\\d{0,4}):(.*)", Pattern.DOTALL);
+
+  /** Anything that begins like an error is one, also in a form that nobody has seen yet. */
+  private static final Pattern ERROR = Pattern.compile("(?is)(?:ERROR|FAIL)(?:[:=].*)?");
+
+  private InfoErrorParser() {}
+
+  static <T> Optional<Refused<T>> read(String raw) {
+    if (!raw.regionMatches(true, 0, "ERROR", 0, 5) && !raw.regionMatches(true, 0, "FAIL", 0, 4)) {
+      return unmarked(raw).map(code -> new Refused<>(code, raw));
+    }
+    Matcher numbered = NUMBERED.matcher(raw);
+    if (numbered.matches()) {
+      return Optional.of(new Refused<>(code(numbered.group(1)), once(numbered.group(2))));
+    }
+    InfoErrorCode code =
+        raw.equals("error=not_found") ? InfoErrorCode.NOT_FOUND : InfoErrorCode.UNSPECIFIC;
+    return ERROR.matcher(raw).matches() ? Optional.of(new Refused<>(code, raw)) : Optional.empty();
+  }
+
+  private static InfoErrorCode code(String digits) {
+    return digits.isEmpty()
+        ? InfoErrorCode.UNSPECIFIC
+        : new InfoErrorCode(Integer.parseInt(digits));
+  }
+
+  /** {@code sindex-list} says the same error twice. */
+  private static String once(String text) {
+    int again = text.indexOf(";ERROR:");
+    return again < 0 ? text : text.substring(0, again);
+  }
+
+  /** No switch: it would hash all the thousands of letters of each statistic. */
+  private static Optional<InfoErrorCode> unmarked(String raw) {
+    if (raw.equals("type=unknown") || raw.equals("ns_type=unknown")) {
+      return Optional.of(InfoErrorCode.NAMESPACE);
+    }
+    return raw.equals("ignored-by-non-principal")
+        ? Optional.of(InfoErrorCode.NOT_PRINCIPAL)
+        : Optional.empty();
+  }
+}

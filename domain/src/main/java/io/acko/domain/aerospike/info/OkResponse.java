@@ -1,0 +1,6 @@
+package io.acko.domain.aerospike.info;
+
+/** A server's {@code ok}. */
+public enum OkResponse {
+  OK
+}

@@ -1,0 +1,26 @@
+package io.acko.domain.aerospike.parameter;
+
+import java.util.List;
+import java.util.Optional;
+
+/** One of some words, such as a mode or a policy. */
+public record EnumValueType(List<String> values) implements ValueType {
+  public EnumValueType {
+    values = List.copyOf(values);
+  }
+
+  @Override
+  public Optional<String> fault(List<String> words) {
+    return SingleTokenCheck.fault(
+        words,
+        word ->
+            values.contains(word)
+                ? Optional.empty()
+                : Optional.of("has unknown value '" + word + "'"));
+  }
+
+  @Override
+  public String advice() {
+    return "write one of " + String.join(", ", values);
+  }
+}

@@ -1,0 +1,174 @@
+package io.acko.domain.aerospike.parameter;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads one row of a table; a row that cannot be read is a fault of the data and ends the loading.
+ */
+record ParameterRowParser(String context, String name, List<String> cells) {
+  private static final int ENDLESS = Integer.MAX_VALUE;
+
+  static ParameterRowParser parse(String key, String text) {
+    int slash = key.lastIndexOf('/');
+    List<String> cells = new ArrayList<>();
+    for (String cell : text.split("\\|", -1)) {
+      cells.add(cell.strip());
+    }
+    return new ParameterRowParser(
+        key.substring(0, Math.max(slash, 0)), key.substring(slash + 1), cells);
+  }
+
+  boolean isObsolete() {
+    return cells.getFirst().equals("obsolete");
+  }
+
+  boolean isSection() {
+    return cells.getFirst().startsWith("section ");
+  }
+
+  RemovedParameter obsolete() {
+    return new RemovedParameter(context, name, cells.get(1));
+  }
+
+  ConfigSection section() {
+    String[] words = cells.getFirst().split(" ", 3);
+    ConfigSection.Kind kind =
+        switch (words[1]) {
+          case "plain" -> new ConfigSection.Plain();
+          case "ignored" -> new ConfigSection.Ignored();
+          case "typed" -> new ConfigSection.Typed(List.of(words[2].split(",")));
+          case "named" -> named(NumberRange.parse(words[2]));
+          default -> throw new IllegalStateException(broken("kind of section", words[1]));
+        };
+    return new ConfigSection(
+        context, name, kind, edition(cells.get(1)), trait(2, "plural"), since(2));
+  }
+
+  private static ConfigSection.Named named(NumberRange bounds) {
+    return new ConfigSection.Named(bounds.least().intValueExact(), bounds.most().intValueExact());
+  }
+
+  ConfigParameter parameter() {
+    if (cells.size() != 6) {
+      throw new IllegalStateException(broken("number of cells", String.valueOf(cells.size())));
+    }
+    return new ConfigParameter(
+        context,
+        name,
+        form(),
+        cells.get(1).equals("-") ? "" : cells.get(1),
+        fallback(cells.get(2)),
+        setConfig(cells.get(3)),
+        edition(cells.get(4)),
+        traits(),
+        most(),
+        since(5));
+  }
+
+  private ValueType form() {
+    String[] words = cells.getFirst().split(" ", 2);
+    String of = words.length > 1 ? words[1] : "";
+    return switch (words[0]) {
+      case "bool" -> new ValueType.Bool();
+      case "int", "size", "port" -> new ValueType.Int(NumberRange.parse(of), false);
+      case "pow2" -> new ValueType.Int(NumberRange.parse(of), true);
+      case "duration" -> new ValueType.Seconds(NumberRange.parse(of));
+      case "enum" -> new EnumValueType(List.of(of.split(",")));
+      case "hex" -> new HexValueType();
+      case "word" -> word(of);
+      case "path" -> new StringValueType("path", 1, 1000);
+      case "address" -> new StringValueType("address", 1, 255);
+      case "path-shadow" -> new DevicePathValueType();
+      case "host-port" -> new HostPortValueType(NumberRange.parse(of));
+      case "log-level" -> logLevel(of);
+      default -> throw new IllegalStateException(broken("form", words[0]));
+    };
+  }
+
+  private static ValueType word(String bounds) {
+    if (bounds.isEmpty()) {
+      return new StringValueType("word", 1, 1000);
+    }
+    ConfigSection.Named lengths = named(NumberRange.parse(bounds));
+    return new StringValueType("word", lengths.shortest(), lengths.longest());
+  }
+
+  private static ValueType logLevel(String of) {
+    String[] parts = of.split(" of ", 2);
+    return new LogLevelValueType(List.of(parts[0].split(",")), List.of(parts[1].split(",")));
+  }
+
+  private static ParameterDefault fallback(String cell) {
+    if (cell.equals("-")) {
+      return new ParameterDefault.Nothing();
+    }
+    return cell.startsWith("~")
+        ? new ParameterDefault.Computed(cell.substring(1))
+        : new ParameterDefault.Literal(cell);
+  }
+
+  private ParameterMutability setConfig(String cell) {
+    for (ParameterMutability one : ParameterMutability.values()) {
+      if (one.text().equals(cell)) {
+        return one;
+      }
+    }
+    throw new IllegalStateException(broken("set-config", cell));
+  }
+
+  private Edition edition(String cell) {
+    return switch (cell) {
+      case "ce" -> Edition.COMMUNITY;
+      case "ee" -> Edition.ENTERPRISE;
+      default -> throw new IllegalStateException(broken("edition", cell));
+    };
+  }
+
+  private Set<ParameterFlag> traits() {
+    Set<ParameterFlag> found = EnumSet.noneOf(ParameterFlag.class);
+    for (String text : texts(5)) {
+      boolean counted = text.startsWith("repeated ") || text.startsWith("since ");
+      if (!counted && !found.addAll(traits(text))) {
+        throw new IllegalStateException(broken("trait", text));
+      }
+    }
+    return found;
+  }
+
+  private static List<ParameterFlag> traits(String text) {
+    return List.of(ParameterFlag.values()).stream()
+        .filter(trait -> trait.text().equals(text))
+        .toList();
+  }
+
+  private int most() {
+    return trait(5, "repeated")
+        .map(most -> most.equals("*") ? ENDLESS : Integer.parseInt(most))
+        .orElse(1);
+  }
+
+  private Optional<ServerVersion> since(int cell) {
+    return trait(cell, "since").flatMap(ServerVersion::parse);
+  }
+
+  private Optional<String> trait(int cell, String word) {
+    return texts(cell).stream()
+        .filter(text -> text.startsWith(word + " "))
+        .map(text -> text.substring(word.length() + 1))
+        .findFirst();
+  }
+
+  private List<String> texts(int cell) {
+    return cells.size() <= cell || cells.get(cell).isEmpty()
+        ? List.of()
+        : List.of(cells.get(cell).split("; "));
+  }
+
+  private String broken(String what, String found) {
+    return "%s/%s: no %s is called '%s'".formatted(context, name, what, found);
+  }
+}

@@ -1,0 +1,189 @@
+package io.acko.domain.aerospike.parameter;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Everything a server's file may say, for one version: parameters, sections and removed names.
+ *
+ * <p>Source: Aerospike Community Edition 8.1.2, configuration reference §6 to §12.
+ */
+public final class ParameterTable {
+  private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
+
+  private final ServerVersion version;
+  private final SortedMap<String, ConfigParameter> parameters;
+  private final SortedMap<String, ConfigSection> sections;
+  private final SortedMap<String, RemovedParameter> obsolete;
+
+  private ParameterTable(
+      ServerVersion version,
+      SortedMap<String, ConfigParameter> parameters,
+      SortedMap<String, ConfigSection> sections,
+      SortedMap<String, RemovedParameter> obsolete) {
+    this.version = version;
+    this.parameters = parameters;
+    this.sections = sections;
+    this.obsolete = obsolete;
+  }
+
+  /** The newest table that is not newer than the server, else the oldest. */
+  public static ParameterTable of(ServerVersion version) {
+    ParameterTable best = KNOWN.firstEntry().getValue();
+    for (ParameterTable table : KNOWN.values()) {
+      best = table.version.compareTo(version) <= 0 ? table : best;
+    }
+    return new ParameterTable(version, best.parameters, best.sections, best.obsolete);
+  }
+
+  /** The first version of each table, oldest first. */
+  public static List<ServerVersion> versions() {
+    return List.copyOf(KNOWN.keySet());
+  }
+
+  private static SortedMap<ServerVersion, ParameterTable> known() {
+    SortedMap<ServerVersion, ParameterTable> tables = new TreeMap<>();
+    ParameterTableLoader.all()
+        .forEach((version, rows) -> tables.put(version, parse(version, rows)));
+    return tables;
+  }
+
+  /** Reads rows by their keys. */
+  static ParameterTable parse(ServerVersion version, Map<String, String> rows) {
+    ParameterTable table =
+        new ParameterTable(version, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    rows.forEach((key, text) -> table.add(key, ParameterRowParser.parse(key, text)));
+    return table;
+  }
+
+  private void add(String key, ParameterRowParser row) {
+    if (row.isObsolete()) {
+      obsolete.put(key, row.obsolete());
+    } else if (row.isSection()) {
+      sections.put(key, row.section());
+    } else {
+      parameters.put(key, row.parameter());
+    }
+  }
+
+  public ServerVersion version() {
+    return version;
+  }
+
+  /** All parameters, by context and name. */
+  public Collection<ConfigParameter> parameters() {
+    return Collections.unmodifiableCollection(parameters.values());
+  }
+
+  /** All sections, by context and name. */
+  public Collection<ConfigSection> sections() {
+    return List.copyOf(sections.values());
+  }
+
+  /** All removed names, by context and name. */
+  public Collection<RemovedParameter> obsolete() {
+    return List.copyOf(obsolete.values());
+  }
+
+  /** The parameter of this name in this context, if there is one. */
+  public Optional<ConfigParameter> parameter(String context, String name) {
+    return Optional.ofNullable(parameters.get(key(context, name)));
+  }
+
+  /** The section of this name, or of this plural, in this context, if there is one. */
+  public Optional<ConfigSection> section(String context, String name) {
+    ConfigSection named = sections.get(key(context, name));
+    return named == null ? plural(context, name) : Optional.of(named);
+  }
+
+  private Optional<ConfigSection> plural(String context, String name) {
+    for (ConfigSection section : sections.values()) {
+      boolean here = section.context().equals(context);
+      if (here && section.plural().filter(name::equals).isPresent()) {
+        return Optional.of(section);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether this version is new enough for something that came with another. */
+  public boolean knows(Optional<ServerVersion> since) {
+    return since.isEmpty() || since.get().compareTo(version) <= 0;
+  }
+
+  /** What a name in a context is; for an unknown one, what may have been meant. */
+  public ParameterLookup lookup(String context, String name) {
+    Optional<ConfigParameter> parameter = parameter(context, name);
+    if (parameter.isPresent()) {
+      return new ParameterLookup.Found(parameter.get());
+    }
+    Optional<ConfigSection> section = section(context, name);
+    if (section.isPresent()) {
+      return block(section.get());
+    }
+    RemovedParameter removed = obsolete.get(key(context, name));
+    return removed == null ? unknown(context, name) : new ParameterLookup.Removed(removed);
+  }
+
+  /** A section of the table that only says what is in another of some type has no such name. */
+  private ParameterLookup block(ConfigSection section) {
+    return typed(section)
+        .<ParameterLookup>map(
+            other -> new ParameterLookup.Unknown(List.of(other.name()), List.of()))
+        .orElseGet(() -> new ParameterLookup.Block(section));
+  }
+
+  private Optional<ConfigSection> typed(ConfigSection section) {
+    return sections.values().stream()
+        .filter(other -> other.context().equals(section.context()))
+        .filter(
+            other ->
+                other.kind() instanceof ConfigSection.Typed(List<String> types)
+                    && types.stream().map(other::inside).anyMatch(section.inside()::equals))
+        .findFirst();
+  }
+
+  private ParameterLookup.Unknown unknown(String context, String name) {
+    SortedSet<String> here = new TreeSet<>();
+    List<String> elsewhere = new ArrayList<>();
+    for (ConfigParameter one : parameters.values()) {
+      if (one.isEnterpriseOnly() || !knows(one.since())) {
+        continue;
+      }
+      if (one.context().equals(context)) {
+        here.add(one.name());
+      } else if (one.name().equals(name)) {
+        elsewhere.add(one.context());
+      }
+    }
+    for (ConfigSection one : sections.values()) {
+      if (one.isEnterpriseOnly() || !knows(one.since()) || typed(one).isPresent()) {
+        continue;
+      }
+      if (one.context().equals(context)) {
+        here.add(one.plural().orElse(one.name()));
+      } else if (one.name().equals(name) || one.plural().filter(name::equals).isPresent()) {
+        elsewhere.add(one.context());
+      }
+    }
+    return new ParameterLookup.Unknown(
+        NameSuggestions.nearest(name.toLowerCase(Locale.ROOT), here), elsewhere);
+  }
+
+  /** A slash divides the steps of a key; a name with one is none, also if a key is like it. */
+  private static String key(String context, String name) {
+    if (name.indexOf('/') >= 0) {
+      return "/";
+    }
+    return context.isEmpty() ? name : context + "/" + name;
+  }
+}

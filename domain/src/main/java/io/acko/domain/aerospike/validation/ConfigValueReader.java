@@ -1,0 +1,144 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.EnumValueType;
+import io.acko.domain.aerospike.parameter.ParameterFlag;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the values of one parameter and says what the server would say of each. */
+final class ConfigValueReader {
+  private static final int SHOWN = 100;
+
+  private final ParameterTable table;
+  private final List<Finding> findings;
+
+  ConfigValueReader(ParameterTable table, List<Finding> findings) {
+    this.table = table;
+    this.findings = findings;
+  }
+
+  /** The entries that can stand in the file; what can not is left out and told. */
+  List<ConfigValue> read(
+      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+    if (parameter.isEnterpriseOnly()) {
+      findings.add(ConfigSyntaxRules.ENTERPRISE_PARAMETER.finding(path, parameter.name()));
+      return List.of();
+    }
+    if (!table.knows(parameter.since())) {
+      findings.add(
+          ConfigSyntaxRules.NOT_YET_KNOWN.finding(
+              path,
+              parameter.name(),
+              table.version().text(),
+              parameter.since().orElseThrow().text()));
+      return List.of();
+    }
+    if (parameter.is(ParameterFlag.DEPRECATED)) {
+      findings.add(ConfigSyntaxRules.DEPRECATED.finding(path, parameter.name()));
+    }
+    return values(place, path, parameter, value);
+  }
+
+  private List<ConfigValue> values(
+      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+    if (!(value instanceof JsonArray(List<JsonValue> items))) {
+      return one(place, path, parameter, value);
+    }
+    if (!parameter.isRepeatable() && items.size() > 1) {
+      findings.add(ConfigSyntaxRules.REPEATED_VALUE.finding(path, items.size(), parameter.name()));
+    }
+    if (items.size() > parameter.most() && parameter.isRepeatable()) {
+      findings.add(
+          ConfigSyntaxRules.TOO_MANY_VALUES.finding(
+              path, items.size(), parameter.most(), parameter.most()));
+    }
+    List<ConfigValue> entries = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      entries.addAll(one(place, path + "[" + i + "]", parameter, items.get(i)));
+    }
+    return entries;
+  }
+
+  private List<ConfigValue> one(
+      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+    return switch (value) {
+      case JsonString(String text) -> text(place, path, parameter, text);
+      case JsonNumber number -> text(place, path, parameter, number.plain());
+      case JsonBoolean(boolean flag) -> {
+        boolean unquoted = unquoted(path, parameter, flag);
+        yield unquoted ? List.of() : text(place, path, parameter, String.valueOf(flag));
+      }
+      case JsonObject _, JsonArray _ -> {
+        findings.add(
+            ConfigSyntaxRules.NO_SINGLE_VALUE.finding(
+                path, parameter.name(), parameter.form().advice()));
+        yield List.of();
+      }
+      case JsonNull _ -> List.of();
+    };
+  }
+
+  /** YAML reads {@code off} without quotes as false. */
+  private boolean unquoted(String path, ConfigParameter parameter, boolean flag) {
+    boolean off =
+        !flag && parameter.form() instanceof EnumValueType(var values) && values.contains("off");
+    if (off) {
+      findings.add(ConfigSyntaxRules.BARE_OFF.finding(path, parameter.name()));
+    }
+    return off;
+  }
+
+  private List<ConfigValue> text(
+      ConfigLocation place, String path, ConfigParameter parameter, String text) {
+    if (!ConfTokens.staysInLine(text)) {
+      findings.add(ConfigSyntaxRules.VALUE_BREAKS_LINE.finding(path, printable(text)));
+      return List.of();
+    }
+    List<String> words = ConfTokens.of(text);
+    parameter
+        .form()
+        .fault(words)
+        .or(() -> any(parameter, words))
+        .ifPresent(
+            fault ->
+                findings.add(
+                    ConfigSyntaxRules.VALUE_REFUSED.finding(
+                        path, parameter.name(), shortened(fault), parameter.form().advice(words))));
+    int length = ConfTokens.length(place.depth(), parameter.name(), words);
+    if (length > ConfTokens.LONGEST_LINE) {
+      findings.add(ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.LONGEST_LINE));
+      return List.of();
+    }
+    return words.size() > ConfTokens.MOST_VALUES
+        ? List.of()
+        : List.of(new ConfigValue(parameter, path, words));
+  }
+
+  private static Optional<String> any(ConfigParameter parameter, List<String> words) {
+    return parameter.is(ParameterFlag.NOT_ANY) && words.equals(List.of("any"))
+        ? Optional.of("must be an address that clients can reach, not any")
+        : Optional.empty();
+  }
+
+  static String printable(String text) {
+    return shortened(text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?"));
+  }
+
+  private static String shortened(String text) {
+    return text.codePointCount(0, text.length()) <= SHOWN
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "...";
+  }
+}

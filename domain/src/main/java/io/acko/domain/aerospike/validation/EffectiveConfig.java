@@ -1,0 +1,107 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A configuration with what the peer's webhook would have filled in, and with the forms translated
+ * that existing resources have and no server reads.
+ *
+ * <p>It is for rendering and judging only: the hash by which a pod's configuration is known stays
+ * the one of what the user wrote.
+ *
+ * @param findings what was translated or left out, as warnings
+ */
+public record EffectiveConfig(JsonObject document, List<Finding> findings) {
+  private static final List<String> ENDPOINTS = List.of("service", "fabric", "heartbeat");
+  private static final List<Integer> PORTS = List.of(3000, 3001, 3002);
+  private static final List<String> SEEDS =
+      List.of("mesh-seed-address-port", "tls-mesh-seed-address-port");
+
+  public EffectiveConfig {
+    findings = List.copyOf(findings);
+  }
+
+  /** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
+  public static EffectiveConfig of(
+      Optional<JsonObject> written, String clusterName, ParameterTable table) {
+    List<Finding> findings = new ArrayList<>();
+    JsonObject document = written.orElseGet(EffectiveConfig::minimum);
+    document = withoutSecurity(document, findings);
+    document = withService(document, clusterName);
+    document = withNetwork(document, findings);
+    document = new LegacyNamespaceNormalizer(table, findings).translate(document);
+    return new EffectiveConfig(document, findings);
+  }
+
+  private static JsonObject minimum() {
+    JsonObject any = JsonObject.build().put("address", "any").build();
+    return JsonObject.build()
+        .put("network", JsonObject.build().put("service", any).put("fabric", any).build())
+        .build();
+  }
+
+  private static JsonObject withoutSecurity(JsonObject document, List<Finding> findings) {
+    if (document.get("security").isEmpty()) {
+      return document;
+    }
+    findings.add(ConfigNormalizationRules.SECURITY.finding("security"));
+    return document.without("security");
+  }
+
+  private static JsonObject withService(JsonObject document, String clusterName) {
+    return defaulted(
+        document, "service", section -> or(section, "cluster-name", JsonValue.of(clusterName)));
+  }
+
+  private static JsonObject withNetwork(JsonObject document, List<Finding> findings) {
+    return defaulted(document, "network", network -> network(network, findings));
+  }
+
+  private static JsonObject network(JsonObject given, List<Finding> findings) {
+    JsonObject network = given;
+    if (network.get("info").isPresent()) {
+      findings.add(ConfigNormalizationRules.INFO.finding("network.info"));
+      network = network.without("info");
+    }
+    for (int i = 0; i < ENDPOINTS.size(); i++) {
+      JsonValue port = JsonValue.of(PORTS.get(i));
+      network = defaulted(network, ENDPOINTS.get(i), section -> or(section, "port", port));
+    }
+    return defaulted(
+        network,
+        "heartbeat",
+        heartbeat -> withoutSeeds(or(heartbeat, "mode", JsonValue.of("mesh")), findings));
+  }
+
+  private static JsonObject withoutSeeds(JsonObject given, List<Finding> findings) {
+    JsonObject heartbeat = given;
+    for (String seeds : SEEDS) {
+      if (heartbeat.get(seeds).isPresent()) {
+        findings.add(ConfigNormalizationRules.SEEDS.finding("network.heartbeat." + seeds));
+        heartbeat = heartbeat.without(seeds);
+      }
+    }
+    return heartbeat;
+  }
+
+  /** The document with a section changed; what is no map stays as it is, for the rules to tell. */
+  private static JsonObject defaulted(
+      JsonObject document, String section, UnaryOperator<JsonObject> change) {
+    JsonValue given = document.get(section).orElse(JsonObject.EMPTY);
+    boolean map = given instanceof JsonObject || given instanceof JsonNull;
+    return map ? document.with(section, change.apply(given.asMap())) : document;
+  }
+
+  private static JsonObject or(JsonObject section, String name, JsonValue otherwise) {
+    boolean given = section.get(name).filter(value -> !value.isEmpty()).isPresent();
+    return given ? section : section.with(name, otherwise);
+  }
+}

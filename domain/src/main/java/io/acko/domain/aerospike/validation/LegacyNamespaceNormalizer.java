@@ -1,0 +1,119 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ValueType;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.failure.RuleMessage;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Translates the forms of namespaces that the peer's samples and templates have.
+ *
+ * <p>The peer admits them and its servers end at start; refusing them would keep existing resources
+ * from applying, so each becomes what it plainly means, with a warning.
+ */
+final class LegacyNamespaceNormalizer {
+  private static final String DATA_SIZE = "data-size";
+  private static final String IN_MEMORY = "data-in-memory";
+
+  private final ParameterTable table;
+  private final List<Finding> findings;
+
+  LegacyNamespaceNormalizer(ParameterTable table, List<Finding> findings) {
+    this.table = table;
+    this.findings = findings;
+  }
+
+  JsonObject translate(JsonObject document) {
+    if (!(document.get("namespaces").orElse(null) instanceof JsonArray(List<JsonValue> items))) {
+      return document;
+    }
+    List<JsonValue> translated = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      JsonValue item = items.get(i);
+      translated.add(
+          item instanceof JsonObject map ? namespace("namespaces[" + i + "]", map) : item);
+    }
+    return document.with("namespaces", JsonArray.of(translated));
+  }
+
+  private JsonObject namespace(String path, JsonObject given) {
+    Optional<JsonValue> written = given.get(StorageEngine.SECTION);
+    if (written.filter(StorageEngine::isReadable).isEmpty()) {
+      return given;
+    }
+    String here = path + "." + StorageEngine.SECTION;
+    JsonObject engine = typed(written.get());
+    engine = devices(here, engine);
+    engine = inMemory(here, engine);
+    Optional<JsonValue> misplaced = given.get(DATA_SIZE);
+    engine = sized(path, engine, misplaced);
+    return given.without(DATA_SIZE).with(StorageEngine.SECTION, engine);
+  }
+
+  /** The engine as a map that tells its type. */
+  private static JsonObject typed(JsonValue written) {
+    return written.asMap().with("type", JsonValue.of(StorageEngine.type(written)));
+  }
+
+  private JsonObject devices(String here, JsonObject engine) {
+    Optional<JsonValue> devices = engine.get("devices");
+    if (devices.isEmpty() || engine.get(StorageEngine.DEVICE).isPresent()) {
+      return engine;
+    }
+    findings.add(ConfigNormalizationRules.DEVICES.finding(here + ".devices"));
+    return engine.without("devices").with(StorageEngine.DEVICE, devices.get());
+  }
+
+  private JsonObject inMemory(String here, JsonObject engine) {
+    Optional<JsonValue> asked = engine.get(IN_MEMORY);
+    if (asked.isEmpty() || !(asked.get() instanceof JsonBoolean(boolean inMemory))) {
+      return engine;
+    }
+    RuleMessage rule =
+        inMemory ? ConfigNormalizationRules.IN_MEMORY : ConfigNormalizationRules.NOT_IN_MEMORY;
+    findings.add(rule.finding(here + "." + IN_MEMORY));
+    JsonObject rest = engine.without(IN_MEMORY);
+    return inMemory ? rest.with("type", JsonValue.of(StorageEngine.MEMORY)) : rest;
+  }
+
+  /** Memory without backing needs a size; a size beside the engine is meant for it. */
+  private JsonObject sized(String path, JsonObject engine, Optional<JsonValue> misplaced) {
+    boolean needs =
+        engine.text("type").equals(Optional.of(StorageEngine.MEMORY))
+            && engine.get("file").isEmpty()
+            && engine.get(StorageEngine.DEVICE).isEmpty()
+            && engine.get(DATA_SIZE).isEmpty();
+    String moved = path + "." + StorageEngine.SECTION + "." + DATA_SIZE;
+    if (misplaced.isPresent()) {
+      RuleMessage rule =
+          needs
+              ? ConfigNormalizationRules.DATA_SIZE_MOVED
+              : ConfigNormalizationRules.DATA_SIZE_LEFT_OUT;
+      findings.add(rule.finding(path + "." + DATA_SIZE));
+    }
+    if (!needs) {
+      return engine;
+    }
+    if (misplaced.isEmpty()) {
+      findings.add(ConfigNormalizationRules.DATA_SIZE_SMALLEST.finding(moved, smallest()));
+    }
+    return engine.with(DATA_SIZE, misplaced.orElseGet(() -> JsonValue.of(smallest())));
+  }
+
+  private String smallest() {
+    return table
+        .parameter("namespace/storage-engine-memory", DATA_SIZE)
+        .map(ConfigParameter::form)
+        .filter(ValueType.Int.class::isInstance)
+        .map(form -> ((ValueType.Int) form).bounds().least().toString())
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,65 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads {@code logging}: a list of sinks, each with the console's, syslog's or a file's name. */
+final class LogSinkReader {
+  private static final int LONGEST_PATH = 1000;
+
+  private final ConfigStanzaReader reader;
+  private final ParameterTable table;
+  private final List<Finding> findings;
+
+  LogSinkReader(ConfigStanzaReader reader, ParameterTable table, List<Finding> findings) {
+    this.reader = reader;
+    this.table = table;
+    this.findings = findings;
+  }
+
+  List<ConfigStanza> read(
+      ConfigLocation place, String path, ConfigSection logging, JsonValue value) {
+    if (!(value instanceof JsonArray(List<JsonValue> items))) {
+      findings.add(ConfigSyntaxRules.NO_SINKS.finding(path));
+      return List.of();
+    }
+    ConfigLocation inside = place.inside(logging.inside(), path);
+    List<ConfigElement> sinks = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
+    }
+    return List.of(new ConfigStanza(logging.inside(), logging.name(), List.of(), path, sinks));
+  }
+
+  private List<ConfigStanza> sink(ConfigLocation place, String path, JsonObject sink) {
+    String name = sink.text("name").orElse("");
+    if (!ConfTokens.isWord(name) || ConfTokens.bytes(name) > LONGEST_PATH) {
+      findings.add(
+          ConfigSyntaxRules.SINK_NAME.finding(
+              path + ".name",
+              name.isEmpty()
+                  ? "the sink has no name"
+                  : "'" + ConfigValueReader.printable(name) + "' is no name of a sink"));
+      return List.of();
+    }
+    String kind =
+        switch (name) {
+          case "console", "stderr" -> "console";
+          case "syslog" -> "syslog";
+          default -> "file";
+        };
+    List<String> label = kind.equals("file") ? List.of(name) : List.of();
+    return table.section(place.context(), kind).stream()
+        .map(
+            section ->
+                reader.block(place, path, section.inside(), kind, label, sink.without("name")))
+        .toList();
+  }
+}

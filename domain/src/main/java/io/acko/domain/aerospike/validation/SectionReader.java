@@ -1,0 +1,164 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.parameter.ConfigSection;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the sections of a configuration: a plain one is a map, a typed one has {@code type} among
+ * its values, a named one is a list of maps with {@code name}, or has the name behind its key.
+ */
+final class SectionReader {
+  private static final String NAME = "name";
+
+  private final ConfigStanzaReader reader;
+  private final ParameterTable table;
+  private final List<Finding> findings;
+
+  SectionReader(ConfigStanzaReader reader, ParameterTable table, List<Finding> findings) {
+    this.reader = reader;
+    this.table = table;
+    this.findings = findings;
+  }
+
+  List<ConfigStanza> read(
+      ConfigLocation place,
+      String path,
+      ConfigSection section,
+      List<String> label,
+      JsonValue value) {
+    if (section.isEnterpriseOnly()) {
+      findings.add(ConfigSyntaxRules.ENTERPRISE_SECTION.finding(path, section.name()));
+      return List.of();
+    }
+    if (!table.knows(section.since())) {
+      findings.add(
+          ConfigSyntaxRules.NOT_YET_KNOWN.finding(
+              path, section.name(), table.version().text(), section.since().orElseThrow().text()));
+      return List.of();
+    }
+    if (place.context().isEmpty() && section.name().equals("logging")) {
+      return new LogSinkReader(reader, table, findings).read(place, path, section, value);
+    }
+    return switch (section.kind()) {
+      case ConfigSection.Ignored _ -> List.of();
+      case ConfigSection.Plain _ -> plain(place, path, section, value);
+      case ConfigSection.Typed(List<String> types) when !label.isEmpty() ->
+          value instanceof JsonObject map
+              ? typed(place, path, section, types, String.join(" ", label), map)
+              : notAMap(path, section.name());
+      case ConfigSection.Typed(List<String> types) ->
+          StorageEngine.isReadable(value)
+              ? typed(
+                  place,
+                  path,
+                  section,
+                  types,
+                  StorageEngine.type(value),
+                  value.asMap().without("type"))
+              : notAMap(path, section.name());
+      case ConfigSection.Named named when !label.isEmpty() ->
+          value instanceof JsonObject map
+              ? named(place, path, section, named, String.join(" ", label), map)
+              : notAMap(path, section.name());
+      case ConfigSection.Named named -> list(place, path, section, named, value);
+    };
+  }
+
+  private List<ConfigStanza> plain(
+      ConfigLocation place, String path, ConfigSection section, JsonValue value) {
+    return value instanceof JsonObject map
+        ? List.of(reader.block(place, path, section.inside(), section.name(), List.of(), map))
+        : notAMap(path, section.name());
+  }
+
+  private List<ConfigStanza> typed(
+      ConfigLocation place,
+      String path,
+      ConfigSection section,
+      List<String> types,
+      String type,
+      JsonObject map) {
+    List<String> allowed = types.stream().filter(one -> !isEnterprise(section, one)).toList();
+    if (!allowed.contains(type)) {
+      findings.add(
+          ConfigSyntaxRules.SECTION_TYPE.finding(
+              path + ".type",
+              types.contains(type)
+                  ? "'%s %s' is Enterprise-only".formatted(section.name(), type)
+                  : section.name()
+                      + " has unknown value '"
+                      + ConfigValueReader.printable(type)
+                      + "'",
+              String.join(" or ", allowed)));
+      return List.of();
+    }
+    return List.of(
+        reader.block(place, path, section.inside(type), section.name(), List.of(type), map));
+  }
+
+  private boolean isEnterprise(ConfigSection section, String type) {
+    return table.section(section.context(), section.name() + "-" + type).stream()
+        .anyMatch(ConfigSection::isEnterpriseOnly);
+  }
+
+  private List<ConfigStanza> list(
+      ConfigLocation place,
+      String path,
+      ConfigSection section,
+      ConfigSection.Named named,
+      JsonValue value) {
+    if (!(value instanceof JsonArray(List<JsonValue> items))) {
+      findings.add(
+          ConfigSyntaxRules.NO_LIST.finding(
+              path, section.plural().orElse(section.name() + " sections"), section.name()));
+      return List.of();
+    }
+    List<ConfigStanza> stanzas = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      String here = path + "[" + i + "]";
+      if (items.get(i) instanceof JsonObject map) {
+        String name = map.text(NAME).orElse("");
+        stanzas.addAll(named(place, here, section, named, name, map.without(NAME)));
+      } else {
+        notAMap(here, section.name());
+      }
+    }
+    return stanzas;
+  }
+
+  private List<ConfigStanza> named(
+      ConfigLocation place,
+      String path,
+      ConfigSection section,
+      ConfigSection.Named named,
+      String name,
+      JsonObject map) {
+    int length = ConfTokens.bytes(name);
+    boolean fits = length >= named.shortest() && length <= named.longest();
+    if (!fits || !ConfTokens.isWord(name)) {
+      findings.add(
+          ConfigSyntaxRules.SECTION_NAME.finding(
+              path + "." + NAME,
+              name.isEmpty()
+                  ? section.name() + " has no name"
+                  : "'%s' is no name of a %s"
+                      .formatted(ConfigValueReader.printable(name), section.name()),
+              named.shortest(),
+              named.longest()));
+      return List.of();
+    }
+    return List.of(reader.block(place, path, section.inside(), section.name(), List.of(name), map));
+  }
+
+  private List<ConfigStanza> notAMap(String path, String name) {
+    findings.add(ConfigSyntaxRules.NO_MAP.finding(path, name));
+    return List.of();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The reconcile policies and their input and result types. No policy depends on another policy;
- * {@code ReconcilePipeline} defines their order.
- */
-@NullMarked
-package io.acko.domain.concern;
-
-import org.jspecify.annotations.NullMarked;

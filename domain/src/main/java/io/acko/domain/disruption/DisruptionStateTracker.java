@@ -1,0 +1,146 @@
+package io.acko.domain.disruption;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.ScaleDownProgress;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Updates the {@link DisruptionState} from each observation of the cluster. */
+public final class DisruptionStateTracker {
+  private DisruptionStateTracker() {}
+
+  /** Returns the stored state, updated with what this observation shows. */
+  public static OperatorState follow(ObservedCluster observed, Instant time) {
+    OperatorState stored = observed.resource().status().ledger();
+    SafetyContext scene =
+        SafetyContext.atRest(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
+    return stored
+        .withDisruption(state -> trackMembership(state, scene))
+        .withDisruption(state -> trackScaleDown(state, scene))
+        .withDisruption(state -> expireRollback(state, scene))
+        .withDisruption(
+            state ->
+                state.withCancelled(
+                    state.cancelled().stream()
+                        .filter(one -> mayYetHappen(one, observed))
+                        .toList()));
+  }
+
+  private static DisruptionState trackMembership(DisruptionState state, SafetyContext scene) {
+    Optional<String> stableKey = DisruptionGuard.calmKey(scene);
+    if (stableKey.isPresent()) {
+      return completeRestart(
+          state.withStable(snapshot(state, scene, stableKey.get())), scene.observed());
+    }
+    // Hibernated nodes are not lost: they return with their data.
+    return scene.ledger().hibernation().isPresent()
+        ? state
+        : state.withLostNodes(NodeLossChecks.found(scene));
+  }
+
+  private static StableClusterSnapshot snapshot(
+      DisruptionState state, SafetyContext scene, String key) {
+    TreeMap<String, Uid> pods = new TreeMap<>();
+    scene.members().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods, scene.now());
+    return state
+        .lastStable()
+        .filter(seen::isSameAs)
+        // A time in the future means that the clock was set back. Start again from now.
+        .filter(stable -> !stable.since().isAfter(scene.now()))
+        .orElse(seen);
+  }
+
+  /** A restart that has started is complete once the cluster is stable. */
+  private static DisruptionState completeRestart(DisruptionState state, ObservedCluster observed) {
+    return state
+            .current()
+            .filter(one -> !(one.type() instanceof DisruptionType.ScaleDown))
+            .filter(one -> DisruptionProgress.isBegun(one, observed))
+            .isPresent()
+        ? state.withoutCurrent()
+        : state;
+  }
+
+  /**
+   * Starts tracking a scale-down once its StatefulSet has shrunk, even if it was cancelled and a
+   * delayed write carried it out. Stops tracking it if the StatefulSet has grown back.
+   */
+  private static DisruptionState trackScaleDown(DisruptionState state, SafetyContext scene) {
+    Optional<PendingDisruption> begun =
+        Stream.concat(state.current().stream(), state.cancelled().stream())
+            .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
+            .filter(one -> DisruptionProgress.isBegun(one, scene.observed()))
+            .findFirst();
+    if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
+      PendingDisruption started = begun.get();
+      return state.withScaleDown(
+          new ScaleDownProgress(
+              removal, started.pods(), started.served(), started.clusterKey(), started.since()));
+    }
+    return state
+            .scaleDown()
+            .filter(one -> !isSmaller(scene, one.removal().statefulSet(), one.removal().replicas()))
+            .isPresent()
+        ? state.withoutScaleDown()
+        : state;
+  }
+
+  /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */
+  private static DisruptionState expireRollback(DisruptionState state, SafetyContext scene) {
+    long generation = scene.observed().resource().generation();
+    return state.withScaleDownRollback(
+        state
+            .scaleDownRollback()
+            .filter(
+                rollback ->
+                    rollback.generation() == generation
+                        || isSmaller(scene, rollback.statefulSet(), rollback.replicas())));
+  }
+
+  /** A StatefulSet that no longer exists counts as smaller. */
+  private static boolean isSmaller(SafetyContext scene, String set, int replicas) {
+    return scene.formation().named(set).filter(one -> one.held() >= replicas).isEmpty();
+  }
+
+  /** Drops the current disruption unless it has started. */
+  public static OperatorState withoutIdleWord(OperatorState ledger, ObservedCluster observed) {
+    return ledger
+            .disruption()
+            .current()
+            .filter(one -> DisruptionProgress.isBegun(one, observed))
+            .isPresent()
+        ? ledger
+        : ledger.withDisruption(DisruptionState::withoutCurrent);
+  }
+
+  /** Lists the stored disruption as cancelled if {@code next} drops it before it has completed. */
+  public static OperatorState withWhatIsGivenUp(OperatorState next, ObservedCluster observed) {
+    DisruptionState state = next.disruption();
+    return observed
+        .resource()
+        .status()
+        .ledger()
+        .disruption()
+        .current()
+        .filter(stored -> state.current().filter(stored::takesTheSameAs).isEmpty())
+        .filter(stored -> mayYetHappen(stored, observed))
+        .filter(stored -> state.cancelled().stream().noneMatch(stored::takesTheSameAs))
+        .map(stored -> Stream.concat(state.cancelled().stream(), Stream.of(stored)).toList())
+        .map(cancelled -> next.withDisruption(_ -> state.withCancelled(cancelled)))
+        .orElse(next);
+  }
+
+  private static boolean mayYetHappen(PendingDisruption undertaking, ObservedCluster observed) {
+    return !DisruptionProgress.untouched(undertaking, observed).isEmpty();
+  }
+}

@@ -1,4 +1,0 @@
-package io.acko.domain.document;
-
-/** A text. */
-public record TextValue(String text) implements Value {}

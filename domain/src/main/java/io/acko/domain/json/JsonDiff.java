@@ -1,0 +1,43 @@
+package io.acko.domain.json;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Where two documents differ, as a person would name the places. */
+public final class JsonDiff {
+  private JsonDiff() {}
+
+  /** The smallest places that differ, in the order of their names. */
+  public static List<String> between(JsonObject before, JsonObject after) {
+    List<String> places = new ArrayList<>();
+    collect("", before, after, places);
+    return List.copyOf(places);
+  }
+
+  private static void collect(String path, JsonValue before, JsonValue after, List<String> places) {
+    if (before.equals(after)) {
+      return;
+    }
+    if (before instanceof JsonObject was && after instanceof JsonObject is) {
+      TreeSet<String> names = new TreeSet<>(was.entries().keySet());
+      names.addAll(is.entries().keySet());
+      for (String name : names) {
+        collect(FieldPath.entry(path, name), in(was.get(name)), in(is.get(name)), places);
+      }
+    } else if (before instanceof JsonArray(List<JsonValue> was)
+        && after instanceof JsonArray(List<JsonValue> is)
+        && was.size() == is.size()) {
+      for (int i = 0; i < was.size(); i++) {
+        collect(FieldPath.item(path, i), was.get(i), is.get(i), places);
+      }
+    } else {
+      places.add(path);
+    }
+  }
+
+  private static JsonValue in(Optional<JsonValue> value) {
+    return value.orElse(JsonNull.NULL);
+  }
+}

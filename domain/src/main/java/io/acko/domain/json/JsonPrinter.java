@@ -1,0 +1,88 @@
+package io.acko.domain.json;
+
+import java.util.Iterator;
+
+/**
+ * Prints a document as compact JSON with sorted keys.
+ *
+ * <p>The escapes are those of Go's encoder ({@code <}, {@code >} and {@code &} as unicode escapes),
+ * because the configuration hash of the peer is taken over that text, and an equal hash is what
+ * lets a running cluster be taken over without a restart.
+ */
+public final class JsonPrinter {
+  private JsonPrinter() {}
+
+  public static String print(JsonValue value) {
+    StringBuilder out = new StringBuilder();
+    append(out, value);
+    return out.toString();
+  }
+
+  private static void append(StringBuilder out, JsonValue value) {
+    switch (value) {
+      case JsonObject map -> appendMap(out, map);
+      case JsonArray list -> appendList(out, list);
+      case JsonString(String text) -> quote(out, text);
+      case JsonNumber number -> out.append(number.plain());
+      case JsonBoolean(boolean flag) -> out.append(flag);
+      case JsonNull _ -> out.append("null");
+    }
+  }
+
+  private static void appendMap(StringBuilder out, JsonObject map) {
+    out.append('{');
+    ImmutableSortedMap<String, JsonValue> entries = map.entries();
+    for (int at = 0; at < entries.size(); at++) {
+      quote(at == 0 ? out : out.append(','), entries.key(at));
+      append(out.append(':'), entries.value(at));
+    }
+    out.append('}');
+  }
+
+  private static void appendList(StringBuilder out, JsonArray list) {
+    out.append('[');
+    Iterator<JsonValue> items = list.items().iterator();
+    while (items.hasNext()) {
+      append(out, items.next());
+      out.append(items.hasNext() ? "," : "");
+    }
+    out.append(']');
+  }
+
+  /** Copies stretches without escapes whole: most texts are one, and every digest passes here. */
+  private static void quote(StringBuilder out, String text) {
+    out.append('"');
+    int copied = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (needsEscape(c)) {
+        out.append(text.substring(copied, i)).append(escape(c));
+        copied = i + 1;
+      }
+    }
+    out.append(text.substring(copied)).append('"');
+  }
+
+  private static boolean needsEscape(char c) {
+    return c > '>'
+        ? c == '\\' || c == '\u2028' || c == '\u2029'
+        : c < 0x20 || c == '"' || c == '&' || c == '<' || c == '>';
+  }
+
+  private static String escape(char c) {
+    return switch (c) {
+      case '"' -> "\\\"";
+      case '\\' -> "\\\\";
+      case '\n' -> "\\n";
+      case '\r' -> "\\r";
+      case '\t' -> "\\t";
+      case '\b' -> "\\b";
+      case '\f' -> "\\f";
+      // Scripts are full of them, and a formatter takes its time.
+      case '<' -> "\\u003c";
+      case '>' -> "\\u003e";
+      case '&' -> "\\u0026";
+      default -> String.format("\\u%04x", (int) c);
+    };
+  }
+}

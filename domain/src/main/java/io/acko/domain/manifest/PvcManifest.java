@@ -1,0 +1,76 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.CustomMetadata;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.storage.Pvc;
+import java.math.BigDecimal;
+import java.util.SortedMap;
+
+/** Builds the mutable fields of an existing PVC: labels, annotations and requested size. */
+public final class PvcManifest {
+
+  private PvcManifest() {}
+
+  /** The desired state of a PVC. It never shrinks, and it can grow only once it is bound. */
+  public static Manifest of(ClusterResource owner, Pvc claim) {
+    CustomMetadata user = CustomMetadata.NONE;
+    String size = claim.requested();
+    if (claim.volumeIn(owner.spec()).map(Volume::source).orElse(null)
+        instanceof VolumeSource.Claim desired) {
+      user = desired.metadata();
+      size = claim.isBound() && isLarger(desired.size(), size) ? desired.size() : size;
+    }
+    ObjectRef ref = claim.object().ref();
+    JsonObject metadata =
+        JsonObject.build()
+            .put("name", ref.name())
+            .put("namespace", owner.key().namespace())
+            .put("labels", labels(owner, claim.rack(), claim.volume(), user))
+            .put("annotations", annotations(user, claim.goesWithItsPod(owner.spec())))
+            .build();
+    return new Manifest(
+        ref,
+        JsonObject.build()
+            .put("apiVersion", ref.kind().apiVersion())
+            .put("kind", ref.kind().kind())
+            .put("metadata", metadata)
+            .put("spec", JsonObject.of("resources", resources(size)))
+            .build());
+  }
+
+  static JsonObject labels(ClusterResource owner, int rack, String volume, CustomMetadata user) {
+    SortedMap<String, String> labels =
+        ManifestFragments.labels(user.labels(), owner.names().rackLabels(rack));
+    labels.put(ObjectNames.CLUSTER_UID_LABEL, owner.uid().text());
+    labels.put(ObjectNames.VOLUME_LABEL, volume);
+    return JsonObject.ofTexts(labels);
+  }
+
+  /** Omits the volume state, which is changed only by a separate write with a precondition. */
+  static JsonObject annotations(CustomMetadata user, boolean cascadeDelete) {
+    return user.annotations()
+        .without(ObjectNames.VOLUME_STATE)
+        .with(ObjectNames.CASCADE_DELETE, JsonValue.of(String.valueOf(cascadeDelete)));
+  }
+
+  static JsonObject resources(String size) {
+    return JsonObject.of("requests", JsonObject.of("storage", size));
+  }
+
+  /** Compares two quantities by value; a malformed one counts as 0. */
+  static boolean isLarger(String size, String other) {
+    return bytes(size).compareTo(bytes(other)) > 0;
+  }
+
+  private static BigDecimal bytes(String size) {
+    return Quantity.parse(size).orElse(BigDecimal.ZERO);
+  }
+}

@@ -1,0 +1,78 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.failure.Reading;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The facts in one answer; all of them are unknown if there is none.
+ *
+ * @param command whose answer it is; reasons begin with it
+ */
+record NodeInfoParser(Reading<InfoFields> fields, String command) {
+  private static final Pattern IDS = Pattern.compile("null|[0-9A-Fa-f]+(,[0-9A-Fa-f]+)*");
+
+  Reading<Boolean> truth(String key) {
+    return fact(told -> told.truth(key));
+  }
+
+  /** Node ids, or {@code null} for none. */
+  Reading<String> ids(String key) {
+    return fact(
+        told ->
+            told.text(key)
+                .then(
+                    text ->
+                        IDS.matcher(text).matches()
+                            ? new Reading.Known<>(text)
+                            : new Reading.Unknown<>(key + " is no list of node ids: " + text)));
+  }
+
+  Reading<Integer> number(String key) {
+    return fact(told -> told.number(key));
+  }
+
+  Reading<Integer> percent(String key) {
+    return fact(told -> told.percent(key));
+  }
+
+  Reading<Long> count(String key) {
+    return fact(told -> told.count(key));
+  }
+
+  Reading<String> hex(String key) {
+    return fact(told -> told.hex(key));
+  }
+
+  ObservedNamespace namespace() {
+    return new ObservedNamespace(
+        number("ns_cluster_size"),
+        number("effective_replication_factor"),
+        number("replication-factor"),
+        count("objects"),
+        count("master_objects"),
+        storage(),
+        truth("stop_writes"),
+        truth("clock_skew_stop_writes"),
+        new ObservedPartitions(
+            count("unavailable_partitions"),
+            count("dead_partitions"),
+            count("migrate_fresh_partitions")));
+  }
+
+  private ObservedStorage storage() {
+    return new ObservedStorage(
+        count("data_total_bytes"),
+        count("data_used_bytes"),
+        percent("data_used_pct"),
+        percent("storage-engine.stop-writes-used-pct"),
+        percent("data_avail_pct"),
+        percent("storage-engine.stop-writes-avail-pct"),
+        percent("stop-writes-sys-memory-pct"));
+  }
+
+  private <T> Reading<T> fact(Function<InfoFields, Reading<T>> read) {
+    return fields.then(told -> read.apply(told).because(command));
+  }
+}

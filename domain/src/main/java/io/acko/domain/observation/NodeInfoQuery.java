@@ -1,0 +1,126 @@
+package io.acko.domain.observation;
+
+import static io.acko.domain.aerospike.info.ClusterInfoCommands.PARTITION_GENERATION;
+import static io.acko.domain.aerospike.info.ClusterInfoCommands.STATISTICS;
+import static io.acko.domain.aerospike.info.IdentityInfoCommands.BUILD;
+import static io.acko.domain.aerospike.info.IdentityInfoCommands.CLUSTER_NAME;
+import static io.acko.domain.aerospike.info.IdentityInfoCommands.NAMESPACES;
+import static io.acko.domain.aerospike.info.IdentityInfoCommands.NODE;
+import static io.acko.domain.aerospike.info.PeerInfoCommands.SERVICE_CLEAR_STD;
+
+import io.acko.domain.aerospike.info.ClusterInfoCommands;
+import io.acko.domain.aerospike.info.ClusterStableQuery;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.InfoRequest;
+import io.acko.domain.aerospike.info.InfoResponse;
+import io.acko.domain.aerospike.info.InfoResponses;
+import io.acko.domain.failure.Reading;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Everything that one server is asked to be observed, in two requests: the second names the
+ * namespaces that the first told.
+ *
+ * @param size how many nodes the cluster should have
+ */
+public record NodeInfoQuery(int size) {
+
+  /** What is asked first. */
+  public InfoRequest first() {
+    return InfoRequest.of(
+        NODE,
+        CLUSTER_NAME,
+        BUILD,
+        SERVICE_CLEAR_STD,
+        STATISTICS,
+        PARTITION_GENERATION,
+        stable(),
+        NAMESPACES);
+  }
+
+  /** What is asked then; nothing if the server did not tell its namespaces. */
+  public InfoRequest second(InfoResponses first) {
+    return new InfoRequest(
+        first.reading(NAMESPACES).known().orElse(List.of()).stream()
+            .<InfoCommand<?>>map(ClusterInfoCommands::namespace)
+            .toList());
+  }
+
+  /** What both come to. */
+  public AerospikeNodeInfo read(InfoResponses first, InfoResponses second) {
+    NodeInfoParser statistics = new NodeInfoParser(first.reading(STATISTICS), STATISTICS.text());
+    return new AerospikeNodeInfo(
+        first.reading(NODE),
+        first.reading(CLUSTER_NAME),
+        first.reading(BUILD),
+        first
+            .reading(SERVICE_CLEAR_STD)
+            .map(endpoints -> endpoints.stream().map(HostAndPort::text).toList()),
+        membership(statistics, first),
+        new ObservedMigrations(
+            statistics.truth("migrate_allowed"),
+            statistics.count("migrate_partitions_remaining"),
+            first.reading(PARTITION_GENERATION)),
+        host(statistics),
+        first.reading(NAMESPACES).map(names -> namespaces(names, second)));
+  }
+
+  /** Observes a server that can be asked without a wire between. */
+  public AerospikeNodeInfo of(UnaryOperator<String> server) {
+    InfoResponses first = first().answeredBy(server);
+    return read(first, second(first).answeredBy(server));
+  }
+
+  private InfoCommand<String> stable() {
+    return ClusterInfoCommands.clusterStable(ClusterStableQuery.atSize(size));
+  }
+
+  private ObservedMembership membership(NodeInfoParser statistics, InfoResponses first) {
+    return new ObservedMembership(
+        statistics.number("cluster_size"),
+        statistics.hex("cluster_key"),
+        statistics.truth("cluster_integrity"),
+        statistics.truth("cluster_is_member"),
+        statistics.ids("cluster_duplicate_nodes"),
+        stability(first));
+  }
+
+  private Reading<ClusterStability> stability(InfoResponses answers) {
+    return switch (answers.to(stable())) {
+      case InfoResponse.Value<String>(String key) ->
+          new Reading.Known<>(new ClusterStability.Stable(size, key));
+      case InfoResponse.Refused<String>(InfoErrorCode code, String text)
+          when code.equals(InfoErrorCode.CLUSTER_KEY_MISMATCH) ->
+          new Reading.Known<>(new ClusterStability.Unstable(text));
+      case InfoResponse.Refused<String> _, InfoResponse.Unparsable<String> _ ->
+          new Reading.Unknown<>(answers.reading(stable()).unknown().orElse(""));
+    };
+  }
+
+  private static AerospikeProcessInfo host(NodeInfoParser statistics) {
+    return new AerospikeProcessInfo(
+        statistics.count("uptime").map(Duration::ofSeconds),
+        statistics.percent("system_free_mem_pct"),
+        statistics.count("cluster_clock_skew_ms").map(Duration::ofMillis),
+        statistics.count("cluster_clock_skew_stop_writes_sec").map(Duration::ofSeconds));
+  }
+
+  private static SortedMap<String, ObservedNamespace> namespaces(
+      List<String> names, InfoResponses answers) {
+    SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
+    for (String name : names) {
+      InfoCommand<InfoFields> command = ClusterInfoCommands.namespace(name);
+      namespaces.put(
+          name, new NodeInfoParser(answers.reading(command), command.text()).namespace());
+    }
+    return Collections.unmodifiableSortedMap(namespaces);
+  }
+}

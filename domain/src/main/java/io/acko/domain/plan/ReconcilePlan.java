@@ -1,0 +1,69 @@
+package io.acko.domain.plan;
+
+import io.acko.domain.spec.ObjectKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * The steps of one reconcile, in order. Disruptive steps come last, followed only by the deletion
+ * of the disrupted pods' PVCs.
+ *
+ * @param independent the steps that still run after an earlier step did not succeed
+ */
+public record ReconcilePlan(List<Step> steps, List<Step> independent) {
+
+  public ReconcilePlan {
+    steps = List.copyOf(steps);
+    independent = List.copyOf(independent);
+    boolean disrupted = false;
+    for (Step step : steps) {
+      if (disrupted && !step.disrupts() && !isOfAClaim(step)) {
+        throw new IllegalArgumentException("what disrupts comes last in its plan: " + steps);
+      }
+      disrupted = disrupted || step.disrupts();
+    }
+  }
+
+  /** Returns the step to run next, given the outcomes so far. Empty if the plan has ended. */
+  public Optional<Step> next(List<StepOutcome> outcomes) {
+    boolean blocked = !succeeded(outcomes);
+    return inRunOrder(outcomes).stream()
+        .skip(outcomes.size())
+        .findFirst()
+        .filter(step -> !blocked || independent.contains(step));
+  }
+
+  /** Returns all steps, ordered so that each outcome has the index of its step. */
+  public List<Step> inRunOrder(List<StepOutcome> outcomes) {
+    List<Step> ordered = new ArrayList<>(steps);
+    firstBlocking(outcomes)
+        .ifPresent(
+            i ->
+                ordered
+                    .subList(Math.min(i + 1, steps.size()), steps.size())
+                    .sort(Comparator.comparing(step -> !independent.contains(step))));
+    return ordered;
+  }
+
+  /** Returns whether no step has failed, conflicted or been deferred, except best-effort steps. */
+  public boolean succeeded(List<StepOutcome> outcomes) {
+    return firstBlocking(outcomes).isEmpty();
+  }
+
+  private OptionalInt firstBlocking(List<StepOutcome> outcomes) {
+    return IntStream.range(0, outcomes.size())
+        .filter(i -> i >= steps.size() || !steps.get(i).isAside())
+        .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Done))
+        .filter(i -> !(outcomes.get(i) instanceof StepOutcome.Unchanged))
+        .findFirst();
+  }
+
+  private static boolean isOfAClaim(Step step) {
+    return step instanceof Step.Delete
+        && step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM;
+  }
+}

@@ -1,0 +1,113 @@
+package io.acko.domain.policy;
+
+import io.acko.domain.disruption.DisruptionApproval;
+import io.acko.domain.disruption.DisruptionBlocker;
+import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.OperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Plans every restart, repair, scale-down and hibernation. A policy calls {@link #plan} in each
+ * reconcile for as long as it wants the disruption, and gets its steps back only after two phases:
+ *
+ * <ol>
+ *   <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with the
+ *       UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded,
+ *       the PDB blocks evictions.
+ *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
+ *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
+ *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
+ *       the first phase starts again.
+ * </ol>
+ *
+ * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
+ * after a node has stopped. The record is kept in the status so that a new leader knows which pods
+ * the previous one may have deleted.
+ *
+ * <p>A recorded disruption that is no longer requested, or no longer safe, is cancelled and then
+ * fenced (ADR 0047), so that a delayed write cannot carry it out.
+ */
+public final class DisruptionPlanner {
+  private static final int MAX_REPORTED_BLOCKERS = 5;
+  private static final Duration GENERATION_RECHECK = Duration.ofSeconds(1);
+
+  private DisruptionPlanner() {}
+
+  /**
+   * Returns the steps if the disruption is approved, and otherwise the reason to wait.
+   *
+   * @param description the subject of status messages, such as "the restart of demo-0-1"
+   * @param steps the writes that start the disruption
+   */
+  public static PolicyResult plan(
+      ReconcileContext context, DisruptionRequest request, String description, List<Step> steps) {
+    return switch (DisruptionApproval.of(
+        context.observed(), context.ledger(), request, context.now(), context.delays())) {
+      case DisruptionApproval.Granted _ -> start(context, request, steps);
+      case DisruptionApproval.AwaitingConfirmation(OperatorState recorded, Duration remaining) ->
+          new PolicyResult.Wait(
+              new WaitReason(
+                  "SecondLook",
+                  description + " is announced and waits for a second look",
+                  Optional.of(remaining)),
+              Optional.of(recorded));
+      case DisruptionApproval.Denied(List<DisruptionBlocker> blockers) ->
+          blocked(description, blockers);
+    };
+  }
+
+  /**
+   * Returns the step that restarts a pod, with its observed UID and version as preconditions. The
+   * pod is deleted, because the operator's own PDB would block an eviction. With {@code disablePDB}
+   * it is evicted, so that a PDB of the user is respected.
+   */
+  public static Step restartStep(ReconcileContext context, ObservedPod pod, String reason) {
+    return new Step.RestartPod(
+        pod.name(),
+        new WritePrecondition(pod.uid(), pod.version()),
+        reason,
+        context.spec().disruptionBudgetDisabled() ? Step.Method.EVICTED : Step.Method.DELETED);
+  }
+
+  private static PolicyResult start(
+      ReconcileContext context, DisruptionRequest request, List<Step> steps) {
+    List<Step> all = new ArrayList<>(steps);
+    if (request.type() instanceof DisruptionType.Restart) {
+      // After the pods: if a pod cannot be deleted, it must not keep running on a terminating PVC.
+      all.addAll(LocalPvcs.release(context.observed(), request.pods()));
+    }
+    return new PolicyResult.Apply(
+        List.copyOf(all), Optional.of(context.ledger()), Optional.of(context.ledger()));
+  }
+
+  private static PolicyResult blocked(String description, List<DisruptionBlocker> blockers) {
+    SafetyCheck first = blockers.getFirst().rule();
+    String text =
+        blockers.stream()
+            .limit(MAX_REPORTED_BLOCKERS)
+            .map(DisruptionBlocker::text)
+            .collect(Collectors.joining("; "));
+    int more = blockers.size() - MAX_REPORTED_BLOCKERS;
+    // This reconcile's status write satisfies the generation check but may not trigger a reconcile.
+    Optional<Duration> recheck =
+        first == SafetyCheck.GENERATION_OBSERVED
+            ? Optional.of(GENERATION_RECHECK)
+            : Optional.empty();
+    return new PolicyResult.Wait(
+        new WaitReason(
+            first.reason(),
+            description + " waits: " + text + (more > 0 ? "; and " + more + " more" : ""),
+            recheck));
+  }
+}

@@ -1,0 +1,30 @@
+package io.acko.domain.policy.lifecycle;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+
+/** Adds the finalizer to a cluster that has {@code spec.lifecycle.deletionProtection}. */
+public final class DeletionProtectionPolicy implements ReconcilePolicy {
+
+  @Override
+  public PolicyResult examine(ReconcileContext situation) {
+    ClusterResource resource = situation.resource();
+    if (!resource.lifecycle().isProtected()
+        || resource.finalizers().contains(ObjectNames.FINALIZER)) {
+      return new PolicyResult.InSync();
+    }
+    return new PolicyResult.Apply(
+        List.of(
+            new Step.PatchMetadata(
+                resource.names().self(),
+                new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER),
+                new WritePrecondition(resource.uid(), resource.version()))));
+  }
+}

@@ -1,0 +1,156 @@
+package io.acko.domain.policy.lifecycle;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.topology.MinClusterSize;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.OperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A cluster whose pods are wanted again, until all its servers are one cluster. */
+record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep) {
+  /** For so long a pod without trouble may be on its way; consent does not overtake it. */
+  private static final Duration STARTING = Duration.ofMinutes(10);
+
+  private static final Duration RECHECK = Duration.ofMinutes(1);
+
+  /** In no process a server has what it was not told. */
+  private static final String UNTOLD = "untold";
+
+  PolicyResult examine() {
+    List<String> missing = MinClusterSize.missing(situation.observed(), sleep);
+    boolean back =
+        RackTopology.of(situation.observed()).sets().stream()
+            .allMatch(ResumeFromHibernation::isTold);
+    return back && (sleep.served().isEmpty() || isWhole(missing) || mayGoWithout(missing))
+        ? done()
+        : waiting(missing);
+  }
+
+  private boolean isWhole(List<String> missing) {
+    return missing.isEmpty()
+        && DisruptionGuard.rest(situation.observed(), situation.ledger(), situation.now())
+            instanceof SafetyResult.Safe;
+  }
+
+  private boolean mayGoWithout(List<String> missing) {
+    return mayLoseAll() && missing.stream().noneMatch(this::isStarting);
+  }
+
+  private boolean mayLoseAll() {
+    return DisruptionGuard.mayLoseAll(situation.observed(), situation.ledger(), situation.now());
+  }
+
+  private boolean isStarting(String name) {
+    return situation
+        .observed()
+        .pod(name)
+        .map(pod -> !pod.terminating() && pod.problem().isEmpty() && isNew(pod))
+        .orElseGet(() -> isToBeMade(name));
+  }
+
+  private boolean isNew(ObservedPod pod) {
+    return pod.readiness()
+        .notReadySince()
+        .filter(since -> !since.plus(STARTING).isAfter(situation.now()))
+        .isEmpty();
+  }
+
+  private boolean isToBeMade(String name) {
+    return RackTopology.of(situation.observed())
+        .setOf(name)
+        .filter(set -> !set.isSettled())
+        .isPresent();
+  }
+
+  private static boolean isTold(RackStatefulSet set) {
+    return set.replicas() >= set.held();
+  }
+
+  private PolicyResult waiting(List<String> missing) {
+    String what =
+        missing.isEmpty()
+            ? "all servers are back and not yet one cluster at rest"
+            : "no server takes clients before all are back, and these are not: "
+                + missing.stream().map(this::told).collect(Collectors.joining(", "));
+    return new PolicyResult.Wait(
+        new WaitReason("Waking", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
+  }
+
+  private String told(String name) {
+    return situation
+        .observed()
+        .pod(name)
+        .flatMap(ObservedPod::problem)
+        .map(problem -> name + " (" + problem + ")")
+        .orElse(name);
+  }
+
+  /**
+   * Each may be without the others again. Those that were made since have to be known for what was
+   * changed: should one's server start again, its file still has it wait for all. One that does not
+   * serve cannot be told, and is made anew once it can be.
+   */
+  private PolicyResult done() {
+    List<AerospikeEndpoint> servers = situation.observed().servers();
+    List<Step> steps = new ArrayList<>();
+    if (sleep.served().size() > 1) {
+      if (!servers.isEmpty()) {
+        steps.add(quorum(situation, servers, least()));
+      }
+      situation.observed().pods().stream()
+          .filter(pod -> !pod.terminating())
+          .filter(pod -> !pod.isServerReady() || !pod.uid().equals(sleep.served().get(pod.name())))
+          .map(ResumeFromHibernation::mark)
+          .forEach(steps::add);
+    }
+    OperatorState awake = situation.ledger().withHibernation(Optional.empty());
+    return new PolicyResult.Apply(steps, Optional.of(situation.ledger()), Optional.of(awake));
+  }
+
+  private static Step mark(ObservedPod pod) {
+    WritePrecondition seen = new WritePrecondition(pod.uid(), pod.version());
+    return pod.isServerReady()
+        ? new Step.RecordConfigHash(
+            pod.name(),
+            pod.revision().configHash(),
+            pod.containers().containerRunId().orElse(""),
+            seen)
+        : new Step.Annotate(
+            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.CHANGED_IN, UNTOLD, seen);
+  }
+
+  private int least() {
+    return situation.spec().racks().stream()
+        .mapToInt(rack -> ServerConfig.of(situation.spec(), rack).leastServers())
+        .max()
+        .orElse(1);
+  }
+
+  /** Tells servers how many of them have to be together. */
+  static Step quorum(ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
+    SetConfigCommand command =
+        new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
+    return new Step.SendInfoCommands(
+        situation.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
+  }
+}

@@ -1,0 +1,63 @@
+package io.acko.domain.policy.lifecycle;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.TemplateSnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Waits while the referenced template is unavailable, and removes the resync annotation once the
+ * status holds the new snapshot.
+ */
+public final class TemplateResyncPolicy implements ReconcilePolicy {
+  private static final Duration RECHECK = Duration.ofMinutes(1);
+
+  @Override
+  public PolicyResult examine(ReconcileContext situation) {
+    ClusterResource resource = situation.resource();
+    // The template may add storage, and a StatefulSet cannot get more PVC templates later.
+    if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
+      return new PolicyResult.Wait(
+          new WaitReason(
+              "TemplateUnknown",
+              "template '"
+                  + name
+                  + "' (spec.templateRef): "
+                  + reason
+                  + "; nothing is applied without its values, and it goes on by itself once they are"
+                  + " there; or write them into the spec and remove templateRef",
+              Optional.of(RECHECK)));
+    }
+    boolean asked = resource.templateChoice().asked();
+    return asked && isFulfilled(resource)
+        ? new PolicyResult.Apply(List.of(takenAway(resource)))
+        : new PolicyResult.InSync();
+  }
+
+  private static boolean isFulfilled(ClusterResource resource) {
+    Optional<TemplateSnapshot> kept = resource.status().templateSnapshot();
+    return switch (resource.template()) {
+      case TemplateResolution.None _ -> true;
+      case TemplateResolution.Applied(TemplateSnapshot copy) ->
+          copy.synced() && kept.equals(Optional.of(copy));
+      case TemplateResolution.Unavailable _ -> false;
+    };
+  }
+
+  private static Step takenAway(ClusterResource resource) {
+    return new Step.PatchMetadata(
+        resource.names().self(),
+        new MetadataPatch.RemoveAnnotation(TemplateResolver.RESYNC, "true"),
+        new WritePrecondition(resource.uid(), resource.version()));
+  }
+}

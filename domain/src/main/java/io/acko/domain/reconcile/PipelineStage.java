@@ -1,0 +1,45 @@
+package io.acko.domain.reconcile;
+
+import io.acko.domain.policy.ReconcilePolicy;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A named group of policies that run under the same conditions.
+ *
+ * @param modes the modes in which the stage runs
+ * @param blockedBy what keeps the stage's steps from running when it happens earlier in a reconcile
+ * @param policies the policies, in evaluation order
+ */
+record PipelineStage(
+    String name, Set<Mode> modes, Set<BlockedBy> blockedBy, List<ReconcilePolicy> policies) {
+
+  PipelineStage(
+      String name, Set<Mode> modes, Set<BlockedBy> blockedBy, ReconcilePolicy... policies) {
+    this(name, modes, blockedBy, List.of(policies));
+  }
+
+  /** The mode of a cluster. If several apply, the last one in this list wins. */
+  enum Mode {
+    /** The operator applies the spec. */
+    ACTIVE,
+    /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
+    HIBERNATED,
+    /** The circuit breaker is open, or is backing off after a transient failure. */
+    BREAKER_OPEN,
+    /** {@code spec.paused} is true. */
+    PAUSED,
+    /** The resource has a deletion timestamp. */
+    DELETING
+  }
+
+  /** Something that happens earlier in a reconcile and can block a stage. */
+  enum BlockedBy {
+    /** The spec failed validation. A blocked stage is not evaluated. */
+    INVALID_SPEC,
+    /** A policy is waiting. A blocked stage is still evaluated, so that its waits are reported. */
+    WAIT,
+    /** A step failed, conflicted or was deferred. Best-effort steps do not count. */
+    FAILED_STEP
+  }
+}

@@ -1,0 +1,36 @@
+package io.acko.domain.reconcile;
+
+import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import java.util.List;
+import java.util.Optional;
+
+/** What the outcomes of the steps of a plan say together. */
+final class StepOutcomes {
+  private StepOutcomes() {}
+
+  static Optional<Failure> failure(List<StepOutcome> outcomes) {
+    return outcomes.stream()
+        .filter(StepOutcome.Failed.class::isInstance)
+        .map(outcome -> ((StepOutcome.Failed) outcome).failure())
+        .findFirst();
+  }
+
+  static boolean isSuperseded(List<StepOutcome> outcomes) {
+    return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
+  }
+
+  /** Whether a plan has orders for servers and gave none: one that is given is taken or put off. */
+  static boolean endedBeforeItsOrders(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    List<Step> steps = decision.plan().inRunOrder(outcomes);
+    int first =
+        (int) steps.stream().takeWhile(step -> !(step instanceof Step.SendInfoCommands)).count();
+    return first < steps.size()
+        && outcomes.stream()
+            .skip(first)
+            .allMatch(
+                one -> one instanceof StepOutcome.Failed || one instanceof StepOutcome.Conflict);
+  }
+}

@@ -1,0 +1,39 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Where clients from elsewhere find a first node, once the cloud has given it an address. */
+final class SeedEndpointResolver {
+  private SeedEndpointResolver() {}
+
+  /** The address and the port of the balancer that stands before all pods. */
+  static Optional<String> endpoint(ObservedCluster observed) {
+    return observed
+        .object(observed.resource().names().seedService())
+        .filter(service -> !service.terminating())
+        .flatMap(service -> endpoint(service.body()));
+  }
+
+  private static Optional<String> endpoint(JsonObject service) {
+    Optional<Integer> port =
+        service.map("spec").list("ports").maps().stream()
+            .flatMap(one -> one.get("port").flatMap(JsonValue::asInteger).stream())
+            .findFirst();
+    return service.map("status").map("loadBalancer").list("ingress").maps().stream()
+        .flatMap(
+            one ->
+                Stream.of(
+                    one.text("ip").map(SeedEndpointResolver::bracketed), one.text("hostname")))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .flatMap(address -> port.map(number -> address + ":" + number));
+  }
+
+  private static String bracketed(String address) {
+    return address.contains(":") ? "[" + address + "]" : address;
+  }
+}

@@ -1,0 +1,90 @@
+package io.acko.domain.spec;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Which clusters an operator looks after, by their labels, in the words of {@code kubectl -l}: so
+ * several operators share a fleet.
+ *
+ * <p>It is judged here and not by the API server, so that an operator still knows of the others'
+ * clusters what its webhook needs to know.
+ */
+public record ClusterSelector(List<Requirement> requirements) {
+  /** Every cluster. */
+  public static final ClusterSelector ALL = new ClusterSelector(List.of());
+
+  private static final String WORD = "[A-Za-z0-9](?:[\\w.-]*[A-Za-z0-9])?";
+  private static final String KEY = "(?:[a-z0-9.-]+/)?" + WORD;
+  private static final String VALUE = "(?:" + WORD + ")?";
+  private static final Pattern REQUIREMENT =
+      Pattern.compile(
+          "\\s*(?:(?<not>!?)\\s*(?<there>%1$s)|(?<key>%1$s)\\s*(?<is>==?|!=)\\s*(?<value>%2$s)|(?<one>%1$s)\\s+(?<in>in|notin)\\s*\\((?<values>\\s*%2$s\\s*(?:,\\s*%2$s\\s*)*)\\))\\s*(?=,|$)"
+              .formatted(KEY, VALUE));
+
+  public ClusterSelector {
+    requirements = List.copyOf(requirements);
+  }
+
+  /**
+   * One thing that is asked of the labels.
+   *
+   * @param values those that count; absent where any does
+   * @param negated whether the contrary is asked; a label that is not there then fits
+   */
+  public record Requirement(String key, Optional<Set<String>> values, boolean negated) {
+    boolean fits(Map<String, String> labels) {
+      boolean there =
+          labels.containsKey(key)
+              && values.map(some -> some.contains(labels.get(key))).orElse(true);
+      return there != negated;
+    }
+  }
+
+  /** Reads one; absent where the text is none. An empty text selects every cluster. */
+  public static Optional<ClusterSelector> parse(String text) {
+    if (text.isBlank()) {
+      return Optional.of(ALL);
+    }
+    List<Requirement> requirements = new ArrayList<>();
+    Matcher next = REQUIREMENT.matcher(text);
+    int from = 0;
+    while (next.region(from, text.length()).lookingAt()) {
+      requirements.add(read(next));
+      if (next.end() == text.length()) {
+        return Optional.of(new ClusterSelector(requirements));
+      }
+      from = next.end() + 1;
+    }
+    return Optional.empty();
+  }
+
+  private static Requirement read(Matcher found) {
+    if (found.group("key") != null) {
+      boolean negated = found.group("is").equals("!=");
+      return new Requirement(
+          found.group("key"), Optional.of(Set.of(found.group("value"))), negated);
+    }
+    if (found.group("one") != null) {
+      Set<String> values =
+          Arrays.stream(found.group("values").split(",", -1))
+              .map(String::strip)
+              .collect(Collectors.toUnmodifiableSet());
+      return new Requirement(
+          found.group("one"), Optional.of(values), found.group("in").equals("notin"));
+    }
+    return new Requirement(found.group("there"), Optional.empty(), found.group("not").equals("!"));
+  }
+
+  /** Whether a cluster with these labels is one of them. */
+  public boolean selects(Map<String, String> labels) {
+    return requirements.stream().allMatch(one -> one.fits(labels));
+  }
+}

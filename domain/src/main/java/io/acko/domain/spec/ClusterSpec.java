@@ -1,0 +1,146 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The spec of an AerospikeCluster, parsed after the template merge.
+ *
+ * <p>Parsing never fails. A malformed value is read as absent or as its default, and the validation
+ * rules report it. Fields that are accepted for compatibility and have no effect are not parsed.
+ *
+ * @param size the number of pods over all racks; 0 if a template has yet to supply it
+ * @param aerospikeConfig the server configuration, which is free-form
+ * @param rollingUpdateBatchSize the top-level field; see {@link #restartBatch()}
+ * @param maxUnavailable a number or a percentage, passed through to the PDB
+ * @param blockedMachines {@code k8sNodeBlockList}: Kubernetes nodes that must not run a pod
+ * @param operation the first entry of {@code spec.operations}; validation allows only one
+ * @param maintenanceWindows the valid windows; absent if disruptions are allowed at any time
+ * @param hasAccessControl whether {@code aerospikeAccessControl} is set, which CE does not support
+ * @param templateName {@code templateRef.name}
+ * @param document the JSON that was parsed, for the template merge, validation, hashing and {@code
+ *     status.appliedSpec}; an architecture test limits who may read it
+ */
+public record ClusterSpec(
+    int size,
+    String image,
+    Optional<JsonObject> aerospikeConfig,
+    boolean enableDynamicConfigUpdate,
+    RackConfig rackConfig,
+    Storage storage,
+    PodSettings pod,
+    NetworkSettings networking,
+    MonitoringSettings monitoring,
+    Optional<IntOrPercent> rollingUpdateBatchSize,
+    boolean disruptionBudgetDisabled,
+    JsonValue maxUnavailable,
+    SortedSet<String> blockedMachines,
+    Optional<OnDemandOperation> operation,
+    Optional<List<MaintenanceWindow>> maintenanceWindows,
+    boolean paused,
+    LifecycleSettings lifecycle,
+    CircuitBreakerOverrides circuitBreaker,
+    boolean hasAccessControl,
+    boolean skipWorkDirValidate,
+    Optional<String> templateName,
+    JsonObject document) {
+
+  public ClusterSpec {
+    blockedMachines = Collections.unmodifiableSortedSet(new TreeSet<>(blockedMachines));
+  }
+
+  /** Parses a spec. */
+  public static ClusterSpec read(JsonObject spec) {
+    return new ClusterSpec(
+        spec.integer("size").orElse(0),
+        spec.text("image").orElse(""),
+        spec.optionalMap("aerospikeConfig"),
+        spec.isTrue("enableDynamicConfigUpdate"),
+        RackConfig.read(spec.map("rackConfig")),
+        Storage.read(spec.map("storage")),
+        PodSettings.read(spec.map("podSpec")),
+        NetworkSettings.read(spec),
+        MonitoringSettings.read(spec.map("monitoring")),
+        IntOrPercent.read(spec.get("rollingUpdateBatchSize")),
+        spec.isTrue("disablePDB"),
+        spec.get("maxUnavailable").orElse(JsonValue.of(1)),
+        new TreeSet<>(spec.list("k8sNodeBlockList").texts()),
+        spec.list("operations").maps().stream().findFirst().flatMap(OnDemandOperation::read),
+        readWindows(spec.list("maintenanceWindows")),
+        spec.isTrue("paused"),
+        LifecycleSettings.in(spec),
+        CircuitBreakerOverrides.read(spec.map("circuitBreaker")),
+        spec.get("aerospikeAccessControl").isPresent(),
+        spec.map("validationPolicy").isTrue("skipWorkDirValidate"),
+        spec.map("templateRef").nonEmptyText("name"),
+        spec);
+  }
+
+  private static Optional<List<MaintenanceWindow>> readWindows(JsonArray windows) {
+    return windows.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            windows.maps().stream().flatMap(one -> MaintenanceWindow.read(one).stream()).toList());
+  }
+
+  /** The racks; never empty, because a cluster without racks has the implicit rack 0. */
+  public List<Rack> racks() {
+    return rackConfig.racks();
+  }
+
+  /**
+   * The number of pods of each rack, in rack order. Pods are divided equally, and the first racks
+   * get the remainder. A negative size counts as 0.
+   */
+  public List<Integer> rackSizes() {
+    int pods = Math.max(0, size);
+    int racks = racks().size();
+    List<Integer> sizes = new ArrayList<>();
+    for (int i = 0; i < racks; i++) {
+      sizes.add(pods / racks + (i < pods % racks ? 1 : 0));
+    }
+    return sizes;
+  }
+
+  /** The rack with this id, if it is listed. */
+  public Optional<Rack> rack(int id) {
+    return racks().stream().filter(rack -> rack.id() == id).findFirst();
+  }
+
+  /** The storage of a rack: its own, else that of the cluster. */
+  public Storage storageOf(Rack rack) {
+    return rack.storage().orElse(storage);
+  }
+
+  /** {@link #maxUnavailable} as a number of pods; 0 if it is malformed. */
+  public int unavailablePods() {
+    return IntOrPercent.read(Optional.of(maxUnavailable)).orElse(IntOrPercent.NONE).roundedUp(size);
+  }
+
+  /** How many pods may restart together; {@code rackConfig} overrides the top-level field. */
+  public Optional<IntOrPercent> restartBatch() {
+    return rackConfig.rollingUpdateBatchSize().or(() -> rollingUpdateBatchSize);
+  }
+
+  /** Whether ready pods may be disrupted at this time. A malformed window is never open. */
+  public boolean isMaintenanceTime(Instant time) {
+    return maintenanceWindows
+        .map(windows -> windows.stream().anyMatch(window -> window.isOpen(time)))
+        .orElse(true);
+  }
+
+  /** When the next maintenance window opens; absent if there is no valid window. */
+  public Optional<Instant> nextMaintenance(Instant time) {
+    return maintenanceWindows.orElse(List.of()).stream()
+        .map(window -> window.opensAfter(time))
+        .min(Instant::compareTo);
+  }
+}

@@ -1,0 +1,22 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonObject;
+
+/**
+ * {@code spec.lifecycle}.
+ *
+ * @param isProtected whether the cluster and its data are kept when the resource is deleted
+ * @param hasCanary whether a rolling restart waits for the user's approval after the first pod
+ * @param isHibernated whether all pods are stopped while the PVCs are kept
+ */
+public record LifecycleSettings(boolean isProtected, boolean hasCanary, boolean isHibernated) {
+
+  /** Parses the section of a spec, merged or not: a template cannot set it. */
+  public static LifecycleSettings in(JsonObject spec) {
+    JsonObject lifecycle = spec.map("lifecycle");
+    return new LifecycleSettings(
+        lifecycle.isTrue("deletionProtection"),
+        lifecycle.isTrue("canary"),
+        lifecycle.isTrue("hibernated"));
+  }
+}

@@ -1,0 +1,89 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * {@code spec.monitoring}, with ACKO's defaults.
+ *
+ * @param isEnabled whether each pod runs the Prometheus exporter as a sidecar
+ * @param resources the exporter's resource requirements, passed through
+ * @param env the exporter's additional environment variables, passed through
+ * @param metricLabels labels that the exporter adds to every metric
+ */
+public record MonitoringSettings(
+    boolean isEnabled,
+    String image,
+    int port,
+    JsonObject resources,
+    JsonArray env,
+    JsonObject metricLabels,
+    ServiceMonitor serviceMonitor,
+    PrometheusRule prometheusRule) {
+
+  /** The default exporter image. Its tag is fixed, because a new default would restart pods. */
+  public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.16.1";
+
+  /** The default exporter port. */
+  public static final int PORT = 9145;
+
+  /** The default scrape interval. */
+  public static final String INTERVAL = "30s";
+
+  /**
+   * The settings of the ServiceMonitor.
+   *
+   * @param interval the scrape interval in Prometheus syntax, passed through
+   */
+  public record ServiceMonitor(boolean enabled, String interval, SortedMap<String, String> labels) {
+
+    public ServiceMonitor {
+      labels = ImmutableSortedMap.copyOf(labels);
+    }
+  }
+
+  /**
+   * The settings of the PrometheusRule.
+   *
+   * @param customRules rule groups that replace the default alerts, passed through
+   */
+  public record PrometheusRule(
+      boolean enabled, SortedMap<String, String> labels, List<JsonObject> customRules) {
+
+    public PrometheusRule {
+      labels = ImmutableSortedMap.copyOf(labels);
+      customRules = List.copyOf(customRules);
+    }
+  }
+
+  static MonitoringSettings read(JsonObject monitoring) {
+    JsonObject monitor = monitoring.map("serviceMonitor");
+    JsonObject rule = monitoring.map("prometheusRule");
+    return new MonitoringSettings(
+        monitoring.isTrue("enabled"),
+        monitoring.nonEmptyText("exporterImage").orElse(IMAGE),
+        monitoring.integer("port").filter(port -> port > 0).orElse(PORT),
+        monitoring.map("resources"),
+        monitoring.list("env"),
+        monitoring.map("metricLabels"),
+        new ServiceMonitor(
+            monitor.isTrue("enabled"),
+            monitor.nonEmptyText("interval").orElse(INTERVAL),
+            monitor.map("labels").texts()),
+        new PrometheusRule(
+            rule.isTrue("enabled"), rule.map("labels").texts(), rule.list("customRules").maps()));
+  }
+
+  /** Whether the cluster has a ServiceMonitor. */
+  public boolean isScraped() {
+    return isEnabled && serviceMonitor.enabled();
+  }
+
+  /** Whether the cluster has a PrometheusRule. */
+  public boolean hasAlerts() {
+    return isEnabled && prometheusRule.enabled();
+  }
+}

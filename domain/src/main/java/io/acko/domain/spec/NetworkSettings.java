@@ -1,0 +1,114 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The top-level fields of the spec that configure addresses, Services and network policies.
+ *
+ * @param advertised from {@code aerospikeNetworkPolicy}, in the order of {@link AccessAddressType}
+ * @param ingressBandwidth {@code bandwidthConfig.ingress}, a Kubernetes quantity
+ * @param egressBandwidth {@code bandwidthConfig.egress}, a Kubernetes quantity
+ * @param policyKind from {@code networkPolicyConfig}; absent unless it is enabled
+ * @param podService present, even if empty, when each pod gets a Service of its own
+ * @param seedLoadBalancer {@code seedsFinderServices.loadBalancer}
+ */
+public record NetworkSettings(
+    List<AccessAddressSource> advertised,
+    Optional<String> ingressBandwidth,
+    Optional<String> egressBandwidth,
+    Optional<ObjectKind> policyKind,
+    CustomMetadata headlessService,
+    Optional<PodService> podService,
+    Optional<SeedLoadBalancer> seedLoadBalancer) {
+
+  /** The type of a Kubernetes Service. */
+  public enum ServiceType {
+    CLUSTER_IP("ClusterIP"),
+    NODE_PORT("NodePort"),
+    LOAD_BALANCER("LoadBalancer");
+
+    private final String text;
+
+    ServiceType(String text) {
+      this.text = text;
+    }
+
+    /** The value in the Kubernetes API. */
+    public String text() {
+      return text;
+    }
+  }
+
+  /** The settings of the per-pod Services. */
+  public record PodService(ServiceType type, CustomMetadata metadata) {
+
+    static PodService read(JsonObject service) {
+      return new PodService(
+          service
+              .choice("serviceType", ServiceType.values(), ServiceType::text)
+              .orElse(ServiceType.CLUSTER_IP),
+          CustomMetadata.read(service.map("metadata")));
+    }
+  }
+
+  /** The settings of the LoadBalancer Service through which external clients find a seed node. */
+  public record SeedLoadBalancer(
+      CustomMetadata metadata,
+      int port,
+      int targetPort,
+      String externalTrafficPolicy,
+      List<String> sourceRanges) {
+
+    private static final int DEFAULT_PORT = 3000;
+
+    public SeedLoadBalancer {
+      sourceRanges = List.copyOf(sourceRanges);
+    }
+
+    static SeedLoadBalancer read(JsonObject service) {
+      return new SeedLoadBalancer(
+          CustomMetadata.read(service),
+          service.integer("port").orElse(DEFAULT_PORT),
+          service.integer("targetPort").orElse(DEFAULT_PORT),
+          service.text("externalTrafficPolicy").orElse("Cluster"),
+          service.list("loadBalancerSourceRanges").texts());
+    }
+  }
+
+  public NetworkSettings {
+    advertised = List.copyOf(advertised);
+  }
+
+  static NetworkSettings read(JsonObject spec) {
+    Optional<PodService> podService = spec.optionalMap("podService").map(PodService::read);
+    ServiceType serviceType = podService.map(PodService::type).orElse(ServiceType.CLUSTER_IP);
+    return new NetworkSettings(
+        spec.optionalMap("aerospikeNetworkPolicy")
+            .map(policy -> readAdvertised(policy, serviceType))
+            .orElse(List.of()),
+        spec.text("bandwidthConfig", "ingress"),
+        spec.text("bandwidthConfig", "egress"),
+        readPolicyKind(spec.map("networkPolicyConfig")),
+        CustomMetadata.read(spec.map("headlessService").map("metadata")),
+        podService,
+        spec.map("seedsFinderServices").optionalMap("loadBalancer").map(SeedLoadBalancer::read));
+  }
+
+  private static List<AccessAddressSource> readAdvertised(
+      JsonObject policy, ServiceType serviceType) {
+    return Arrays.stream(AccessAddressType.values())
+        .flatMap(channel -> AccessAddressSource.read(channel, policy, serviceType).stream())
+        .toList();
+  }
+
+  private static Optional<ObjectKind> readPolicyKind(JsonObject config) {
+    if (!config.isTrue("enabled")) {
+      return Optional.empty();
+    }
+    boolean cilium = config.text("type").filter("cilium"::equals).isPresent();
+    return Optional.of(cilium ? ObjectKind.CILIUM_NETWORK_POLICY : ObjectKind.NETWORK_POLICY);
+  }
+}

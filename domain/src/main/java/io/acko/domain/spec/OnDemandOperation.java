@@ -1,0 +1,32 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An entry of {@code spec.operations}.
+ *
+ * @param pods the pods to restart; empty for all
+ */
+public record OnDemandOperation(String id, OperationKind kind, List<String> pods) {
+
+  public OnDemandOperation {
+    pods = List.copyOf(pods);
+  }
+
+  /** Parses an entry; absent if it has no id or an unknown kind. */
+  static Optional<OnDemandOperation> read(JsonObject operation) {
+    List<String> pods = operation.list("podList").texts();
+    return operation
+        .text("kind")
+        .flatMap(OperationKind::of)
+        .flatMap(
+            kind -> operation.nonEmptyText("id").map(id -> new OnDemandOperation(id, kind, pods)));
+  }
+
+  /** Whether the operation applies to this pod. */
+  public boolean isFor(String pod) {
+    return pods.isEmpty() || pods.contains(pod);
+  }
+}

@@ -1,0 +1,86 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code spec.podSpec}. Components of JSON type are Kubernetes fragments that are passed through.
+ *
+ * @param serverResources {@code aerospikeContainer.resources}
+ * @param serverSecurityContext {@code aerospikeContainer.securityContext}
+ * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
+ * @param readinessGate whether a pod becomes Ready only after the operator has seen it join
+ */
+public record PodSettings(
+    CustomMetadata metadata,
+    JsonObject serverResources,
+    JsonObject serverSecurityContext,
+    List<JsonObject> sidecars,
+    List<JsonObject> initContainers,
+    JsonObject affinity,
+    JsonArray tolerations,
+    JsonObject nodeSelector,
+    JsonArray topologySpreadConstraints,
+    JsonArray imagePullSecrets,
+    JsonObject securityContext,
+    Optional<String> serviceAccountName,
+    Optional<String> priorityClassName,
+    Optional<String> dnsPolicy,
+    boolean hostNetwork,
+    boolean multiPodPerHost,
+    boolean readinessGate,
+    Duration terminationGracePeriod,
+    ManagementPolicy podManagementPolicy) {
+
+  private static final int DEFAULT_GRACE_SECONDS = 60;
+
+  /** The {@code podManagementPolicy} of the StatefulSets. */
+  public enum ManagementPolicy {
+    PARALLEL("Parallel"),
+    ORDERED_READY("OrderedReady");
+
+    private final String text;
+
+    ManagementPolicy(String text) {
+      this.text = text;
+    }
+
+    /** The value in the Kubernetes API. */
+    public String text() {
+      return text;
+    }
+  }
+
+  public PodSettings {
+    sidecars = List.copyOf(sidecars);
+    initContainers = List.copyOf(initContainers);
+  }
+
+  static PodSettings read(JsonObject pod) {
+    return new PodSettings(
+        CustomMetadata.read(pod.map("metadata")),
+        pod.map("aerospikeContainer").map("resources"),
+        pod.map("aerospikeContainer").map("securityContext"),
+        pod.list("sidecars").maps(),
+        pod.list("initContainers").maps(),
+        pod.map("affinity"),
+        pod.list("tolerations"),
+        pod.map("nodeSelector"),
+        pod.list("topologySpreadConstraints"),
+        pod.list("imagePullSecrets"),
+        pod.map("securityContext"),
+        pod.nonEmptyText("serviceAccountName"),
+        pod.nonEmptyText("priorityClassName"),
+        pod.nonEmptyText("dnsPolicy"),
+        pod.isTrue("hostNetwork"),
+        pod.text("multiPodPerHost").filter("false"::equals).isEmpty(),
+        pod.isTrue("readinessGateEnabled"),
+        Duration.ofSeconds(
+            pod.integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_SECONDS)),
+        pod.choice("podManagementPolicy", ManagementPolicy.values(), ManagementPolicy::text)
+            .orElse(ManagementPolicy.PARALLEL));
+  }
+}

@@ -1,0 +1,75 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A group of pods that are scheduled together, as one StatefulSet. Racks affect scheduling only,
+ * because Community Edition does not place replicas by rack.
+ *
+ * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
+ * @param placement the node labels that the rack's pods require
+ * @param aerospikeConfig merged over the cluster's configuration
+ * @param storage replaces the cluster's storage for this rack
+ */
+public record Rack(
+    int id,
+    SortedMap<String, String> placement,
+    JsonObject aerospikeConfig,
+    Optional<Storage> storage,
+    PodOverrides podOverrides) {
+
+  /** The node label that {@code nodeName} selects. */
+  public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+
+  /** The only rack of a cluster that configures none. */
+  public static final Rack IMPLICIT = withDefaults(0);
+
+  /**
+   * A rack's {@code podSpec}. A field that is present, even empty, replaces the cluster's.
+   *
+   * @param document the JSON that was parsed, as input of the pod spec hash
+   */
+  public record PodOverrides(
+      Optional<JsonObject> affinity,
+      Optional<JsonArray> tolerations,
+      Optional<JsonObject> nodeSelector,
+      JsonObject document) {
+
+    static PodOverrides read(JsonObject pod) {
+      return new PodOverrides(
+          pod.optionalMap("affinity"),
+          pod.get("tolerations").map(JsonValue::asList),
+          pod.optionalMap("nodeSelector"),
+          pod);
+    }
+  }
+
+  public Rack {
+    placement = ImmutableSortedMap.copyOf(placement);
+  }
+
+  /** A rack that overrides nothing. */
+  public static Rack withDefaults(int id) {
+    return read(JsonObject.of("id", JsonValue.of(id)));
+  }
+
+  static Rack read(JsonObject rack) {
+    SortedMap<String, String> placement = new TreeMap<>();
+    rack.text("zone").ifPresent(zone -> placement.put("topology.kubernetes.io/zone", zone));
+    rack.text("region").ifPresent(region -> placement.put("topology.kubernetes.io/region", region));
+    rack.text("nodeName").ifPresent(node -> placement.put(HOSTNAME_LABEL, node));
+    rack.text("rackLabel").ifPresent(label -> placement.put(ObjectNames.RACK_LABEL, label));
+    return new Rack(
+        rack.integer("id").orElse(0),
+        placement,
+        rack.map("aerospikeConfig"),
+        rack.optionalMap("storage").map(Storage::read),
+        PodOverrides.read(rack.map("podSpec")));
+  }
+}

@@ -1,0 +1,73 @@
+package io.acko.domain.spec;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Scheduling and resources of a template.
+ *
+ * @param template the template's spec
+ */
+record TemplatePodMerge(JsonObject template, ObjectNames names) {
+  private static final List<String> SCHEDULING =
+      List.of("tolerations", "topologySpreadConstraints", "podManagementPolicy");
+
+  JsonObject under(JsonObject spec) {
+    JsonValue own = spec.get("podSpec").orElse(JsonObject.EMPTY);
+    if (!own.isEmpty() && !(own instanceof JsonObject)) {
+      return spec;
+    }
+    JsonObject pod = own.asMap();
+    JsonObject scheduling = template.map("scheduling");
+    for (String field : SCHEDULING) {
+      pod = orElse(pod, field, scheduling.get(field));
+    }
+    JsonObject affinity = pod.map("affinity");
+    affinity = orElse(affinity, "nodeAffinity", scheduling.get("nodeAffinity"));
+    affinity = orElse(affinity, "podAntiAffinity", antiAffinity(scheduling));
+    pod = affinity.isEmpty() ? pod : pod.with("affinity", affinity);
+    JsonObject server =
+        orElse(pod.map("aerospikeContainer"), "resources", template.get("resources"));
+    pod = server.isEmpty() ? pod : pod.with("aerospikeContainer", server);
+    return pod.equals(own.asMap()) ? spec : spec.with("podSpec", pod);
+  }
+
+  /** Keeps the cluster's pods off one another's hosts, by wish or by force. */
+  private Optional<JsonValue> antiAffinity(JsonObject scheduling) {
+    JsonObject term =
+        JsonObject.build()
+            .put("topologyKey", "kubernetes.io/hostname")
+            .put(
+                "labelSelector",
+                JsonObject.build().put("matchLabels", JsonObject.ofTexts(names.selector())).build())
+            .build();
+    JsonObject weighted =
+        JsonObject.build().put("weight", 100).put("podAffinityTerm", term).build();
+    return switch (scheduling.text("podAntiAffinityLevel").orElse("")) {
+      case "required" -> Optional.of(list("requiredDuringSchedulingIgnoredDuringExecution", term));
+      case "preferred" ->
+          Optional.of(list("preferredDuringSchedulingIgnoredDuringExecution", weighted));
+      case "" ->
+          scheduling.isEmpty()
+              ? Optional.empty()
+              : Optional.of(list("preferredDuringSchedulingIgnoredDuringExecution", weighted));
+      default -> Optional.empty();
+    };
+  }
+
+  private static JsonValue list(String kind, JsonObject term) {
+    return JsonObject.build().put(kind, JsonArray.of(term)).build();
+  }
+
+  private static JsonObject orElse(JsonObject map, String field, Optional<JsonValue> other) {
+    boolean open =
+        map.get(field).stream()
+            .allMatch(value -> value.isEmpty() || value.equals(JsonValue.of("")));
+    return open && other.filter(value -> !value.isEmpty()).isPresent()
+        ? map.with(field, other.get())
+        : map;
+  }
+}

@@ -1,0 +1,153 @@
+package io.acko.domain.state.dynamicconfig;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodRevisions;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.RestartReason;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What running servers can be told, so that they need no restart for it, or must be told before any
+ * of them is restarted.
+ *
+ * @param wish names what is wanted; another wish has another name
+ * @param targets by pod name; only pods whose servers serve
+ */
+public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) {
+
+  /**
+   * What is wanted of one server.
+   *
+   * @param settings in an order in which each is taken
+   * @param whole whether nothing else differs, so that the pod is as wanted afterwards
+   * @param together whether servers with unequal values do not form a cluster
+   * @param configHash of the wanted configuration
+   */
+  public record Target(
+      ObservedPod pod,
+      List<DynamicSetting> settings,
+      boolean whole,
+      boolean together,
+      String configHash) {
+    public Target {
+      settings = List.copyOf(settings);
+    }
+  }
+
+  public DynamicConfigPlan {
+    targets = ImmutableSortedMap.copyOf(targets);
+  }
+
+  /** The plan, if there is anything to tell. */
+  public static Optional<DynamicConfigPlan> of(ObservedCluster observed) {
+    PodRevisions revisions = PodRevisions.of(observed);
+    if (revisions.superseded().isEmpty()) {
+      return Optional.empty();
+    }
+    return observed
+        .resource()
+        .status()
+        .appliedSpec()
+        .map(ClusterSpec::read)
+        .flatMap(applied -> of(observed, applied, revisions));
+  }
+
+  private static Optional<DynamicConfigPlan> of(
+      ObservedCluster observed, ClusterSpec applied, PodRevisions revisions) {
+    SortedMap<String, Target> targets = new TreeMap<>();
+    StringBuilder wish = new StringBuilder();
+    for (RackStatefulSet set : RackTopology.of(observed).sets()) {
+      set.wanted()
+          .flatMap(rack -> step(observed, applied, rack))
+          .ifPresent(
+              step -> {
+                wish.append(set.id()).append(step.from()).append(step.to());
+                targets.putAll(step.targets(observed, revisions, set));
+              });
+    }
+    return targets.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new DynamicConfigPlan(JsonDigest.of(wish.toString()), targets));
+  }
+
+  private static Optional<Step> step(ObservedCluster observed, ClusterSpec applied, Rack rack) {
+    ClusterSpec spec = observed.resource().spec();
+    Optional<ServerConfig> before =
+        applied.rack(rack.id()).map(other -> ServerConfig.of(applied, other));
+    ServerConfig after = ServerConfig.of(spec, rack);
+    return before
+        .filter(config -> !config.hash().equals(after.hash()))
+        .map(
+            config ->
+                new Step(
+                    config.hash(),
+                    after.hash(),
+                    config.changeTo(after, observed.resource().names(), spec)));
+  }
+
+  /** From one configuration of a rack to another. */
+  private record Step(String from, String to, ConfigChangeSet change) {
+
+    SortedMap<String, Target> targets(
+        ObservedCluster observed, PodRevisions revisions, RackStatefulSet set) {
+      boolean allowed = observed.resource().spec().enableDynamicConfigUpdate();
+      Optional<List<DynamicSetting>> all = settings(change.commandsOf(change.changes()));
+      Optional<List<DynamicSetting>> shared =
+          settings(
+              change.commandsOf(
+                  change.changes().stream().filter(ParameterChange::together).toList()));
+      boolean live = allowed && change.kind() == ChangeImpact.LIVE && all.isPresent();
+      SortedMap<String, Target> targets = new TreeMap<>();
+      for (ObservedPod pod : pods(observed, set)) {
+        boolean whole =
+            live
+                && pod.containers().containerRunId().isPresent()
+                && Optional.ofNullable(revisions.superseded().get(pod.name()))
+                    .equals(Optional.of(RestartReason.CONFIG_CHANGED));
+        Optional<List<DynamicSetting>> settings = whole ? all : shared;
+        settings
+            .filter(some -> !some.isEmpty())
+            .ifPresent(
+                some ->
+                    targets.put(pod.name(), new Target(pod, some, whole, change.together(), to)));
+      }
+      return targets;
+    }
+
+    /**
+     * Pods whose servers run and are known to have the former configuration, or to be between both.
+     */
+    private Collection<ObservedPod> pods(ObservedCluster observed, RackStatefulSet set) {
+      List<String> started = List.of(from, ConfigHash.of(from, to), ConfigHash.of(to, from));
+      return observed.pods().stream()
+          .filter(pod -> set.pods().contains(pod.name()))
+          .filter(pod -> pod.server() == ServerContainerState.READY && !pod.terminating())
+          .filter(pod -> started.contains(pod.revision().configHash()) && !pod.hasLostSettings())
+          .toList();
+    }
+
+    /** All of them, or none if one could not be read back. */
+    private static Optional<List<DynamicSetting>> settings(List<SetConfigCommand> commands) {
+      List<DynamicSetting> settings =
+          commands.stream().flatMap(command -> DynamicSetting.of(command).stream()).toList();
+      return settings.size() == commands.size() ? Optional.of(settings) : Optional.empty();
+    }
+  }
+}

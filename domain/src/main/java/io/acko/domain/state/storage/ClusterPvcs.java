@@ -1,0 +1,97 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The claims of a cluster: those that bear its UID, and those that bear none and are the claims of
+ * a StatefulSet that it controls, by their whole name.
+ */
+public record ClusterPvcs(List<Pvc> all) {
+
+  public ClusterPvcs {
+    all = List.copyOf(all);
+  }
+
+  public static ClusterPvcs of(ObservedCluster observed) {
+    RackTopology formation = RackTopology.of(observed);
+    List<Pvc> all = new ArrayList<>();
+    for (ObservedObject object : observed.objects().values()) {
+      if (object.ref().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM) {
+        marked(observed, object)
+            .or(() -> unmarked(observed, formation, object))
+            .ifPresent(all::add);
+      }
+    }
+    return new ClusterPvcs(all);
+  }
+
+  /** The UID of the cluster that a claim bears. */
+  public static Optional<String> bearer(ObservedObject claim) {
+    return label(claim, ObjectNames.CLUSTER_UID_LABEL);
+  }
+
+  private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
+    return label(object, ObjectNames.RACK_LABEL)
+        .filter(_ -> bearer(object).equals(Optional.of(observed.resource().uid().text())))
+        .flatMap(text -> JsonValue.of(text).asInteger())
+        .flatMap(
+            rack ->
+                label(object, ObjectNames.VOLUME_LABEL)
+                    .flatMap(
+                        volume ->
+                            claim(
+                                object,
+                                volume,
+                                rack,
+                                observed.resource().names().statefulSet(rack).name())));
+  }
+
+  private static Optional<Pvc> unmarked(
+      ObservedCluster observed, RackTopology formation, ObservedObject object) {
+    return formation.sets().stream()
+        .filter(
+            _ ->
+                label(object, ObjectNames.INSTANCE_LABEL)
+                    .equals(Optional.of(observed.resource().key().name())))
+        .flatMap(
+            set ->
+                templates(set)
+                    .flatMap(volume -> claim(object, volume, set.id(), set.name()).stream()))
+        .findFirst();
+  }
+
+  private static Optional<Pvc> claim(ObservedObject object, String volume, int rack, String set) {
+    String prefix = volume + "-" + set + "-";
+    String name = object.ref().name();
+    return name.startsWith(prefix)
+        ? JsonValue.of(name.substring(prefix.length()))
+            .asInteger()
+            .filter(ordinal -> name.equals(prefix + ordinal))
+            .map(ordinal -> new Pvc(object, volume, rack, set, ordinal))
+        : none();
+  }
+
+  /** The volumes for which a StatefulSet makes claims. */
+  static Stream<String> templates(RackStatefulSet set) {
+    return set.object().body().map("spec").list("volumeClaimTemplates").maps().stream()
+        .flatMap(template -> template.text("metadata", "name").stream());
+  }
+
+  private static Optional<String> label(ObservedObject object, String label) {
+    return object.body().text("metadata", "labels", label);
+  }
+
+  private static Optional<Pvc> none() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,97 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.validation.ConfigStanza;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
+import io.acko.domain.spec.VolumeSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The namespaces that would forget their records if all servers stopped: those that are in memory
+ * alone, or in files and on devices that no claim keeps.
+ */
+public final class NonPersistentNamespaces {
+  private NonPersistentNamespaces() {}
+
+  public static SortedSet<String> namespaces(ClusterSpec spec, ObjectNames names) {
+    TreeSet<String> forgetful = new TreeSet<>();
+    for (Rack rack : spec.racks()) {
+      stanzas(spec, rack, names)
+          .filter(namespace -> !isKept(namespace, spec.storageOf(rack)))
+          .map(ConfigStanza::labelText)
+          .forEach(forgetful::add);
+    }
+    return Collections.unmodifiableSortedSet(forgetful);
+  }
+
+  /**
+   * Those of both specs that servers which stop with one and start with the other would not find.
+   */
+  public static SortedSet<String> moved(ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    TreeSet<String> moved = new TreeSet<>();
+    for (Rack rack : before.racks()) {
+      Map<String, List<String>> then = homes(before, rack, names);
+      homes(after, after.rack(rack.id()).orElse(rack), names)
+          .forEach(
+              (name, now) -> {
+                if (!then.getOrDefault(name, now).equals(now)) {
+                  moved.add(name);
+                }
+              });
+    }
+    return Collections.unmodifiableSortedSet(moved);
+  }
+
+  /**
+   * For each namespace its files and devices, with the volumes they are in and how those are
+   * mounted.
+   */
+  private static Map<String, List<String>> homes(ClusterSpec spec, Rack rack, ObjectNames names) {
+    Map<String, List<String>> homes = new TreeMap<>();
+    Storage storage = spec.storageOf(rack);
+    stanzas(spec, rack, names)
+        .forEach(
+            one ->
+                homes.put(
+                    one.labelText(),
+                    places(one).stream().map(place -> home(place, storage)).toList()));
+    return homes;
+  }
+
+  private static String home(String place, Storage storage) {
+    return place + storage.holding(place).map(volume -> volume.name() + volume.aerospike());
+  }
+
+  private static Stream<ConfigStanza> stanzas(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return ServerConfig.of(spec, rack).review(names, spec).stanza().stanzas("namespace").stream();
+  }
+
+  private static List<String> places(ConfigStanza namespace) {
+    return namespace.stanzas("storage-engine").stream()
+        .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
+        .flatMap(List::stream)
+        .flatMap(entry -> entry.words().stream())
+        .toList();
+  }
+
+  private static boolean isKept(ConfigStanza namespace, Storage storage) {
+    List<String> places = places(namespace);
+    return !places.isEmpty() && places.stream().allMatch(place -> isInClaim(place, storage));
+  }
+
+  private static boolean isInClaim(String place, Storage storage) {
+    return storage
+        .holding(place)
+        .filter(volume -> volume.source() instanceof VolumeSource.Claim)
+        .isPresent();
+  }
+}

@@ -1,0 +1,40 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import java.util.SortedMap;
+
+/** The kind of a disruption, both when a policy requests it and when the status records it. */
+public sealed interface DisruptionType {
+
+  /** Returns whether both describe the same disruption. Record counts are ignored. */
+  default boolean isSameAs(DisruptionType other) {
+    return this instanceof ScaleDown(String set, int replicas, var _)
+        ? other instanceof ScaleDown scaleDown
+            && set.equals(scaleDown.statefulSet())
+            && replicas == scaleDown.replicas()
+        : equals(other);
+  }
+
+  /** Restarts ready pods. */
+  record Restart(RestartReason reason) implements DisruptionType {}
+
+  /** Replaces a pod that is not ready. */
+  record Repair(RestartReason reason) implements DisruptionType {}
+
+  /**
+   * Removes the last pod of a StatefulSet.
+   *
+   * @param replicas the replica count before the scale-down
+   * @param records the record count of each namespace before the scale-down; empty until the
+   *     disruption is recorded
+   */
+  record ScaleDown(String statefulSet, int replicas, SortedMap<String, Long> records)
+      implements DisruptionType {
+    public ScaleDown {
+      records = ImmutableSortedMap.copyOf(records);
+    }
+  }
+
+  /** Stops all pods at once and keeps their volumes. */
+  record Hibernation() implements DisruptionType {}
+}

@@ -1,0 +1,43 @@
+package io.acko.domain.status;
+
+import io.acko.domain.spec.OperationKind;
+import java.util.Optional;
+
+/** Why a pod is made anew; the names are the peer's, but for what it does not do. */
+public enum RestartReason {
+  IMAGE_CHANGED("ImageChanged"),
+  CONFIG_CHANGED("ConfigChanged"),
+  POD_SPEC_CHANGED("PodSpecChanged"),
+  MANUAL_RESTART("ManualRestart"),
+  WARM_RESTART("WarmRestart"),
+  NODE_BLOCKED("NodeBlocked"),
+  NODE_GONE("NodeGone");
+
+  private final String text;
+
+  RestartReason(String text) {
+    this.text = text;
+  }
+
+  /** The text on the wire. */
+  public String text() {
+    return text;
+  }
+
+  public static Optional<RestartReason> of(String text) {
+    for (RestartReason reason : values()) {
+      if (reason.text.equals(text)) {
+        return Optional.of(reason);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The reason of the restarts that an on-demand operation causes. */
+  public static RestartReason of(OperationKind kind) {
+    return switch (kind) {
+      case POD_RESTART -> MANUAL_RESTART;
+      case WARM_RESTART -> WARM_RESTART;
+    };
+  }
+}

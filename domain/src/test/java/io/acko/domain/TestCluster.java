@@ -1,0 +1,629 @@
+package io.acko.domain;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.KubernetesNodeAddresses;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRuntimeConfig;
+import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A cluster of few nodes of which a test sets every fact by itself. */
+public final class TestCluster {
+  public static final String KEY = "5EED";
+
+  /** Where a pod stands. */
+  public static final class Pod {
+    private final String name;
+    private final Making made;
+    private String uid;
+    private ServerContainerState server = ServerContainerState.READY;
+    private boolean terminating;
+    private String trouble = "";
+    private int runs = 1;
+    private Optional<String> configHash = Optional.empty();
+    private Optional<String> changedIn = Optional.empty();
+    private Optional<String> told = Optional.empty();
+    private Optional<ObservedVolumeInit> volumes = Optional.empty();
+    private boolean gated;
+    private boolean satisfied;
+    private String machine = "";
+    private final TreeMap<String, String> settings = new TreeMap<>();
+    private Optional<ServerFacts> answers;
+
+    private Pod(String name, Making made, Optional<ServerFacts> answers) {
+      this.name = name;
+      this.made = made;
+      this.uid = "uid-" + name;
+      this.answers = answers;
+    }
+
+    private Pod copy() {
+      Pod copy = new Pod(name, made, answers.map(ServerFacts::copy));
+      copy.uid = uid;
+      copy.server = server;
+      copy.terminating = terminating;
+      copy.trouble = trouble;
+      copy.runs = runs;
+      copy.configHash = configHash;
+      copy.changedIn = changedIn;
+      copy.told = told;
+      copy.volumes = volumes;
+      copy.gated = gated;
+      copy.satisfied = satisfied;
+      copy.machine = machine;
+      copy.settings.putAll(settings);
+      return copy;
+    }
+
+    public Pod server(ServerContainerState state) {
+      server = state;
+      return this;
+    }
+
+    public Pod down(String why) {
+      trouble = why;
+      return server(ServerContainerState.ENDED);
+    }
+
+    /** Its server has this value, by what a command for it begins with. */
+    public Pod has(String command, String value) {
+      settings.put(command, value);
+      if (command.endsWith(";namespace=test;replication-factor=")) {
+        answers.ifPresent(facts -> facts.set("namespace/test/replication-factor", value));
+      }
+      return this;
+    }
+
+    public Pod forgets(String command) {
+      settings.remove(command);
+      return this;
+    }
+
+    public String setting(String command) {
+      return settings.getOrDefault(command, "");
+    }
+
+    /** Its server is started again in the same pod. */
+    public Pod startedAgain() {
+      runs++;
+      return this;
+    }
+
+    public Pod marked(String hash, String process) {
+      configHash = Optional.of(hash);
+      changedIn = Optional.of(process);
+      return this;
+    }
+
+    /** It has a volume for its addresses, and this is in it. */
+    public Pod told(String addresses) {
+      told = Optional.of(addresses);
+      return this;
+    }
+
+    /** It starts on a word alone, and was told this. */
+    public Pod waiting(String mark, String order, boolean carriedOut) {
+      volumes = Optional.of(new ObservedVolumeInit(mark, order, carriedOut));
+      return this;
+    }
+
+    /** It waits for the operator's word, and has it or not. */
+    public Pod gated(boolean opened) {
+      gated = true;
+      satisfied = opened;
+      return this;
+    }
+
+    /** It runs on a node of Kubernetes. */
+    public Pod on(String node) {
+      machine = node;
+      return this;
+    }
+
+    public Pod terminating() {
+      terminating = true;
+      return this;
+    }
+
+    public Pod silent() {
+      answers = Optional.empty();
+      return this;
+    }
+
+    public boolean isAnswering() {
+      return answers.isPresent();
+    }
+
+    public ServerFacts answers() {
+      return answers.orElseThrow();
+    }
+
+    private ObservedPod observed() {
+      boolean ready = server == ServerContainerState.READY && (satisfied || !gated);
+      return TestPod.named(name)
+          .uid(new Uid(uid))
+          .rack(made.rack())
+          .terminating(terminating)
+          .revision(
+              "rev-" + made.inputs(), made.image(), configHash.orElse(made.config()), made.inputs())
+          .network(
+              new ObservedPod.Network(
+                  nonEmpty(machine),
+                  Optional.of("10.0.0." + (1 + Math.floorMod(name.hashCode(), 250))),
+                  Optional.of("192.168.0.1"),
+                  3000,
+                  told.isPresent(),
+                  told.flatMap(Pod::nonEmpty)))
+          .containers(
+              new ObservedPod.Containers(
+                  server, nonEmpty(trouble), Optional.of("run-" + runs), changedIn))
+          .readiness(
+              new ObservedPod.Readiness(
+                  ready, ready ? Optional.empty() : Optional.of(Clusters.NOON), gated, satisfied))
+          .volumes(volumes)
+          .build();
+    }
+
+    private static Optional<String> nonEmpty(String text) {
+      return Optional.of(text).filter(value -> !value.isEmpty());
+    }
+  }
+
+  /** What a pod was made of. */
+  private record Making(int rack, String image, String config, String inputs) {
+    static Making of(ClusterSpec spec, int rack) {
+      Rack wanted =
+          spec.racks().stream().filter(one -> one.id() == rack).findFirst().orElse(Rack.IMPLICIT);
+      return new Making(
+          rack,
+          spec.image(),
+          ServerConfig.of(spec, wanted).hash(),
+          PodSpecHash.digest(spec, wanted));
+    }
+  }
+
+  private final TreeMap<String, Pod> pods = new TreeMap<>();
+  private final TreeMap<String, String> annotations = new TreeMap<>();
+  private final TreeMap<String, Integer> born = new TreeMap<>();
+  private Set<ObjectKind> unserved = Set.of();
+  private final TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
+  private final TreeMap<String, Integer> replicas = new TreeMap<>();
+
+  /** What the running servers are set to, whatever the spec says meanwhile. */
+  private final int copies;
+
+  private ClusterSpec spec;
+  private ClusterStatus status = ClusterStatus.NONE;
+  private Map<ObjectRef, ObservedObject> objects = Map.of();
+  private long generation = 1;
+  private boolean setsSettled = true;
+  private boolean deleting;
+  private UnwatchedResources surroundings = UnwatchedResources.UNASKED;
+  private Instant now = Clusters.NOON;
+  private Optional<ReconcileResult> settled = Optional.empty();
+
+  private TestCluster(ClusterSpec spec) {
+    this(spec, spec.size() > 1 ? 2 : 1);
+  }
+
+  private TestCluster(ClusterSpec spec, int copies) {
+    this.spec = spec;
+    this.copies = copies;
+  }
+
+  /** Pods as a spec wants them, one cluster at rest, which was written down an hour ago. */
+  public static TestCluster calm(ClusterSpec spec) {
+    TestCluster world = fresh(spec);
+    TreeMap<String, Uid> names = new TreeMap<>();
+    world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
+    StableClusterSnapshot calm =
+        new StableClusterSnapshot(KEY, names, Clusters.NOON.minus(Duration.ofHours(1)));
+    return world.ledger(OperatorState.EMPTY.withDisruption(state -> state.withStable(calm)));
+  }
+
+  public static TestCluster calm(int size) {
+    return calm(spec(size));
+  }
+
+  /** The {@code rackConfig} of a rack that is numbered. */
+  public static JsonObject oneRack() {
+    return JsonObject.build()
+        .put("racks", JsonArray.of(JsonObject.build().put("id", 1).build()))
+        .build();
+  }
+
+  /** A spec whose namespace has two copies, or one where there is one node. */
+  public static ClusterSpec spec(int size) {
+    return size > 1 ? Clusters.spec(size) : withCopies(Clusters.spec(size), 1);
+  }
+
+  /** A spec with another replication factor. */
+  public static ClusterSpec withCopies(ClusterSpec spec, int copies) {
+    JsonObject config = spec.aerospikeConfig().orElseThrow();
+    JsonObject namespace =
+        config
+            .list("namespaces")
+            .maps()
+            .getFirst()
+            .with("replication-factor", JsonValue.of(copies));
+    return ClusterSpec.read(
+        spec.document()
+            .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace))));
+  }
+
+  /** The same, but nobody has ever seen it. */
+  public static TestCluster fresh(ClusterSpec spec) {
+    TestCluster world = new TestCluster(spec);
+    world.rebuild();
+    for (RackStatefulSet set : RackTopology.of(world.view()).sets()) {
+      set.pods().forEach(name -> world.born(name, set.id(), KEY));
+    }
+    return world.observedGeneration(1);
+  }
+
+  /** A new pod of a name, made as is wanted now, with a server that is a member at rest. */
+  public Pod born(String name, int rack, String key) {
+    int size = Math.max(spec.size(), 1);
+    ServerFacts answers = ServerFacts.atRest("A" + name.hashCode(), size, key, copies);
+    Pod pod = new Pod(name, Making.of(spec, rack), Optional.of(answers));
+    int births = born.merge(name, 1, Integer::sum);
+    pod.uid = births == 1 ? pod.uid : pod.uid + "-" + births;
+    pods.put(name, pod);
+    return pod;
+  }
+
+  public Pod pod(String name) {
+    return pods.computeIfAbsent(
+        name,
+        _ -> {
+          throw new IllegalArgumentException(name);
+        });
+  }
+
+  public List<String> podNames() {
+    return List.copyOf(pods.keySet());
+  }
+
+  public TestCluster without(String name) {
+    pods.remove(name);
+    return this;
+  }
+
+  /** All servers that are there agree on a cluster of them under a key. */
+  public TestCluster joined(String key) {
+    long members =
+        pods.values().stream().filter(pod -> pod.server == ServerContainerState.READY).count();
+    pods.values()
+        .forEach(
+            pod ->
+                pod.answers =
+                    Optional.of(
+                        ServerFacts.atRest("A" + pod.name.hashCode(), (int) members, key, copies)));
+    return this;
+  }
+
+  /** The user wants something else; the StatefulSets say so already. */
+  public TestCluster wanting(ClusterSpec other) {
+    spec = other;
+    generation++;
+    status = Statuses.observing(status, generation);
+    rebuild();
+    return this;
+  }
+
+  /** The user wants something else, and nobody has done anything about it yet. */
+  public TestCluster wantingOnly(ClusterSpec other) {
+    spec = other;
+    generation++;
+    status = Statuses.observing(status, generation);
+    return this;
+  }
+
+  /** What the host of a pod says. */
+  public TestCluster hosted(String pod, Reading<KubernetesNodeAddresses> host) {
+    hosts.put(pod, host);
+    return this;
+  }
+
+  /** The API server does not know a kind. */
+  public TestCluster unserved(ObjectKind kind) {
+    unserved = Set.of(kind);
+    return this;
+  }
+
+  public TestCluster withObject(ObservedObject object) {
+    TreeMap<ObjectRef, ObservedObject> more = new TreeMap<>(objects);
+    more.put(object.ref(), object);
+    objects = more;
+    return this;
+  }
+
+  /** The StatefulSets make the claims of all pods that are there. */
+  public TestCluster claimed() {
+    for (RackStatefulSet set : RackTopology.of(view()).sets()) {
+      set.pods().forEach(pod -> StoredClaims.of(set.object(), pod).forEach(this::withObject));
+    }
+    return this;
+  }
+
+  public TestCluster withoutObject(ObjectRef ref) {
+    TreeMap<ObjectRef, ObservedObject> rest = new TreeMap<>(objects);
+    rest.remove(ref);
+    objects = rest;
+    return this;
+  }
+
+  /** How many pods a StatefulSet was told to have. */
+  public int replicasOf(String set) {
+    return RackTopology.of(view()).named(set).map(RackStatefulSet::replicas).orElse(0);
+  }
+
+  /** Another configuration, as users change one. */
+  public static ClusterSpec changed(ClusterSpec spec) {
+    JsonObject config = spec.aerospikeConfig().orElseThrow();
+    JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(20_000));
+    return ClusterSpec.read(
+        spec.document().with("aerospikeConfig", config.with("service", service)));
+  }
+
+  /** Another world of which everything can be changed by itself. */
+  public TestCluster copy() {
+    TestCluster copy = new TestCluster(spec, copies);
+    pods.forEach((name, pod) -> copy.pods.put(name, pod.copy()));
+    copy.annotations.putAll(annotations);
+    copy.born.putAll(born);
+    copy.replicas.putAll(replicas);
+    copy.status = status;
+    copy.objects = objects;
+    copy.generation = generation;
+    copy.setsSettled = setsSettled;
+    copy.deleting = deleting;
+    copy.surroundings = surroundings;
+    copy.now = now;
+    return copy;
+  }
+
+  /**
+   * The StatefulSets as the workload writes them; what was shrunk before stays so, and what others
+   * may evict does too, since pods and servers are left out here.
+   */
+  private void rebuild() {
+    ObservedCluster bare =
+        ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
+    List<Step> steps =
+        new Reconciler("test", CircuitBreakerConfig.DEFAULT)
+            .decide(bare, Clusters.NOON).plan().steps().stream()
+                .filter(step -> !isBudgetThatIsThere(step))
+                .toList();
+    objects = Clusters.after(bare, steps).objects();
+  }
+
+  private boolean isBudgetThatIsThere(Step step) {
+    return step instanceof Step.Apply
+        && step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
+        && objects.containsKey(step.target());
+  }
+
+  public TestCluster replicas(String set, int count) {
+    replicas.put(set, count);
+    return this;
+  }
+
+  public TestCluster annotate(String name, String value) {
+    annotations.put(name, value);
+    return this;
+  }
+
+  public TestCluster ledger(OperatorState ledger) {
+    status = Statuses.remembering(status, ledger);
+    return this;
+  }
+
+  public TestCluster status(ClusterStatus other) {
+    status = other;
+    return this;
+  }
+
+  public ClusterStatus status() {
+    return status;
+  }
+
+  public OperatorState ledger() {
+    return status.ledger();
+  }
+
+  public TestCluster observedGeneration(long seen) {
+    status = Statuses.observing(status, seen);
+    return this;
+  }
+
+  /** Somebody has deleted the cluster. */
+  public TestCluster deleting() {
+    deleting = true;
+    return this;
+  }
+
+  /** What no watch tells, as it is looked up. */
+  public TestCluster surroundings(UnwatchedResources found) {
+    surroundings = found;
+    return this;
+  }
+
+  /** Nodes of Kubernetes that take pods, and from where volumes are reached. */
+  public TestCluster machines(Set<String> open, Map<String, Set<String>> reach) {
+    TreeMap<String, Reading<SortedSet<String>>> reached = new TreeMap<>();
+    reach.forEach((volume, from) -> reached.put(volume, new Reading.Known<>(new TreeSet<>(from))));
+    return surroundings(
+        new UnwatchedResources(new TreeMap<>(), new Reading.Known<>(new TreeSet<>(open)), reached));
+  }
+
+  public TestCluster unsettled() {
+    setsSettled = false;
+    return this;
+  }
+
+  public TestCluster later(Duration time) {
+    now = now.plus(time);
+    return this;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  private ClusterResource resource() {
+    ClusterResource alive = Clusters.resource(spec, generation, status, annotations);
+    return new ClusterResource(
+        alive.key(),
+        alive.uid(),
+        alive.version(),
+        generation,
+        deleting,
+        alive.finalizers(),
+        alive.annotations(),
+        spec,
+        status);
+  }
+
+  /**
+   * One pass of the operator in which every step comes through. Its status is what the next one
+   * sees; what its steps do to pods is for the test to play.
+   */
+  public ReconcileDecision pass() {
+    return pass(new StepOutcome.Done(new ResourceVersion("900")));
+  }
+
+  /** One pass of the operator in which every step has this outcome. */
+  public ReconcileDecision pass(StepOutcome outcome) {
+    Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    ReconcileDecision decision = operator.decide(view(), now);
+    List<StepOutcome> outcomes =
+        decision.plan().steps().stream().limit(1).map(_ -> outcome).toList();
+    if (outcome instanceof StepOutcome.Done) {
+      outcomes = decision.plan().steps().stream().map(_ -> outcome).toList();
+    }
+    if (outcome instanceof StepOutcome.Done) {
+      objects = Clusters.after(view(), decision.plan().steps()).objects();
+      // Whoever writes a whole StatefulSet writes its size too.
+      decision.plan().steps().stream()
+          .filter(Step.Apply.class::isInstance)
+          .forEach(step -> replicas.remove(step.target().name()));
+    }
+    settled = Optional.of(operator.settle(decision, outcomes, now));
+    settled.get().status().ifPresent(this::status);
+    return decision;
+  }
+
+  /** What the last pass came to. */
+  public ReconcileResult settled() {
+    return settled.orElseThrow();
+  }
+
+  public ReconcileContext situation() {
+    return new ReconcileContext(view(), now);
+  }
+
+  /** What the operator sees. */
+  public ObservedCluster view() {
+    List<ObservedPod> seen = new ArrayList<>();
+    pods.values().forEach(pod -> seen.add(pod.observed()));
+    Duration up = Duration.between(Clusters.NOON.minus(Duration.ofHours(2)), now);
+    long asked = seen.stream().filter(ObservedPod::isServerReady).count();
+    TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
+    for (ObservedPod pod : seen) {
+      if (pod.isServerReady()) {
+        nodes.put(
+            pod.name(),
+            pods.get(pod.name())
+                .answers
+                .<Reading<AerospikeNodeInfo>>map(
+                    facts -> new Reading.Known<>(facts.observed((int) asked, up)))
+                .orElseGet(() -> new Reading.Unknown<>("connection refused")));
+      }
+    }
+    TreeMap<ObjectRef, ObservedObject> all = new TreeMap<>();
+    objects.forEach((ref, object) -> all.put(ref, adjusted(object)));
+    ObservedCluster view =
+        ObservedCluster.of(resource(), all, seen, Map.of())
+            .withNodes(nodes)
+            .withUnserved(unserved)
+            .withHosts(hosts)
+            .withSurroundings(surroundings);
+    return GetConfigQuery.of(view).map(some -> view.withSettings(told(some))).orElse(view);
+  }
+
+  /** What servers say of settings, as far as the test has given them any. */
+  private ObservedRuntimeConfig told(GetConfigQuery asked) {
+    TreeMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
+    for (AerospikeEndpoint node : asked.nodes()) {
+      TreeMap<String, Reading<String>> values = new TreeMap<>();
+      pods.get(node.pod())
+          .settings
+          .forEach((command, value) -> values.put(command, new Reading.Known<>(value)));
+      all.put(node.pod(), values);
+    }
+    return new ObservedRuntimeConfig(all);
+  }
+
+  private ObservedObject adjusted(ObservedObject object) {
+    JsonObject body = object.body();
+    Integer count = replicas.get(object.ref().name());
+    if (count != null) {
+      body = body.with("spec", body.map("spec").with("replicas", JsonValue.of(count)));
+    }
+    if (body.get("status").isPresent()) {
+      body =
+          body.with("metadata", body.map("metadata").with("generation", JsonValue.of(2)))
+              .with(
+                  "status",
+                  body.map("status").with("observedGeneration", JsonValue.of(setsSettled ? 2 : 1)));
+    }
+    return new ObservedObject(
+        object.ref(), object.uid(), object.version(), object.owner(), object.terminating(), body);
+  }
+}

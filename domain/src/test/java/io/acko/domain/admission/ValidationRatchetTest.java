@@ -1,0 +1,164 @@
+package io.acko.domain.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What is broken already is told and blocks nothing; what a change brings in is refused. */
+class ValidationRatchetTest {
+  private static List<Example> refused() {
+    return Examples.all().stream()
+        .filter(example -> example.request().before().isEmpty())
+        .filter(example -> SpecValidator.judge(example.request()) instanceof AdmissionResult.Denied)
+        .toList();
+  }
+
+  private static AdmissionResult update(Example example, JsonObject before, JsonObject after) {
+    return SpecValidator.judge(
+        new AdmissionRequest(
+            AdmissionOperation.UPDATE,
+            example.request().kind(),
+            Optional.of(before),
+            after,
+            example.request().templates()));
+  }
+
+  private static AdmissionResult update(JsonObject before, JsonObject after) {
+    return SpecValidator.judge(
+        AdmissionRequest.of(
+            AdmissionOperation.UPDATE, ResourceKind.CLUSTER, Optional.of(before), after));
+  }
+
+  private static JsonObject cluster(String change) {
+    return JsonObject.build()
+        .put("metadata", Doc.of("{name: demo, namespace: data}"))
+        .put("spec", Example.SPEC.overlaidBy(Doc.of(change)))
+        .build();
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void anUpdateThatLosesAFinalizerIsNeverBlocked(Example example) {
+    JsonObject stored = example.request().after();
+    JsonObject held =
+        stored.with(
+            "metadata",
+            stored
+                .map("metadata")
+                .with("finalizers", JsonArray.ofTexts(List.of("acko.io/storage-finalizer"))));
+    AdmissionResult admission = update(example, held, stored);
+    assertThat(admission).isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(admission.warnings())
+        .extracting(Finding::rule)
+        .as("it is still told")
+        .contains(refusedBy(example));
+  }
+
+  private static String refusedBy(Example example) {
+    return ((AdmissionResult.Denied) SpecValidator.judge(example.request()))
+        .findings()
+        .getFirst()
+        .rule();
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void anUpdateOfAnotherPartIsNotBlocked(Example example) {
+    JsonObject stored = example.request().after();
+    JsonObject changed = stored.with("spec", stored.map("spec").with("paused", JsonValue.of(true)));
+    assertThat(update(example, stored, changed)).isInstanceOf(AdmissionResult.Allowed.class);
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void deletionIsNeverBlocked(Example example) {
+    JsonObject stored = example.request().after();
+    assertThat(
+            SpecValidator.judge(
+                AdmissionRequest.of(
+                    AdmissionOperation.DELETE,
+                    example.request().kind(),
+                    Optional.of(stored),
+                    stored)))
+        .isEqualTo(new AdmissionResult.Allowed(List.of()));
+    JsonObject dying =
+        stored.with(
+            "metadata",
+            stored.map("metadata").with("deletionTimestamp", JsonValue.of("2026-06-01T12:00:00Z")));
+    assertThat(update(example, Doc.of("{}"), dying))
+        .isEqualTo(new AdmissionResult.Allowed(List.of()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void aChangeThatBringsItInIsRefused(Example example) {
+    JsonObject fine =
+        example.request().kind() == ResourceKind.CLUSTER
+            ? JsonObject.build()
+                .put("metadata", example.request().after().map("metadata"))
+                .put("spec", Example.SPEC)
+                .build()
+            : Doc.of("{metadata: {name: t}, spec: {}}");
+    AdmissionResult admission = update(example, fine, example.request().after());
+    boolean ofTheName = refusedBy(example).startsWith("cluster-name");
+    assertThat(admission instanceof AdmissionResult.Denied).isNotEqualTo(ofTheName);
+  }
+
+  @Test
+  void anotherWrongValueIsRefusedLikeTheFirst() {
+    assertThat(update(cluster("{size: 9}"), cluster("{size: 10}")))
+        .isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(update(cluster("{size: 9}"), cluster("{size: 8}")))
+        .isInstanceOf(AdmissionResult.Allowed.class);
+  }
+
+  @Test
+  void aBrokenItemMayMoveInItsList() {
+    String bad = "{name: bad, source: {}}";
+    JsonObject both =
+        cluster("{storage: {volumes: [{name: a, source: {emptyDir: {}}}, " + bad + "]}}");
+    JsonObject one = cluster("{storage: {volumes: [" + bad + "]}}");
+    assertThat(update(both, one)).isInstanceOf(AdmissionResult.Allowed.class);
+    JsonObject twice = cluster("{storage: {volumes: [" + bad + ", {name: worse, source: {}}]}}");
+    assertThat(update(both, twice)).isInstanceOf(AdmissionResult.Denied.class);
+  }
+
+  /** G003: an autoscaler may have brought the size below the replication factor. */
+  @Test
+  void aReplicationFactorAboveTheSizeBlocksNoEditButEveryStepFurtherDown() {
+    JsonObject three =
+        cluster("{size: 3, aerospikeConfig: {namespaces: [%s]}}".formatted(factor(3)));
+    JsonObject two = cluster("{size: 2, aerospikeConfig: {namespaces: [%s]}}".formatted(factor(3)));
+    JsonObject one = cluster("{size: 1, aerospikeConfig: {namespaces: [%s]}}".formatted(factor(3)));
+    assertThat(update(three, two)).isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(update(two, two)).isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(update(two, three)).isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(update(two, one)).isInstanceOf(AdmissionResult.Denied.class);
+  }
+
+  private static String factor(int factor) {
+    return "{name: test, replication-factor: %d, storage-engine: {type: memory, data-size: 1G}}"
+        .formatted(factor);
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void aNewResourceThatCallsItselfDyingIsJudgedAllTheSame(Example example) {
+    JsonObject made = example.request().after();
+    JsonObject copied =
+        made.with(
+            "metadata",
+            made.map("metadata").with("deletionTimestamp", JsonValue.of("2026-06-01T12:00:00Z")));
+    assertThat(SpecValidator.judge(example.request().withAfter(copied)))
+        .isInstanceOf(AdmissionResult.Denied.class);
+  }
+}

@@ -1,0 +1,107 @@
+package io.acko.domain.aerospike.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whose fault it is: the cluster's configuration or a rack's, judged as they lie over each other.
+ */
+class ConfigValidatorTest {
+  private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
+
+  private static List<String> paths(JsonObject cluster, String... racks) {
+    JsonObject spec =
+        JsonObject.build()
+            .put("size", 4)
+            .put("image", "aerospike:ce-8.1.1.1")
+            .put("aerospikeConfig", cluster)
+            .put(
+                "rackConfig",
+                JsonObject.build()
+                    .put("racks", JsonArray.of(List.of(racks).stream().map(Doc::of).toList()))
+                    .build())
+            .build();
+    return Finding.errors(ConfigValidator.findings(ClusterSpec.read(spec), NAMES)).stream()
+        .map(Finding::path)
+        .toList();
+  }
+
+  @Test
+  void aFaultOfTheClusterIsToldOnceForAllRacks() {
+    assertThat(
+            paths(
+                Placed.BASE.overlaidBy(Doc.of("{service: {proto-fd-max: 1}}")),
+                "{id: 1}",
+                "{id: 2, aerospikeConfig: {service: {migrate-threads: 2}}}"))
+        .containsExactly("spec.aerospikeConfig.service.proto-fd-max");
+  }
+
+  // Racks are judged, too.
+  @Test
+  @Tag("F017")
+  void aFaultOfARackIsToldAtTheRack() {
+    assertThat(
+            paths(
+                Placed.BASE,
+                "{id: 1}",
+                "{id: 2, aerospikeConfig: {service: {proto-fd-max: 1}, xdr: {}}}"))
+        .containsExactly(
+            "spec.rackConfig.racks[1].aerospikeConfig.service.proto-fd-max",
+            "spec.rackConfig.racks[1].aerospikeConfig.xdr");
+  }
+
+  @Test
+  void aRackThatReplacesTheNamespacesIsBlamedForThem() {
+    assertThat(
+            paths(
+                Placed.BASE,
+                "{id: 1, aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device}}]}}"))
+        .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.namespaces[0].storage-engine");
+  }
+
+  @Test
+  void whatOnlyBothTogetherGetWrongIsFound() {
+    assertThat(paths(Placed.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
+        .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.network.heartbeat.port");
+  }
+
+  @Test
+  void whatIsMissingInBothIsTheClusters() {
+    assertThat(paths(Placed.BASE.without("namespaces"), "{id: 1}"))
+        .containsExactly("spec.aerospikeConfig.namespaces");
+  }
+
+  @Test
+  void racksBeyondWhatAClusterCanHaveAreNotRead() {
+    ConfigValidator rules = ConfigValidator.of(faulty(5000), NAMES);
+    assertThat(rules.reviews()).hasSize(ConfigValidator.MOST_RACKS);
+    assertThat(Finding.errors(rules.findings())).hasSize(ConfigValidator.MOST_RACKS);
+  }
+
+  private static ClusterSpec faulty(int racks) {
+    List<JsonValue> all = new ArrayList<>();
+    for (int id = 1; id <= racks; id++) {
+      all.add(Doc.of("{id: %d, aerospikeConfig: {service: {foo: %d}}}".formatted(id, id)));
+    }
+    JsonObject config = JsonObject.build().put("racks", JsonArray.of(all)).build();
+    return ClusterSpec.read(
+        JsonObject.build()
+            .put("size", 4)
+            .put("image", "aerospike:ce-8.1.1.1")
+            .put("aerospikeConfig", Placed.BASE)
+            .put("rackConfig", config)
+            .build());
+  }
+}

@@ -1,0 +1,100 @@
+package io.acko.domain.aerospike.config;
+
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A complete configuration with one parameter put where its context says, and the path to it. */
+public record Placed(JsonObject config, String path) {
+
+  /** A configuration that servers start with. */
+  public static final JsonObject BASE =
+      Doc.of(
+          """
+          {service: {cluster-name: demo},
+           network: {service: {port: 3000}, heartbeat: {mode: mesh, port: 3002}, fabric: {port: 3001}},
+           namespaces: [{name: test, replication-factor: 2, storage-engine: {type: memory, data-size: 1G}}]}
+          """);
+
+  public static Placed of(String context, String name, JsonValue value) {
+    JsonObject one = JsonObject.build().put(name, value).build();
+    String[] steps = context.split("/", -1);
+    return switch (steps[0]) {
+      case "logging" -> logging(steps[1], one, name);
+      case "network" ->
+          new Placed(
+              BASE.overlaidBy(in(steps[0], in(steps[1], one))), "network." + steps[1] + "." + name);
+      case "namespace" -> namespace(steps.length == 1 ? "" : steps[1], one, name);
+      default -> new Placed(BASE.overlaidBy(in(context, one)), context + "." + name);
+    };
+  }
+
+  private static Placed logging(String kind, JsonObject one, String name) {
+    String sink = kind.equals("file") ? "/var/log/a.log" : kind;
+    return new Placed(
+        BASE.with("logging", JsonArray.of(one.with("name", JsonValue.of(sink)))),
+        "logging[0]." + name);
+  }
+
+  private static Placed namespace(String inner, JsonObject one, String name) {
+    JsonObject namespace = BASE.list("namespaces").maps().getFirst();
+    String path = "namespaces[0].";
+    return switch (inner) {
+      case "" -> new Placed(with(namespace.overlaidBy(one)), path + name);
+      case "set" ->
+          new Placed(
+              with(namespace.with("sets", JsonArray.of(one.with("name", JsonValue.of("demo"))))),
+              path + "sets[0]." + name);
+      case "storage-engine-memory" ->
+          new Placed(
+              with(namespace.overlaidBy(in("storage-engine", one))),
+              path + "storage-engine." + name);
+      case "storage-engine-device" ->
+          new Placed(
+              with(
+                  namespace.with(
+                      "storage-engine",
+                      Doc.of("{type: device, file: /data/a, filesize: 4G}").overlaidBy(one))),
+              path + "storage-engine." + name);
+      default -> new Placed(with(namespace.with(inner, one)), path + inner + "." + name);
+    };
+  }
+
+  private static JsonObject with(JsonObject namespace) {
+    return BASE.with("namespaces", JsonArray.of(namespace));
+  }
+
+  private static JsonObject in(String name, JsonObject inside) {
+    return JsonObject.build().put(name, inside).build();
+  }
+
+  /** Lists are joined, so that namespaces pile up what was put into them. */
+  public static JsonObject joined(JsonObject config, JsonObject more) {
+    JsonObject merged = config;
+    for (var entry : more.entries().entrySet()) {
+      JsonValue here = config.get(entry.getKey()).orElse(JsonObject.EMPTY);
+      merged =
+          merged.with(
+              entry.getKey(),
+              switch (entry.getValue()) {
+                case JsonObject map -> joined(here.asMap(), map);
+                case JsonArray list when here instanceof JsonArray both -> zipped(both, list);
+                case JsonValue other -> other;
+              });
+    }
+    return merged;
+  }
+
+  private static JsonArray zipped(JsonArray one, JsonArray other) {
+    List<JsonValue> items = new ArrayList<>();
+    for (int i = 0; i < Math.max(one.items().size(), other.items().size()); i++) {
+      JsonValue left = i < one.items().size() ? one.items().get(i) : JsonObject.EMPTY;
+      JsonValue right = i < other.items().size() ? other.items().get(i) : JsonObject.EMPTY;
+      items.add(joined(left.asMap(), right.asMap()));
+    }
+    return new JsonArray(items);
+  }
+}

@@ -1,0 +1,35 @@
+package io.acko.domain.aerospike.diff;
+
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.validation.Reviews;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+
+/** Changes of the base configuration, for tests. */
+final class Changes {
+  static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
+
+  private Changes() {}
+
+  static ConfigChangeSet between(JsonObject before, JsonObject after) {
+    return ConfigDiff.between(Reviews.of(before).conf(), Reviews.of(after).conf(), TABLE);
+  }
+
+  /** The base with one namespace, which is the base's with a change laid over it. */
+  static JsonObject namespace(String change) {
+    JsonObject namespace = Placed.BASE.list("namespaces").maps().getFirst();
+    return Placed.BASE.with("namespaces", JsonArray.of(namespace.overlaidBy(Doc.of(change))));
+  }
+
+  static JsonObject file(String change) {
+    return Placed.BASE.overlaidBy(Doc.of(change));
+  }
+
+  static List<String> commands(ConfigChangeSet change) {
+    return change.commands().stream().map(SetConfigCommand::text).toList();
+  }
+}

@@ -1,0 +1,195 @@
+package io.acko.domain.aerospike.diff;
+
+import static io.acko.domain.aerospike.diff.Changes.TABLE;
+import static io.acko.domain.aerospike.diff.Changes.between;
+import static io.acko.domain.aerospike.diff.Changes.commands;
+import static io.acko.domain.aerospike.diff.Changes.file;
+import static io.acko.domain.aerospike.diff.Changes.namespace;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What differs, of which class it is, and what is to be sent. */
+class ConfigDiffTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '^',
+      value = {
+        // No exponent, and units as plain numbers.
+        "{nsup-period: 1e6} | set-config:context=namespace;namespace=test;nsup-period=1000000",
+        "{nsup-period: 30d} | set-config:context=namespace;namespace=test;nsup-period=2592000",
+        "{migrate-order: 2} | set-config:context=namespace;namespace=test;migrate-order=2",
+        "{inline-short-queries: True} | set-config:context=namespace;namespace=test;inline-short-queries=true",
+        // Storage-engine parameters go by their bare name.
+        "{storage-engine: {stop-writes-used-pct: 80}} | set-config:context=namespace;namespace=test;stop-writes-used-pct=80",
+        "{storage-engine: {max-write-cache: 128M}} | set-config:context=namespace;namespace=test;max-write-cache=134217728",
+        "{sets: [{name: demo, disable-eviction: true}]} | set-config:context=namespace;namespace=test;set=demo;disable-eviction=true",
+        "{geo2dsphere-within: {max-cells: 20}} | set-config:context=namespace;namespace=test;geo2dsphere-within-max-cells=20",
+      })
+  @Tag("F018")
+  @Tag("F020")
+  void commandsOfANamespace(String change, String command) {
+    ConfigChangeSet found = between(Placed.BASE, namespace(change));
+    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(commands(found)).containsExactly(command);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '^',
+      value = {
+        "{service: {proto-fd-max: 2e6}} | set-config:context=service;proto-fd-max=2000000",
+        "{service: {transaction-max-ms: 5K}} | set-config:context=service;transaction-max-ms=5120",
+        // Network parameters keep their section.
+        "{network: {heartbeat: {interval: 200}}} | set-config:context=network;heartbeat.interval=200",
+        "{network: {fabric: {recv-rearm-threshold: 2K}}} | set-config:context=network;fabric.recv-rearm-threshold=2048",
+      })
+  @Tag("F019")
+  void commandsOfServiceAndNetwork(String change, String command) {
+    ConfigChangeSet found = between(Placed.BASE, file(change));
+    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(commands(found)).containsExactly(command);
+  }
+
+  @Test
+  @Tag("F018")
+  @Tag("F019")
+  @Tag("F020")
+  void eachParameterHasACommandOfItsOwn() {
+    JsonObject two =
+        namespace("{migrate-order: 2, migrate-sleep: 3}")
+            .overlaidBy(Doc.of("{service: {info-threads: 8}}"));
+    assertThat(commands(between(Placed.BASE, two)))
+        .hasSize(3)
+        .allMatch(one -> one.split("=").length <= 4);
+  }
+
+  @Test
+  void unitsAndDefaultsMakeNoDifference() {
+    JsonObject plain = namespace("{nsup-period: 86400, default-ttl: 0, replication-factor: 2}");
+    JsonObject units =
+        namespace("{nsup-period: 1d, migrate-order: 5, storage-engine: {data-size: 1024M}}");
+    assertThat(between(plain, units).changes()).isEmpty();
+  }
+
+  @Test
+  void theStrongestChangeWins() {
+    JsonObject live = namespace("{migrate-order: 2}");
+    JsonObject restart = live.overlaidBy(Doc.of("{service: {log-millis: true}}"));
+    JsonObject forbidden = restart.overlaidBy(Doc.of("{network: {heartbeat: {port: 4002}}}"));
+    assertThat(between(Placed.BASE, live).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(between(Placed.BASE, restart).kind()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(Placed.BASE, forbidden).kind()).isEqualTo(ChangeImpact.FORBIDDEN);
+    assertThat(between(Placed.BASE, forbidden).changes())
+        .extracting(ParameterChange::where)
+        .containsExactlyInAnyOrder(
+            "namespace test > migrate-order", "service > log-millis", "network > heartbeat > port");
+  }
+
+  @Test
+  void aReplicationFactorGoesToAllNodesBeforeAnyFile() {
+    ConfigChangeSet found = between(Placed.BASE, namespace("{replication-factor: 3}"));
+    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(found.together()).isTrue();
+    assertThat(found.afterwards()).containsExactly(new SetConfigCommand("recluster:"));
+    assertThat(commands(found))
+        .containsExactly("set-config:context=namespace;namespace=test;replication-factor=3");
+    assertThat(between(Placed.BASE, namespace("{migrate-order: 2}")).together()).isFalse();
+  }
+
+  @Test
+  void aWordThatDoesNotFitACommandNeedsARestart() {
+    assertThat(
+            between(Placed.BASE, namespace("{sets: [{name: \"a;b\", disable-eviction: true}]}"))
+                .kind())
+        .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @Test
+  void aValueThatOnlyTheFileMayHaveNeedsARestart() {
+    String retry = "{service: {transaction-retry-ms: %s}}";
+    assertThat(between(Placed.BASE, file(retry.formatted("0"))).kind())
+        .isEqualTo(ChangeImpact.RESTART);
+    assertThat(between(file(retry.formatted("0")), file(retry.formatted("9"))).kind())
+        .isEqualTo(ChangeImpact.LIVE);
+    JsonObject benchmarks = namespace("{enable-benchmarks-read: true}");
+    ParameterChange histograms =
+        between(
+                benchmarks,
+                benchmarks.overlaidBy(Doc.of("{service: {microsecond-histograms: true}}")))
+            .changes()
+            .getFirst();
+    assertThat(histograms.kind()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(histograms.why()).contains("while a benchmark is on");
+    assertThat(histograms.commands()).isEmpty();
+  }
+
+  @Test
+  void aDefaultThatTheServerComputesNeedsARestart() {
+    assertThat(between(file("{service: {service-threads: 8}}"), Placed.BASE).kind())
+        .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @Test
+  void anAdminPortThatIsTakenAwayNeedsARestart() {
+    String admin = "{network: {admin: {address: localhost%s}}}";
+    ConfigChangeSet found =
+        between(file(admin.formatted(", port: 3003")), file(admin.formatted("")));
+    assertThat(found.kind()).isEqualTo(ChangeImpact.RESTART);
+    assertThat(found.commands()).isEmpty();
+  }
+
+  // Racks are compared by what they really have.
+  @Test
+  @Tag("F017")
+  void aChangeOfARackIsAChange() {
+    ObjectNames names = new ObjectNames(Clusters.KEY);
+    ClusterSpec spec = Clusters.spec(3);
+    ServerConfig before = new ServerConfig(Optional.of(Placed.BASE));
+    ServerConfig after = new ServerConfig(Optional.of(namespace("{migrate-order: 2}")));
+    assertThat(before.changeTo(after, names, spec).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(before.changeTo(before, names, spec).kind()).isEqualTo(ChangeImpact.NONE);
+  }
+
+  // Seeds and ids that the operator adds are no difference; a file can be read back.
+  @Test
+  @Tag("F023")
+  void theFileOfARunningPodComparesWithTheOneOfALargerCluster() {
+    ObjectNames names = new ObjectNames(Clusters.KEY);
+    assertThat(
+            ConfigDiff.between(
+                read(rendered(names, Clusters.spec(2))),
+                read(rendered(names, Clusters.spec(5))),
+                TABLE))
+        .isEqualTo(new ConfigChangeSet(List.of(), List.of()));
+    ConfFile ofThePeer =
+        read(rendered(names, Clusters.spec(3)).replace("\tnode-id MY_NODE_ID\n", ""));
+    assertThat(ConfigDiff.between(ofThePeer, read(rendered(names, Clusters.spec(3))), TABLE).kind())
+        .isEqualTo(ChangeImpact.NONE);
+  }
+
+  private static String rendered(ObjectNames names, ClusterSpec spec) {
+    return ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of(), 0);
+  }
+
+  private static ConfFile read(String text) {
+    return ((ConfParseResult.Read) ConfParser.parse(text)).conf();
+  }
+}

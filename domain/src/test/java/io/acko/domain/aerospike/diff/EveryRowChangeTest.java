@@ -1,0 +1,115 @@
+package io.acko.domain.aerospike.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.config.Placed;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.RawRow;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.validation.Reviews;
+import io.acko.domain.json.JsonValue;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The class of a change of each row of the table, as its row says it. */
+class EveryRowChangeTest {
+  private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
+
+  static List<RawRow> community() {
+    return RawRow.parameters().stream()
+        .filter(row -> !row.isEnterprise() && !row.has("seed") && !row.has("required"))
+        .toList();
+  }
+
+  static List<RawRow> required() {
+    return RawRow.parameters().stream().filter(row -> row.has("required")).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("community")
+  void anotherValueIsOfTheClassOfItsRow(RawRow row) {
+    String one = row.accepted().get(0);
+    String other = row.accepted().get(1);
+    ConfigChangeSet change = between(conf(row, one), conf(row, other));
+    assertThat(change.kind()).isEqualTo(expected(row));
+    if (change.kind() == ChangeImpact.LIVE && !row.form().equals("log-level")) {
+      assertThat(change.commands())
+          .singleElement()
+          .extracting(SetConfigCommand::text)
+          .asString()
+          .startsWith("set-config:context=")
+          .endsWith(row.name() + "=" + canonical(row, other));
+    }
+    assertThat(between(conf(row, one), conf(row, one)))
+        .isEqualTo(new ConfigChangeSet(List.of(), List.of()));
+  }
+
+  // A removed key goes back to the default of the table, and needs no old value for it.
+  @ParameterizedTest
+  @MethodSource("community")
+  @Tag("F022")
+  void aRemovedValueIsTheDefaultOfTheTable(RawRow row) {
+    if (row.fallback().equals("-") || row.fallback().startsWith("~") || !row.fallbackFits()) {
+      return;
+    }
+    String fallback = row.fallback();
+    String other =
+        row.accepted().stream()
+            .filter(value -> !canonical(row, value).equals(canonical(row, fallback)))
+            .findFirst()
+            .orElseThrow();
+    ConfFile without =
+        Reviews.of(Placed.of(row.context(), "absent", JsonValue.of("x")).config()).conf();
+    assertThat(between(without, conf(row, fallback)).kind()).isEqualTo(ChangeImpact.NONE);
+    ConfigChangeSet change = between(conf(row, other), without);
+    assertThat(change.kind()).isEqualTo(expected(row));
+    if (change.kind() == ChangeImpact.LIVE) {
+      assertThat(change.commands())
+          .singleElement()
+          .extracting(SetConfigCommand::text)
+          .asString()
+          .endsWith(row.name() + "=" + canonical(row, fallback));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("required")
+  void whatEveryNodeMustHaveAlikeIsNotChangedOneByOne(RawRow row) {
+    ConfigChangeSet change =
+        between(conf(row, row.accepted().get(0)), conf(row, row.accepted().get(1)));
+    assertThat(change.kind())
+        .isEqualTo(row.has("parts") ? ChangeImpact.FORBIDDEN : ChangeImpact.RESTART);
+    assertThat(change.commands()).isEmpty();
+  }
+
+  private static ChangeImpact expected(RawRow row) {
+    if (row.has("identity")) {
+      return ChangeImpact.NONE;
+    }
+    if (row.has("parts")) {
+      return ChangeImpact.FORBIDDEN;
+    }
+    if (row.has("wipes")) {
+      return ChangeImpact.NEW_VOLUME_OR_WIPE;
+    }
+    boolean live = row.setConfig().startsWith("live") && !row.setConfig().endsWith("backing");
+    return live || row.form().equals("log-level") ? ChangeImpact.LIVE : ChangeImpact.RESTART;
+  }
+
+  private static String canonical(RawRow row, String value) {
+    ConfigParameter parameter = TABLE.parameter(row.context(), row.name()).orElseThrow();
+    return String.join(" ", parameter.form().canonical(List.of(value.split(" "))));
+  }
+
+  private static ConfFile conf(RawRow row, String value) {
+    return Reviews.of(Placed.of(row.context(), row.name(), JsonValue.of(value)).config()).conf();
+  }
+
+  private static ConfigChangeSet between(ConfFile before, ConfFile after) {
+    return ConfigDiff.between(before, after, TABLE);
+  }
+}

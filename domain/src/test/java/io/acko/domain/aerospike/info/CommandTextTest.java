@@ -1,0 +1,55 @@
+package io.acko.domain.aerospike.info;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.ConfigContext.Namespace;
+import io.acko.domain.aerospike.info.ConfigContext.Network;
+import io.acko.domain.aerospike.info.ConfigContext.Service;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Commands with parameters are written as servers take them. */
+class CommandTextTest {
+
+  static Stream<Arguments> commands() {
+    Optional<String> test = Optional.of("test");
+    return Stream.of(
+        Arguments.of(
+            ClusterInfoCommands.clusterStable(ClusterStableQuery.atSize(3)),
+            "cluster-stable:size=3;ignore-migrations=false"),
+        Arguments.of(
+            ClusterInfoCommands.clusterStable(new ClusterStableQuery(Optional.empty(), true, test)),
+            "cluster-stable:ignore-migrations=true;namespace=test"),
+        Arguments.of(
+            ClusterInfoCommands.clusterStable(
+                new ClusterStableQuery(Optional.empty(), false, test)),
+            "cluster-stable:namespace=test"),
+        Arguments.of(ClusterInfoCommands.namespace("test"), "namespace/test"),
+        Arguments.of(ClusterInfoCommands.RECLUSTER, "recluster:"),
+        Arguments.of(ConfigInfoCommands.getConfig(new Service()), "get-config:context=service"),
+        Arguments.of(ConfigInfoCommands.getConfig(new Network()), "get-config:context=network"),
+        Arguments.of(
+            ConfigInfoCommands.getConfig(new Namespace("test")),
+            "get-config:context=namespace;namespace=test"),
+        Arguments.of(
+            ConfigInfoCommands.change(new SetConfigCommand("set-config:context=service;a=1")),
+            "set-config:context=service;a=1"),
+        Arguments.of(
+            PeerInfoCommands.tipClear(
+                List.of(new HostAndPort("demo-0-1.demo", 3002), new HostAndPort("fd00::2", 3002))),
+            "tip-clear:host-port-list=demo-0-1.demo:3002,[fd00::2]:3002"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  @Tag("B106")
+  void isWrittenAsServersTakeIt(InfoCommand<?> command, String text) {
+    assertThat(command.text()).isEqualTo(text);
+  }
+}

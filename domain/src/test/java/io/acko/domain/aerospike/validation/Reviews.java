@@ -1,0 +1,27 @@
+package io.acko.domain.aerospike.validation;
+
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.failure.Finding;
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/** Reviews for tests, of clusters of three. */
+public final class Reviews {
+  private Reviews() {}
+
+  public static ConfigValidationResult of(JsonObject config) {
+    return of(config, 3, ServerVersion.NEWEST);
+  }
+
+  public static ConfigValidationResult of(JsonObject config, int size, ServerVersion version) {
+    ParameterTable table = ParameterTable.of(version);
+    return ConfigValidationResult.of(
+        EffectiveConfig.of(Optional.of(config), "demo", table), size, table);
+  }
+
+  static List<Finding> violations(JsonObject config) {
+    return Finding.errors(of(config).findings());
+  }
+}

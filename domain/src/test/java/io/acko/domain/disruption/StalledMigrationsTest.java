@@ -1,0 +1,110 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.OperatorState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Servers that met with unequal replication factors, and have equal ones by now. */
+class StalledMigrationsTest {
+  private static final Duration LONG = Duration.ofMinutes(5);
+
+  private static TestCluster frozen(TestCluster world) {
+    for (String pod : world.podNames()) {
+      world
+          .pod(pod)
+          .answers()
+          .set("statistics/migrate_allowed", "false")
+          .set("cluster-stable", "ERROR:7:unstable cluster");
+    }
+    return world;
+  }
+
+  /** Whom the operator takes, and when. */
+  private static List<String> taken(TestCluster world, Duration within) {
+    List<String> taken = new ArrayList<>();
+    for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
+      world.pass().plan().steps().stream()
+          .filter(Step::disrupts)
+          .filter(step -> step.target().kind() == ObjectKind.POD)
+          .forEach(step -> taken.add(step.target().name()));
+      world.later(Duration.ofSeconds(10));
+    }
+    return taken;
+  }
+
+  @Test
+  void oneIsMadeAnewSinceNothingElseFreesThem() {
+    assertThat(taken(frozen(TestCluster.calm(3)), LONG)).containsExactly("demo-0-0");
+  }
+
+  /** Every cluster looks so for a moment after each change. */
+  @Test
+  void nobodyIsTakenBeforeItIsSureThatItLasts() {
+    TestCluster world = frozen(TestCluster.calm(3));
+    assertThat(taken(world, Duration.ofSeconds(110))).isEmpty();
+    world.joined(TestCluster.KEY);
+    assertThat(taken(world, LONG)).isEmpty();
+    assertThat(taken(frozen(world), Duration.ofSeconds(110))).as("anew").isEmpty();
+  }
+
+  /**
+   * Each leaves it open whether some record has but one copy, or whether they are frozen at all.
+   */
+  @Test
+  void nobodyIsTakenUnlessAllIsAsItWasAtRest() {
+    Map<String, Consumer<TestCluster>> doubts =
+        Map.ofEntries(
+            fact("another key", "statistics/cluster_key", "5EEE", true),
+            fact("one of another key", "statistics/cluster_key", "5EEE", false),
+            fact("one may migrate", "statistics/migrate_allowed", "true", false),
+            fact("one calls it stable", "cluster-stable", TestCluster.KEY, false),
+            fact("partitions wait", "statistics/migrate_partitions_remaining", "1", false),
+            fact("members are missed", "statistics/cluster_integrity", "false", false),
+            fact("one is in no cluster", "statistics/cluster_is_member", "false", false),
+            fact("a smaller cluster", "statistics/cluster_size", "2", true),
+            fact("no map yet", "partition-generation", "-1", false),
+            fact("one copy", "namespace/test/effective_replication_factor", "1", true),
+            fact("unequal factors", "namespace/test/replication-factor", "3", false),
+            Map.entry("silence", world -> world.pod("demo-0-1").silent()),
+            fact("a new process", "statistics/uptime", "5", false),
+            Map.entry("a new pod", world -> frozen(again(world))),
+            Map.entry("nobody saw them at rest", world -> world.ledger(OperatorState.EMPTY)));
+    doubts.forEach(
+        (name, doubt) -> {
+          TestCluster world = frozen(TestCluster.calm(3));
+          doubt.accept(world);
+          assertThat(taken(world, LONG)).as(name).isEmpty();
+        });
+  }
+
+  private static TestCluster again(TestCluster world) {
+    world.born("demo-0-1", 0, TestCluster.KEY);
+    return world;
+  }
+
+  private static Map.Entry<String, Consumer<TestCluster>> fact(
+      String name, String fact, String value, boolean all) {
+    return Map.entry(
+        name,
+        world ->
+            (all ? world.podNames() : List.of("demo-0-1"))
+                .forEach(pod -> world.pod(pod).answers().set(fact, value)));
+  }
+
+  /** What the user waits for frees them by the way. */
+  @Test
+  void aRestartThatIsWantedAnywayIsNotHeldUpByIt() {
+    TestCluster world = TestCluster.calm(3);
+    world.wanting(TestCluster.changed(world.spec()));
+    assertThat(taken(frozen(world), LONG)).hasSize(1);
+  }
+}

@@ -1,0 +1,128 @@
+package io.acko.domain.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ConfigHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The script as a shell runs it, with its two directories elsewhere. */
+class InitContainerScriptTest {
+  private static final Path SHELL = Path.of("/bin/bash");
+  private static final String WISH = "0123456789abcdef";
+  private static final String SEAL = ConfigHash.seal(WISH, "as made\n");
+
+  @TempDir Path directory;
+
+  private String filledIn(String text, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    assumeTrue(Files.isExecutable(SHELL), "no bash here");
+    Path script = directory.resolve("init.sh");
+    Files.writeString(
+        script,
+        InitContainerScript.TEXT
+            .replace("/configmap/", directory + "/in-")
+            .replace("/dev/", directory + "/")
+            .replace("/advertised/", directory + "/")
+            .replace("/etc/aerospike/", directory + "/out-"));
+    Files.writeString(directory.resolve("in-aerospike.conf"), text);
+    Files.writeString(directory.resolve(ConfigHash.KEY), SEAL);
+    ProcessBuilder shell =
+        new ProcessBuilder(SHELL.toString(), script.toString()).redirectErrorStream(true);
+    shell
+        .environment()
+        .keySet()
+        .removeIf(name -> name.startsWith("POD_") || name.startsWith("NODE_"));
+    shell.environment().putAll(environment);
+    Process process = shell.start();
+    String said = new String(process.getInputStream().readAllBytes());
+    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).as(said).isZero();
+    return Files.readString(directory.resolve("out-aerospike.conf"));
+  }
+
+  @Test
+  void fillsInWhatOnlyThePodKnows() throws IOException, InterruptedException {
+    Map<String, String> pod = new TreeMap<>();
+    pod.put("POD_IP", "10.0.0.7");
+    pod.put("POD_NAME", "demo-1-2");
+    pod.put("NODE_IP", "192.168.0.1");
+    assertThat(filledIn("a MY_POD_IP\nb MY_NODE_IP\nc MY_POD_NAME\nd MY_NODE_ID\n", pod))
+        .isEqualTo("a 10.0.0.7\nb 192.168.0.1\nc demo-1-2\nd AC000000010002\n");
+  }
+
+  @Test
+  @Tag("B106")
+  void anAddressWithColonsStaysOne() throws IOException, InterruptedException {
+    assertThat(filledIn("access-address MY_POD_IP\n", Map.of("POD_IP", "fd00::12")))
+        .isEqualTo("access-address fd00::12\n");
+  }
+
+  /** The peer fills in whatever looks like it, in the middle of the user's own names too. */
+  @Test
+  @Tag("F127")
+  void aLongerNameThatHoldsOneOfTheseIsTheUsersOwn() throws IOException, InterruptedException {
+    Map<String, String> pod = Map.of("POD_NAME", "demo-1-2", "POD_IP", "10.0.0.7");
+    String own = "file /d/DUMMY_POD_NAME.dat\nname MY_POD_IPS MY_ACCESS_PORT_2\n";
+    assertThat(filledIn(own, pod)).isEqualTo(own);
+    assertThat(filledIn("file /d/MY_POD_NAME.dat\na MY_POD_IP MY_POD_IP\nMY_POD_IP", pod))
+        .isEqualTo("file /d/demo-1-2.dat\na 10.0.0.7 10.0.0.7\n10.0.0.7\n");
+  }
+
+  /** What is not there yet is waited for, and nothing else is put in its place. */
+  @Test
+  void waitsUntilThePodIsToldEveryAddressThatTheFileNames()
+      throws IOException, InterruptedException {
+    Path told = directory.resolve("addresses");
+    Files.writeString(told, "MY_ACCESS_ADDRESS=203.0.113.7");
+    Thread teller =
+        Thread.ofVirtual()
+            .start(
+                () -> {
+                  try {
+                    TimeUnit.MILLISECONDS.sleep(700);
+                    Files.writeString(
+                        told, "MY_ACCESS_ADDRESS=203.0.113.7 MY_ALTERNATE_ACCESS_PORT=31234");
+                  } catch (IOException | InterruptedException failed) {
+                    throw new AssertionError(failed);
+                  }
+                });
+
+    assertThat(filledIn("a MY_ACCESS_ADDRESS\nb MY_ALTERNATE_ACCESS_PORT\n", Map.of()))
+        .isEqualTo("a 203.0.113.7\nb 31234\n");
+    teller.join();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"demo-0-0,0,0", "a-b-3-10-7,10,7", "x-1000000-5,1000000,5"})
+  void givesThePodTheIdThatTheOperatorExpects(String pod, int rack, int ordinal)
+      throws IOException, InterruptedException {
+    assertThat(filledIn("node-id MY_NODE_ID\n", Map.of("POD_NAME", pod)))
+        .isEqualTo("node-id " + new AerospikeNodeId(rack, ordinal).text() + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"as made,true", "édited,false"})
+  void saysAtItsEndOfWhichWishItsFileIs(String line, boolean ofTheWish)
+      throws IOException, InterruptedException {
+    filledIn(line + "\n", Map.of());
+
+    String said = Files.readString(directory.resolve("termination-log"));
+    JsonObject data =
+        JsonObject.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
+    assertThat(said).isEqualTo(ConfigHash.in(data));
+    assertThat(said.equals(WISH)).isEqualTo(ofTheWish);
+  }
+}

@@ -1,0 +1,127 @@
+package io.acko.domain.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ManifestTest {
+  private static final ObjectRef REF = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+
+  @Test
+  void isHeldByAnObjectThatTheServerFilledUp() {
+    JsonObject content = spec("memory", "1024Mi");
+    JsonObject stored =
+        manifest(content)
+            .body()
+            .with(
+                "spec",
+                spec("memory", "1Gi")
+                    .map("spec")
+                    .with("revisionHistoryLimit", JsonValue.of(10))
+                    .with("empty", JsonValue.of("")));
+    assertThat(manifest(content).isHeldBy(object(stored))).isTrue();
+  }
+
+  @Test
+  void isNotHeldWhenSomebodyChangedAValue() {
+    assertThat(
+            manifest(spec("memory", "2Gi"))
+                .isHeldBy(object(manifest(spec("memory", "1Gi")).body())))
+        .isFalse();
+  }
+
+  @Test
+  void noticesThatAFieldWasDroppedFromIt() {
+    JsonObject more = spec("memory", "1Gi").with("extra", JsonValue.of(1));
+    assertThat(manifest(spec("memory", "1Gi")).isHeldBy(object(manifest(more).body()))).isFalse();
+  }
+
+  @Test
+  void toleratesNamedCompanyInAListButNoBareValue() {
+    JsonObject named = list(JsonObject.build().put("name", "a").build());
+    JsonObject company =
+        list(
+            JsonObject.build().put("name", "injected").build(),
+            JsonObject.build().put("name", "a").build());
+    assertThat(ManifestMatcher.holds(company, named)).isTrue();
+    assertThat(
+            ManifestMatcher.holds(
+                list(JsonValue.of("x"), JsonValue.of("y")), list(JsonValue.of("x"))))
+        .isFalse();
+    assertThat(ManifestMatcher.holds(list(JsonValue.of("x")), list(JsonValue.of("x")))).isTrue();
+  }
+
+  @Test
+  void toleratesThatTheServerDropsWhatIsEmpty() {
+    JsonObject wanted = JsonObject.build().put("annotations", JsonObject.EMPTY).build();
+    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, wanted)).isTrue();
+  }
+
+  @Test
+  void toleratesThatTheServerDropsZeroValues() {
+    JsonObject unset =
+        JsonObject.build()
+            .put("value", "")
+            .put("initialDelaySeconds", 0)
+            .put("tty", false)
+            .put("seLinuxOptions", JsonObject.build().put("level", "").build())
+            .build();
+    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, unset)).isTrue();
+    assertThat(ManifestMatcher.holds(JsonObject.build().put("value", "x").build(), unset))
+        .isFalse();
+    assertThat(ManifestMatcher.holds(JsonObject.build().put("tty", true).build(), unset)).isFalse();
+    assertThat(
+            ManifestMatcher.holds(JsonObject.EMPTY, JsonObject.build().put("value", "x").build()))
+        .isFalse();
+  }
+
+  @Test
+  void tellsNoItemByAnEmptyName() {
+    JsonObject wanted = JsonObject.build().put("name", "").put("containerPort", 80).build();
+    JsonObject stored = JsonObject.build().put("containerPort", 80).build();
+    assertThat(ManifestMatcher.holds(list(stored), list(wanted))).isTrue();
+  }
+
+  @Test
+  void toleratesThatTheServerFillsInADefaultForAZeroValue() {
+    JsonObject unset =
+        JsonObject.build().put("imagePullPolicy", "").put("timeoutSeconds", 0).build();
+    JsonObject filled =
+        JsonObject.build().put("imagePullPolicy", "Always").put("timeoutSeconds", 1).build();
+    assertThat(ManifestMatcher.holds(filled, unset)).isTrue();
+    assertThat(ManifestMatcher.holds(unset.with("timeoutSeconds", JsonValue.of(2)), filled))
+        .isFalse();
+  }
+
+  private static JsonObject list(JsonValue... items) {
+    return JsonObject.build().put("items", JsonArray.of(items)).build();
+  }
+
+  private static JsonObject spec(String resource, String amount) {
+    JsonObject resources = JsonObject.build().put(resource, amount).build();
+    return JsonObject.build()
+        .put("spec", JsonObject.build().put("requests", resources).build())
+        .build();
+  }
+
+  private static Manifest manifest(JsonObject content) {
+    return Manifest.owned(
+        Clusters.resource(Clusters.spec(3)), REF, Map.of("a", "b"), JsonObject.EMPTY, content);
+  }
+
+  private static ObservedObject object(JsonObject body) {
+    return new ObservedObject(
+        REF, new Uid("u"), new ResourceVersion("1"), Optional.of(Clusters.UID), false, body);
+  }
+}

@@ -1,0 +1,330 @@
+package io.acko.domain.policy;
+
+import static io.acko.domain.policy.Shrinking.next;
+import static io.acko.domain.policy.Shrinking.rescale;
+import static io.acko.domain.policy.Shrinking.shrinking;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Faults of the peer and of operators in the field that no other test has in its name; each by the
+ * number that it has in the lists of them.
+ */
+class KnownFaultsTest {
+  private static final Duration LONG = Duration.ofMinutes(10);
+
+  private static TestCluster changed(int size) {
+    TestCluster world = TestCluster.calm(size);
+    return world.wanting(TestCluster.changed(world.spec()));
+  }
+
+  private static List<Step> disruptions(TestCluster world, Duration within) {
+    return next(world, within).stream().filter(Step::disrupts).toList();
+  }
+
+  /** The server is the container's first process, and a signal to it is a crash. */
+  @Test
+  @Tag("B005")
+  @Tag("B128")
+  @Tag("F014")
+  @Tag("F016")
+  void noServerIsStartedAgainInItsPod() {
+    assertThat(Arrays.stream(Step.class.getPermittedSubclasses()).map(Class::getSimpleName))
+        .noneMatch(name -> name.contains("Exec") || name.contains("Signal"));
+    assertThat(disruptions(changed(3), LONG)).hasOnlyElementsOfType(Step.RestartPod.class);
+  }
+
+  /** A namespace's file is the same whoever advertises it how: addresses are no difference. */
+  @Test
+  @Tag("F023")
+  void advertisedAddressesDoNotMakeALiveChangeARestart() {
+    JsonObject access = JsonObject.build().put("accessType", "hostInternal").build();
+    ClusterSpec spec =
+        ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeNetworkPolicy", access));
+    assertThat(change(spec, TestCluster.changed(spec)).kind()).isEqualTo(ChangeImpact.LIVE);
+  }
+
+  @Test
+  @Tag("B167")
+  @Tag("F019")
+  void keysOfTheNetworkKeepTheirSection() {
+    ClusterSpec spec = TestCluster.spec(3);
+    JsonObject config = spec.aerospikeConfig().orElseThrow();
+    JsonObject network = config.map("network");
+    JsonObject heartbeat = network.map("heartbeat").with("interval", JsonValue.of(200));
+    ClusterSpec other =
+        ClusterSpec.read(
+            spec.document()
+                .with(
+                    "aerospikeConfig",
+                    config.with("network", network.with("heartbeat", heartbeat))));
+    assertThat(change(spec, other).commands())
+        .extracting(SetConfigCommand::text)
+        .containsExactly("set-config:context=network;heartbeat.interval=200");
+  }
+
+  private static ConfigChangeSet change(ClusterSpec from, ClusterSpec to) {
+    return ServerConfig.of(from, Rack.IMPLICIT)
+        .changeTo(ServerConfig.of(to, Rack.IMPLICIT), Clusters.resource(to).names(), to);
+  }
+
+  @Test
+  @Tag("F024")
+  void noServerIsAskedForItsSettingsWhereNoneAreChangedWhileItRuns() {
+    TestCluster world = TestCluster.calm(3);
+    world.status(Statuses.applied(world.status(), world.spec().document()));
+    world.wanting(TestCluster.changed(world.spec()));
+    assertThat(GetConfigQuery.of(world.view())).isEmpty();
+  }
+
+  @Test
+  @Tag("F025")
+  void aRestartIsToldOnceForEachPodThatIsTaken() {
+    TestCluster world = changed(3);
+    List<ClusterEvent> told = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      world.pass();
+      told.addAll(world.settled().notices());
+      world.later(Duration.ofSeconds(2));
+    }
+    for (int i = 0; i < 20; i++) {
+      if (world.pass().plan().steps().isEmpty()) {
+        told.addAll(world.settled().notices());
+      }
+      world.later(Duration.ofSeconds(1));
+    }
+    assertThat(told).extracting(ClusterEvent::reason).doesNotContain("RollingRestartCompleted");
+    assertThat(told.stream().map(ClusterEvent::once)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @Tag("F026")
+  void noBudgetIsPassedOver() {
+    assertThat(manner(changed(3))).as("the budget is its own").isEqualTo(Step.Method.DELETED);
+    ClusterSpec spec =
+        ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
+    TestCluster guardedByOthers = TestCluster.calm(spec).wanting(TestCluster.changed(spec));
+    assertThat(manner(guardedByOthers)).isEqualTo(Step.Method.EVICTED);
+  }
+
+  private static Step.Method manner(TestCluster world) {
+    return ((Step.RestartPod) disruptions(world, LONG).getFirst()).manner();
+  }
+
+  /** The Community Edition refuses it, so nothing relies on it and no event claims it. */
+  @Test
+  @Tag("B011")
+  @Tag("F027")
+  void noNodeIsEverToldToQuiesce() {
+    assertThat(Arrays.stream(AdminCommand.class.getPermittedSubclasses()).map(Class::getSimpleName))
+        .noneMatch(name -> name.contains("Quiesce"));
+  }
+
+  @Test
+  @Tag("F042")
+  void addingARackGrowsItBeforeAnyOtherLosesAPod() {
+    TestCluster world = TestCluster.calm(racks(4, 1)).wanting(racks(4, 1, 2));
+    assertThat(world.replicasOf("demo-2")).isEqualTo(2);
+    assertThat(world.replicasOf("demo-1")).isEqualTo(4);
+    assertThat(disruptions(world, LONG)).as("while the new ones do not serve").isEmpty();
+    world.born("demo-2-0", 2, "0");
+    world.born("demo-2-1", 2, "0");
+    world.joined("A0");
+    assertThat(rescale(world).target().name()).isEqualTo("demo-1");
+  }
+
+  private static ClusterSpec racks(int size, int... ids) {
+    List<JsonObject> racks =
+        Arrays.stream(ids).mapToObj(id -> JsonObject.build().put("id", id).build()).toList();
+    return ClusterSpec.read(
+        Clusters.specDocument(size)
+            .with("rackConfig", JsonObject.EMPTY.with("racks", JsonArray.of(racks))));
+  }
+
+  /** Servers are asked without a login, which they do not have. */
+  @Test
+  @Tag("F045")
+  void usersInTheSpecDoNotKeepAClusterFromShrinking() {
+    JsonObject user =
+        JsonObject.build()
+            .put("name", "admin")
+            .put("secretName", "admin")
+            .put("roles", JsonArray.ofTexts(List.of("sys-admin", "user-admin")))
+            .build();
+    JsonObject wish = JsonObject.EMPTY.with("users", JsonArray.of(user));
+    TestCluster world =
+        TestCluster.calm(
+            ClusterSpec.read(TestCluster.spec(4).document().with("aerospikeAccessControl", wish)));
+    world.wanting(
+        ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeAccessControl", wish)));
+    assertThat(rescale(world).replicas()).isEqualTo(3);
+  }
+
+  /** A correction reaches the pods that crash; no health is waited for that they keep away. */
+  @Test
+  @Tag("B004")
+  void aCorrectionReachesThePodThatTheMistakeBroke() {
+    TestCluster world = TestCluster.calm(3);
+    world.pod("demo-0-2").down("CrashLoopBackOff: exit code 1");
+    world.wanting(TestCluster.changed(world.spec()));
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .singleElement()
+        .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-2"));
+  }
+
+  /** Loading an index may take half an hour, and is progress. */
+  @Test
+  @Tag("B007")
+  @Tag("B086")
+  void aServerThatStartsForLongIsWaitedFor() {
+    TestCluster world = changed(3);
+    assertThat(disruptions(world, LONG)).hasSize(1);
+    world.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
+    for (int minute = 0; minute < 45; minute++) {
+      assertThat(world.pass().plan().steps()).isEmpty();
+      world.later(Duration.ofMinutes(1));
+    }
+    assertThat(world.status().failedReconcileCount()).isZero();
+  }
+
+  @Test
+  @Tag("B009")
+  void theNextNodeWaitsUntilTheRecordsOfTheLastAreBack() {
+    TestCluster world = changed(3);
+    world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "1");
+    assertThat(disruptions(world, LONG)).isEmpty();
+    world.joined("5EEE");
+    assertThat(disruptions(world, LONG)).hasSize(1);
+  }
+
+  /** Grown and changed in one edit: the new are born as wanted, and awaited before old ones go. */
+  @Test
+  @Tag("B014")
+  void newPodsAreAwaitedBeforeOldOnesAreRestarted() {
+    TestCluster world = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(5)));
+    assertThat(world.replicasOf("demo-0")).isEqualTo(5);
+    assertThat(disruptions(world, LONG)).isEmpty();
+    world.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
+    world.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
+    assertThat(disruptions(world, LONG)).isEmpty();
+    assertThat(world.pod("demo-0-3").isAnswering()).isTrue();
+  }
+
+  @Test
+  @Tag("B021")
+  void noNodeLeavesWhileRecordsMove() {
+    TestCluster world = shrinking(4, 3);
+    world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "7");
+    assertThat(disruptions(world, LONG)).isEmpty();
+  }
+
+  @Test
+  @Tag("B066")
+  @Tag("F144")
+  void aFirstDeploymentWithABadImageIsNotCompleted() {
+    TestCluster world = TestCluster.fresh(TestCluster.spec(3));
+    world.podNames().forEach(pod -> world.pod(pod).down("ImagePullBackOff: no such image"));
+    world.pass();
+    assertThat(world.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
+    assertThat(world.status().phaseReason()).contains("ImagePullBackOff");
+  }
+
+  @Test
+  @Tag("B069")
+  void theStatusNamesThePodAndWhatItWaitsForAndFollowsTheCause() {
+    TestCluster world = TestCluster.fresh(TestCluster.spec(3));
+    world.pod("demo-0-0").down("Unschedulable: no volume");
+    world.pass();
+    assertThat(ready(world)).contains("demo-0-0", "Unschedulable");
+    world.pod("demo-0-0").down("CrashLoopBackOff: exit code 1");
+    world.later(Duration.ofMinutes(1)).pass();
+    assertThat(ready(world)).contains("demo-0-0", "CrashLoopBackOff");
+  }
+
+  private static String ready(TestCluster world) {
+    return world.status().condition(ConditionType.READY).map(Condition::message).orElse("");
+  }
+
+  /** Every pod is ready for Kubernetes, and the database has split. */
+  @Test
+  @Tag("B071")
+  void aSplitClusterIsNotCompletedAndLosesNoPod() {
+    TestCluster world = changed(3);
+    world
+        .pod("demo-0-2")
+        .answers()
+        .set("statistics/cluster_key", "A10E")
+        .set("statistics/cluster_size", "1");
+    for (int i = 0; i < 30; i++) {
+      ReconcileDecision decision = world.pass();
+      assertThat(decision.plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      world.later(Duration.ofSeconds(10));
+    }
+    assertThat(world.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
+    assertThat(ready(world)).contains("demo-0-2", "cluster");
+    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD))
+        .hasValueSatisfying(
+            held -> {
+              assertThat(held.truth()).isEqualTo(Condition.Status.TRUE);
+              assertThat(held.reason()).isEqualTo("ClusterSize");
+              assertThat(held.message()).contains("demo-0-2");
+            });
+  }
+
+  @Test
+  @Tag("B072")
+  @Tag("F146")
+  void anotherLookAtTheSameWritesNothing() {
+    TestCluster world = TestCluster.calm(3);
+    world.pass();
+    for (int minute = 0; minute < 10; minute++) {
+      world.later(Duration.ofMinutes(1)).pass();
+      var before = world.status();
+      world.pass();
+      assertThat(world.status()).isEqualTo(before);
+      assertThat(world.settled().notices()).isEmpty();
+    }
+  }
+
+  /** Each change of a size that two owners fight for would begin a shrink. */
+  @Test
+  @Tag("B149")
+  void aSizeThatGoesBackAndForthShrinksNothing() {
+    TestCluster world = TestCluster.calm(5);
+    for (int i = 0; i < 20; i++) {
+      world.wanting(TestCluster.spec(i % 2 == 0 ? 3 : 5));
+      assertThat(world.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      world.later(Duration.ofSeconds(5));
+      assertThat(world.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      world.later(Duration.ofSeconds(5));
+    }
+  }
+}

@@ -1,0 +1,310 @@
+package io.acko.domain.policy.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.Shrinking;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How a cluster falls asleep and wakes, pass by pass. */
+class HibernationPolicyTest {
+  private static final Duration WHILE = Duration.ofMinutes(2);
+
+  @Test
+  void allPodsStopTogetherAndNoServerTakesClientsAlone() {
+    TestCluster world = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
+
+    List<Step> steps = Shrinking.next(world, WHILE);
+
+    assertThat(steps).hasSize(2);
+    assertThat(orders(steps.getFirst())).containsExactly("min-cluster-size=3");
+    assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
+    assertThat(((Step.Scale) steps.getLast()).replicas()).isZero();
+    assertThat(world.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
+        .as("written down before a pod is taken")
+        .isEqualTo(3);
+  }
+
+  @Test
+  void whoSleepsKeepsItsClaimsAndIsNotLostAndCostsNothing() {
+    TestCluster world = sleeping(3);
+
+    assertThat(world.status().phase()).contains(ClusterPhase.HIBERNATED);
+    assertThat(condition(world, ConditionType.AVAILABLE).truth()).isEqualTo(Status.FALSE);
+    assertThat(condition(world, ConditionType.AVAILABLE).reason()).isEqualTo("Hibernated");
+    assertThat(condition(world, ConditionType.READY).truth()).isEqualTo(Status.TRUE);
+    assertThat(condition(world, ConditionType.DATA_AT_RISK).truth()).isEqualTo(Status.FALSE);
+    assertThat(condition(world, ConditionType.DISRUPTION_HELD).truth()).isEqualTo(Status.FALSE);
+    for (int day = 0; day < 3; day++) {
+      var before = world.status();
+      assertThat(world.later(Duration.ofDays(1)).pass().plan().steps()).isEmpty();
+      assertThat(world.status()).isEqualTo(before);
+      assertThat(world.settled().requeue().at()).isEmpty();
+    }
+  }
+
+  @Test
+  void isHeldWhereRecordsLiveInServersAloneUntilTheirUserConsents() {
+    TestCluster world = TestCluster.calm(3).wanting(asleep(TestCluster.spec(3)));
+
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    Condition held = condition(world, ConditionType.DISRUPTION_HELD);
+    assertThat(held.reason()).isEqualTo("RecordsWouldBeLost");
+    assertThat(held.message()).contains("namespace test", "acko.io/consent-to-data-loss");
+
+    world.annotate("acko.io/consent-to-data-loss", "test");
+    assertThat(Shrinking.next(world, WHILE)).hasSize(2);
+  }
+
+  @Test
+  void wakesInTheSizeInWhichItFellAsleepAndChangesItAfterwards() {
+    for (int size : List.of(2, 5)) {
+      TestCluster world = sleeping(3);
+
+      world.wantingOnly(Clusters.kept(size)).pass();
+
+      assertThat(world.replicasOf("demo-0")).isEqualTo(3);
+      assertThat(file(world)).contains("min-cluster-size 3");
+      comesBack(world);
+      Step.SendInfoCommands free = (Step.SendInfoCommands) Shrinking.next(world, WHILE).getFirst();
+      assertThat(orders(free)).containsExactly("min-cluster-size=1");
+      assertThat(world.ledger().hibernation()).isEmpty();
+      world.pass();
+      assertThat(file(world)).doesNotContain("min-cluster-size");
+      if (size == 5) {
+        assertThat(world.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
+      } else {
+        assertThat(Shrinking.rescale(world).replicas()).as("one at a time").isEqualTo(2);
+      }
+    }
+  }
+
+  @Test
+  void aChangeWhileItSleepsRestartsNobody() {
+    TestCluster world = sleeping(3);
+    ClusterSpec changed = TestCluster.changed(Clusters.kept(3));
+
+    world.wantingOnly(asleep(changed)).pass();
+    assertThat(world.replicasOf("demo-0")).isZero();
+    assertThat(file(world)).contains("proto-fd-max 20000");
+
+    world.wantingOnly(changed).pass();
+    comesBack(world);
+    assertThat(Shrinking.next(world, WHILE)).noneMatch(Step::disrupts);
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(world.status().restarts()).as("nobody was restarted").isEmpty();
+  }
+
+  /** Its user wants all three again, and their pods are there. */
+  private static TestCluster woken(TestCluster world) {
+    world.wantingOnly(Clusters.kept(3)).pass();
+    comesBack(world);
+    return world;
+  }
+
+  @Test
+  void waitsForEachServerOnWaking() {
+    TestCluster world = woken(sleeping(3));
+    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+
+    Condition held = condition(world, ConditionType.DISRUPTION_HELD);
+    assertThat(held.reason()).isEqualTo("Waking");
+    assertThat(held.message()).contains("demo-0-1");
+    assertThat(world.status().phase()).contains(ClusterPhase.SCALING_UP);
+  }
+
+  /** Else one that starts late would wait for all long after nobody remembers that any slept. */
+  @Test
+  void consentDoesNotOvertakeServersThatAreStarting() {
+    TestCluster world = woken(sleeping(3).annotate("acko.io/consent-to-data-loss", "test"));
+    world.pod("demo-0-1").server(ServerContainerState.ABSENT);
+
+    world.pass();
+    world.pass();
+
+    assertThat(world.ledger().hibernation()).isPresent();
+    assertThat(file(world)).contains("min-cluster-size 3");
+  }
+
+  @Test
+  void consentLetsTheOthersGoOnWithoutOneThatDoesNotComeBack() {
+    TestCluster world = woken(sleeping(3));
+    world.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(Shrinking.next(world, WHILE)).as("nobody has consented").isEmpty();
+
+    world.annotate("acko.io/consent-to-data-loss", "test");
+    List<Step> steps = Shrinking.next(world, WHILE);
+
+    assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())
+        .as("who is down cannot be told, and must not keep the others waiting")
+        .extracting(AerospikeEndpoint::pod)
+        .containsExactly("demo-0-0", "demo-0-2");
+    assertThat(steps)
+        .as("its file has it wait for all, so it is to be made anew")
+        .anyMatch(
+            step ->
+                step instanceof Step.Annotate(var pod, String annotation, String process, var _)
+                    && pod.name().equals("demo-0-1")
+                    && annotation.equals(ObjectNames.CHANGED_IN)
+                    && !process.equals("run-1"));
+    assertThat(world.settled().notices())
+        .as("what is told of it")
+        .filteredOn(notice -> notice.message().contains("demo-0-1"))
+        .singleElement()
+        .satisfies(notice -> assertThat(notice.message()).contains("does not serve"));
+    assertThat(world.ledger().hibernation()).isEmpty();
+  }
+
+  @Test
+  void whoWakesIsPutToSleepAgainOnlyOnceAllAreBackAndAtRest() {
+    TestCluster world = woken(sleeping(3));
+    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+
+    world.wantingOnly(asleep(3));
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    assertThat(condition(world, ConditionType.DISRUPTION_HELD).message()).contains("demo-0-1");
+
+    world.pod("demo-0-1").server(ServerContainerState.READY).silent();
+    assertThat(Shrinking.next(world, WHILE)).as("nobody knows how it stands").isEmpty();
+
+    world.joined("BAB");
+    assertThat(orders(Shrinking.next(world, WHILE).getFirst())).contains("min-cluster-size=1");
+    assertThat(orders(Shrinking.next(world, WHILE).getFirst())).contains("min-cluster-size=3");
+  }
+
+  /** It could not be told to wait for the others, and would take clients without them. */
+  @Test
+  void whoeverIsGoneRightBeforeAllStopHoldsThemUp() {
+    TestCluster world = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
+    while (world.ledger().hibernation().isEmpty()) {
+      world.later(Duration.ofSeconds(5)).pass();
+    }
+    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+
+    world.pod("demo-0-1").server(ServerContainerState.READY);
+    world.joined("BAB");
+    assertThat(Shrinking.next(world, WHILE)).hasSize(2);
+  }
+
+  @Test
+  void whoeverComesToAHalfSleepingClusterGoesOn() {
+    TestCluster world = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
+    assertThat(Shrinking.next(world, WHILE)).as("an order and two StatefulSets").hasSize(3);
+    world.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
+    world.pod("demo-2-0").silent();
+
+    Step.Scale rescale = (Step.Scale) Shrinking.next(world, WHILE).getLast();
+
+    assertThat(rescale.target().name()).isEqualTo("demo-2");
+    assertThat(rescale.replicas()).isZero();
+  }
+
+  @Test
+  void aClusterWhoseWakingWasCutShortComesUpWholeBeforeItSleepsAgain() {
+    TestCluster world = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
+    Shrinking.next(world, WHILE);
+    world.podNames().forEach(world::without);
+    world.replicas("demo-1", 2).replicas("demo-2", 0);
+
+    world.pass();
+
+    assertThat(world.replicasOf("demo-1")).isEqualTo(2);
+    assertThat(world.replicasOf("demo-2")).isEqualTo(2);
+  }
+
+  @Test
+  void aClusterThatIsMadeAsleepHasNoPod() {
+    TestCluster world = TestCluster.fresh(asleep(3));
+    assertThat(world.podNames()).isEmpty();
+    world.pass();
+    assertThat(world.status().phase()).contains(ClusterPhase.HIBERNATED);
+
+    world.wantingOnly(Clusters.kept(3)).pass();
+
+    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
+  }
+
+  /** A cluster that sleeps, with claims that would go with pods that leave for good. */
+  private static TestCluster sleeping(int size) {
+    TestCluster world = TestCluster.calm(Clusters.kept(size)).claimed();
+    world.wanting(asleep(size));
+    Shrinking.next(world, WHILE);
+    world.replicas("demo-0", 0);
+    world.podNames().forEach(world::without);
+    Shrinking.next(world, WHILE);
+    assertThat(claims(world)).isEqualTo(size);
+    return world;
+  }
+
+  private static void comesBack(TestCluster world) {
+    for (int i = 0; i < 3; i++) {
+      world.born("demo-0-" + i, 0, "ABA");
+    }
+    world.joined("ABA");
+  }
+
+  private static long claims(TestCluster world) {
+    return world.view().objects().keySet().stream()
+        .filter(ref -> ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .count();
+  }
+
+  private static String file(TestCluster world) {
+    return world.view().objects().values().stream()
+        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+        .flatMap(object -> object.body().map("data").text("aerospike.conf").stream())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> orders(Step step) {
+    List<String> orders = new ArrayList<>();
+    ((Step.SendInfoCommands) step)
+        .orders()
+        .forEach(order -> orders.add(order.command().text().replaceFirst(".*;", "")));
+    return orders;
+  }
+
+  private static Condition condition(TestCluster world, ConditionType type) {
+    return world.status().condition(type).orElseThrow();
+  }
+
+  private static ClusterSpec asleep(int size) {
+    return asleep(Clusters.kept(size));
+  }
+
+  private static ClusterSpec twoRacks(boolean asleep) {
+    JsonObject first = JsonObject.build().put("id", 1).build();
+    JsonObject second = JsonObject.build().put("id", 2).build();
+    JsonObject racks =
+        JsonObject.build().put("racks", JsonArray.of(List.of(first, second))).build();
+    ClusterSpec spec = ClusterSpec.read(Clusters.kept(4).document().with("rackConfig", racks));
+    return asleep ? asleep(spec) : spec;
+  }
+
+  private static ClusterSpec asleep(ClusterSpec spec) {
+    JsonObject wish = JsonObject.build().put("hibernated", true).build();
+    return ClusterSpec.read(spec.document().with("lifecycle", wish));
+  }
+}

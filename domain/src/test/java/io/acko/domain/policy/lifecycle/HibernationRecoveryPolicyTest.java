@@ -1,0 +1,35 @@
+package io.acko.domain.policy.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.policy.Shrinking;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class HibernationRecoveryPolicyTest {
+  private static final Duration WHILE = Duration.ofMinutes(2);
+
+  /** As after a restore from a backup: what a status says is in none. */
+  @Test
+  void aClusterWhoseStatusIsLostWhileItSleepsWakesAsItFellAsleep() {
+    JsonObject wish = JsonObject.build().put("hibernated", true).build();
+    ClusterSpec asleep = ClusterSpec.read(Clusters.kept(3).document().with("lifecycle", wish));
+    TestCluster world = TestCluster.calm(Clusters.kept(3)).claimed().wanting(asleep);
+    Shrinking.next(world, WHILE);
+    world.replicas("demo-0", 0);
+    world.podNames().forEach(world::without);
+    Shrinking.next(world, WHILE);
+
+    world.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
+    assertThat(world.replicasOf("demo-0")).as("first it is written down again").isZero();
+    assertThat(world.ledger().hibernation().orElseThrow().served()).hasSize(3);
+    world.pass();
+
+    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
+  }
+}

@@ -1,0 +1,178 @@
+package io.acko.domain.policy.lifecycle;
+
+import static io.acko.domain.Clusters.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.Statuses;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.ClusterStatus;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Passes over clusters that take values from a template. */
+class TemplateResyncPolicyTest {
+  private static final Reconciler RECONCILIATION =
+      new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
+  private static final JsonObject SMALL = Doc.of("{size: 3, image: \"aerospike:ce-8.1.1.1\"}");
+  private static final JsonObject LARGE = SMALL.with("size", JsonValue.of(4));
+
+  private static JsonObject written() {
+    return Clusters.spec(3)
+        .document()
+        .without("size")
+        .without("image")
+        .with("templateRef", Doc.of("{name: small}"));
+  }
+
+  private static ReadResult<JsonObject> live(JsonObject spec) {
+    return new ReadResult.Found<>(JsonObject.build().put("spec", spec).build());
+  }
+
+  private static ClusterResource resource(
+      ClusterStatus status, boolean asked, ReadResult<JsonObject> live) {
+    TreeMap<String, String> annotations = new TreeMap<>();
+    if (asked) {
+      annotations.put(TemplateResolver.RESYNC, "true");
+    }
+    ClusterResource raw =
+        Clusters.resource(ClusterSpec.read(written()), 1, status)
+            .bearing(Collections.emptySortedSet(), annotations);
+    return raw.with(raw.templateChoice().with(live, NOON));
+  }
+
+  private static ReconcileDecision decided(ClusterResource resource) {
+    return RECONCILIATION.decide(Clusters.bare(resource), NOON);
+  }
+
+  private static ReconcileResult settled(ReconcileDecision decision) {
+    List<StepOutcome> done =
+        Collections.nCopies(
+            decision.plan().steps().size(),
+            new StepOutcome.Done(decision.observed().resource().version()));
+    return RECONCILIATION.settle(decision, done, NOON);
+  }
+
+  /** The first pass forgot what came from the template. */
+  @Test
+  @Tag("F090")
+  @Tag("F091")
+  void theFirstPassWorksWithTheValuesOfTheTemplateAndKeepsTheCopy() {
+    ReconcileDecision decision = decided(resource(ClusterStatus.NONE, false, live(SMALL)));
+
+    assertThat(decision.plan().steps())
+        .filteredOn(Step.Apply.class::isInstance)
+        .extracting(step -> ((Step.Apply) step).manifest().body().at("spec", "replicas"))
+        .contains(Optional.of(JsonValue.of(3)));
+    ClusterStatus status = settled(decision).status().orElseThrow();
+    assertThat(status.templateSnapshot().orElseThrow().spec()).isEqualTo(SMALL);
+    assertThat(status.health()).isEqualTo("0/3");
+    assertThat(settled(decision).notices()).anyMatch(n -> n.reason().equals("TemplateApplied"));
+  }
+
+  @Test
+  void aMissingTemplateIsAWaitThatSaysWhichAndNoFailure() {
+    ReconcileDecision decision =
+        decided(resource(ClusterStatus.NONE, false, new ReadResult.NotFound<>()));
+
+    assertThat(decision.plan().steps()).noneMatch(Step.Apply.class::isInstance);
+    assertThat(((ReconcileMode.Active) decision.course()).awaited())
+        .anyMatch(one -> one.message().contains("there is no AerospikeClusterTemplate small"));
+    assertThat(settled(decision).status().orElseThrow().failedReconcileCount()).isZero();
+  }
+
+  @Test
+  void anEditOfTheTemplateIsToldOnceAndChangesNothing() {
+    ClusterStatus kept = keeping(SMALL, true);
+    ReconcileDecision decision = decided(resource(kept, false, live(LARGE)));
+
+    assertThat(decision.observed().resource().spec().size()).isEqualTo(3);
+    ReconcileResult settlement = settled(decision);
+    assertThat(settlement.notices())
+        .filteredOn(notice -> notice.reason().equals("TemplateDrifted"))
+        .singleElement()
+        .satisfies(notice -> assertThat(notice.message()).contains(TemplateResolver.RESYNC));
+    ClusterStatus after = settlement.status().orElseThrow();
+    assertThat(settled(decided(resource(after, false, live(LARGE)))).notices())
+        .noneMatch(notice -> notice.reason().equals("TemplateDrifted"));
+  }
+
+  @Test
+  void theWishForANewCopyIsTakenAwayOnceTheStatusHasItAndNotBefore() {
+    ReconcileDecision first = decided(resource(keeping(SMALL, true), true, live(LARGE)));
+    assertThat(first.observed().resource().spec().size()).isEqualTo(4);
+    assertThat(first.plan().steps()).noneMatch(TemplateResyncPolicyTest::takesTheWishAway);
+
+    ClusterStatus status = settled(first).status().orElseThrow();
+    ReconcileDecision second = decided(resource(status, true, live(LARGE)));
+    assertThat(second.observed().resource().spec().size()).isEqualTo(4);
+    assertThat(second.plan().steps()).anyMatch(TemplateResyncPolicyTest::takesTheWishAway);
+  }
+
+  /** A change of the template that is taken over is a change of the input. */
+  @Test
+  void anotherCopyClosesABreakerThatIsOpen() {
+    JsonObject broken = SMALL.with("image", JsonValue.of("not an image"));
+    ReconcileDecision refused = decided(resource(ClusterStatus.NONE, false, live(broken)));
+    assertThat(refused.course()).isInstanceOf(ReconcileMode.Invalid.class);
+    ClusterStatus open = settled(refused).status().orElseThrow();
+    assertThat(decided(resource(open, false, live(SMALL))).course())
+        .as("the copy is the same")
+        .isInstanceOf(ReconcileMode.BreakerBlocked.class);
+
+    assertThat(decided(resource(open, true, live(SMALL))).course())
+        .isInstanceOf(ReconcileMode.Active.class);
+  }
+
+  private static ClusterStatus keeping(JsonObject spec, boolean synced) {
+    return Statuses.keeping(
+        ClusterStatus.NONE, new TemplateSnapshot("small", "1", NOON, synced, spec));
+  }
+
+  private static boolean takesTheWishAway(Step step) {
+    return step
+            instanceof
+            Step.PatchMetadata(
+                var _,
+                MetadataPatch.RemoveAnnotation(String annotation, var _),
+                var _)
+        && annotation.equals(TemplateResolver.RESYNC);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{size: null}", "{image: null}", "{storage: null}", "{}"})
+  void waitsForATemplateWhateverItIsToTell(String left) {
+    JsonObject own = Clusters.specDocument(3).overlaidBy(Doc.of("{templateRef: {name: small}}"));
+    for (String field : Doc.of(left).entries().keySet()) {
+      own = own.without(field);
+    }
+    ReconcileDecision decision = decided(Clusters.resource(ClusterSpec.read(own)));
+
+    assertThat(decision.plan().steps()).isEmpty();
+    WaitReason wait = ((ReconcileMode.Active) decision.course()).awaited().getFirst();
+    assertThat(wait.reason()).isEqualTo("TemplateUnknown");
+    assertThat(wait.message()).contains("'small'");
+  }
+}

@@ -1,0 +1,255 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.ConditionType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What Prometheus is told of a cluster. */
+class MonitoringPolicyTest {
+  private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
+  private static final String ALL =
+      "{monitoring: {enabled: true, serviceMonitor: {enabled: true, labels: {team: db}},"
+          + " prometheusRule: {enabled: true}}}";
+
+  /** Statistics of a server of 8.1 and metrics of this operator, which are all that can be. */
+  private static final Set<String> METRICS =
+      Set.of(
+          "up",
+          "aerospike_node_up",
+          "aerospike_namespace_stop_writes",
+          "aerospike_namespace_data_used_pct",
+          "aerospike_node_stats_cluster_size",
+          "acko_next_pass_timestamp_seconds",
+          "acko_circuit_breaker_active");
+
+  private static TestCluster world(String wish, ObjectLookup found) {
+    ClusterSpec spec = spec(wish);
+    TestCluster world = TestCluster.calm(spec);
+    TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
+    UnwatchedResourceQuery.of(world.view()).objects().forEach(ref -> objects.put(ref, found));
+    return world.surroundings(
+        new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
+  }
+
+  private static ClusterSpec spec(String wish) {
+    return ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(wish)));
+  }
+
+  private static List<String> steps(TestCluster world) {
+    return new MonitoringPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+        ? act.steps().stream()
+            .map(
+                step -> (step instanceof Step.Delete ? "remove " : "apply ") + step.target().name())
+            .toList()
+        : List.of();
+  }
+
+  private static JsonObject rules(String wish) {
+    PolicyResult verdict =
+        new MonitoringPolicy().examine(world(wish, new ObjectLookup.Absent()).situation());
+    return ((PolicyResult.Apply) verdict)
+        .steps().stream()
+            .map(step -> ((Step.Apply) step).manifest())
+            .filter(manifest -> manifest.ref().equals(NAMES.prometheusRule()))
+            .findFirst()
+            .orElseThrow()
+            .body();
+  }
+
+  @Test
+  void aClusterWithoutMonitoringHasNothingOfIt() {
+    assertThat(steps(TestCluster.calm(3))).isEmpty();
+    assertThat(UnwatchedResourceQuery.of(TestCluster.calm(3).view()).isEmpty()).isTrue();
+    assertThat(steps(world(ALL.replaceFirst("true", "false"), new ObjectLookup.Absent())))
+        .isEmpty();
+  }
+
+  @Test
+  void everythingIsMadeOnceItsKindIsKnown() {
+    TestCluster world = world(ALL, new ObjectLookup.Absent());
+    world.withoutObject(NAMES.metricsService());
+    assertThat(steps(world))
+        .containsExactly("apply demo-metrics", "apply demo-monitor", "apply demo-alerts");
+  }
+
+  @Test
+  void nothingIsWrittenOfAKindThatIsNotKnownOrWhereItIsNotClear() {
+    for (ObjectLookup lookup :
+        List.of(new ObjectLookup.KindUnknown(), new ObjectLookup.Unclear("forbidden"))) {
+      TestCluster world = world(ALL, lookup);
+      assertThat(steps(world)).isEmpty();
+      assertThat(world.pass().plan().steps()).isEmpty();
+    }
+  }
+
+  @Test
+  void aMissingDefinitionIsTold() {
+    TestCluster world = world(ALL, new ObjectLookup.KindUnknown());
+    world.pass();
+    Condition told = world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
+    assertThat(told.truth()).isEqualTo(Status.FALSE);
+    assertThat(told.reason()).isEqualTo("DefinitionMissing");
+    assertThat(told.message()).contains("ServiceMonitor", "definitions");
+    assertThat(world.status().condition(ConditionType.READY).orElseThrow().truth())
+        .as("what only watches is no part of the database")
+        .isEqualTo(Status.TRUE);
+  }
+
+  @Test
+  void whatIsInPlaceIsWrittenNoMore() {
+    TestCluster world = world(ALL, new ObjectLookup.Absent());
+    world.pass();
+    TestCluster then = seeing(world, object -> object);
+    assertThat(steps(then)).isEmpty();
+    then.pass();
+    assertThat(then.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().truth())
+        .isEqualTo(Status.TRUE);
+  }
+
+  /** What the last pass wrote is found by its lookup. */
+  private static TestCluster seeing(
+      TestCluster world, Function<ObservedObject, ObservedObject> otherwise) {
+    TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
+    for (ObjectRef ref : List.of(NAMES.serviceMonitor(), NAMES.prometheusRule())) {
+      world
+          .view()
+          .object(ref)
+          .ifPresent(there -> objects.put(ref, new ObjectLookup.Found(otherwise.apply(there))));
+    }
+    return world.surroundings(
+        new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
+  }
+
+  @Test
+  void anObjectOfSomebodyElseIsLeftAloneAndToldOf() {
+    TestCluster world = world(ALL, new ObjectLookup.Absent());
+    world.pass();
+    seeing(
+        world,
+        object ->
+            new ObservedObject(
+                object.ref(),
+                new Uid("other"),
+                new ResourceVersion("7"),
+                Optional.of(new Uid("somebody")),
+                false,
+                object.body()));
+    assertThat(steps(world)).isEmpty();
+    world.pass();
+    assertThat(world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
+        .isEqualTo("ConflictingOwner");
+  }
+
+  @Test
+  void whatIsNotAskedForAnyMoreGoes() {
+    TestCluster world = world(ALL, new ObjectLookup.Absent());
+    world.pass();
+    seeing(world, object -> object);
+    world.wantingOnly(Clusters.spec(3));
+    assertThat(steps(world))
+        .containsExactly("remove demo-metrics", "remove demo-monitor", "remove demo-alerts");
+  }
+
+  /** Whoever takes the section out of the spec takes away what tells what to look up. */
+  @Test
+  void whatWasLastBroughtAboutIsLookedUpUntilItHasGone() {
+    TestCluster world = TestCluster.calm(Clusters.spec(3));
+    world.status(Statuses.applied(world.status(), spec(ALL).document()));
+    assertThat(UnwatchedResourceQuery.of(world.view()).objects())
+        .containsExactly(NAMES.serviceMonitor(), NAMES.prometheusRule());
+  }
+
+  @Test
+  void ownGroupsTakeThePlaceOfTheOperators() {
+    String own = "{name: mine, rules: [{alert: Down, expr: up == 0}]}";
+    JsonObject body =
+        rules(
+            "{monitoring: {enabled: true, prometheusRule: {enabled: true, customRules: ["
+                + own
+                + "]}}}");
+    assertThat(body.map("spec").list("groups").maps()).containsExactly(Doc.of(own));
+  }
+
+  /** Warnings that rest on statistics that are gone, or that always fire. */
+  @Test
+  @Tag("F141")
+  @Tag("F142")
+  @Tag("F143")
+  @Tag("F149")
+  void everyWarningRestsOnMetricsThatAreGiven() {
+    List<JsonObject> alerts =
+        rules(ALL).map("spec").list("groups").maps().getFirst().list("rules").maps();
+    assertThat(alerts)
+        .extracting(alert -> alert.text("alert").orElse(""))
+        .containsExactly(
+            "AerospikeNodeDown",
+            "AerospikeNamespaceStopWrites",
+            "AerospikeHighDiskUsage",
+            "AerospikeHighMemoryUsage",
+            "AerospikeReconcileStale",
+            "AerospikeClusterSizeMismatch",
+            "AerospikeOperatorCircuitBreakerActive");
+    Pattern metric = Pattern.compile("([a-z_]+)\\{");
+    for (JsonObject alert : alerts) {
+      TreeSet<String> named = new TreeSet<>();
+      metric
+          .matcher(alert.text("expr").orElse(""))
+          .results()
+          .forEach(match -> named.add(match.group(1)));
+      assertThat(named).isNotEmpty().isSubsetOf(METRICS);
+      assertThat(alert.text("annotations", "description").orElse("")).doesNotContain("%%");
+    }
+  }
+
+  @Test
+  void onlyWhatMakesAnotherExporterMakesAnotherPod() {
+    String before = digest("{monitoring: {enabled: true}}");
+    assertThat(digest(ALL)).isEqualTo(before);
+    assertThat(digest("{monitoring: {enabled: false, port: 9200}}"))
+        .isEqualTo(PodSpecHash.digest(Clusters.spec(3), Rack.IMPLICIT));
+    for (String change :
+        List.of(
+            "port: 9200",
+            "exporterImage: 'e:2'",
+            "metricLabels: {a: b}",
+            "env: [{name: A, value: b}]",
+            "resources: {limits: {cpu: 1}}")) {
+      assertThat(digest("{monitoring: {enabled: true, " + change + "}}")).isNotEqualTo(before);
+    }
+    assertThat(before).isNotEqualTo(PodSpecHash.digest(Clusters.spec(3), Rack.IMPLICIT));
+  }
+
+  private static String digest(String wish) {
+    return PodSpecHash.digest(spec(wish), Rack.IMPLICIT);
+  }
+}

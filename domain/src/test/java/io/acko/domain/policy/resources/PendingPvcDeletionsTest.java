@@ -1,0 +1,143 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.StoredClaims;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.Shrinking;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PendingDisruption;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Claims of local storage, which go with a pod that is restarted on purpose. */
+class PendingPvcDeletionsTest {
+  private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
+  private static final DisruptionType RESTART =
+      new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
+
+  @Test
+  void theClaimsOfAPodGoRightAfterItWhenTheGateLetsItBeRestarted() {
+    TestCluster world = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
+    world.wanting(
+        ClusterSpec.read(
+            world.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
+
+    List<Step> steps = Shrinking.next(world, Duration.ofMinutes(2));
+
+    assertThat(steps).hasSize(2);
+    assertThat(steps.getFirst())
+        .isInstanceOfSatisfying(
+            Step.RestartPod.class, step -> assertThat(step.pod()).isEqualTo("demo-0-2"));
+    assertThat(steps.getLast())
+        .isInstanceOfSatisfying(
+            Step.Delete.class, step -> assertThat(step.target()).isEqualTo(CLAIM));
+  }
+
+  /** As after a crash in between. */
+  @Test
+  void theClaimsOfAPodThatIsRestartedOnPurposeGoWhileItIsOnItsWay() {
+    TestCluster world = restarting(RESTART, "demo-0-2", "local");
+    assertThat(steps(world)).as("before it is taken").isEmpty();
+
+    world.pod("demo-0-2").terminating();
+
+    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
+    assertThat(steps(world))
+        .containsExactly(
+            new Step.Delete(
+                CLAIM,
+                new WritePrecondition(claim.uid(), claim.version()),
+                "its pod is restarted and may move, as deleteLocalStorageOnRestart says"));
+  }
+
+  @Test
+  void aClaimOfAClassThatIsNotListedStays() {
+    TestCluster world = restarting(RESTART, "demo-0-2", "another");
+    world.pod("demo-0-2").terminating();
+    assertThat(steps(world)).isEmpty();
+  }
+
+  @Test
+  void aClaimStaysWhereNobodyAskedForItsDeletion() {
+    TestCluster world =
+        restarting(RESTART, "demo-0-2", "local").wantingOnly(StoredClaims.local(3, "local", false));
+    world.pod("demo-0-2").terminating();
+    assertThat(steps(world)).isEmpty();
+  }
+
+  /** A drain, a person, a crash: nobody proved that others have its records. */
+  @Test
+  @Tag("B020")
+  void theClaimOfAPodThatSomethingElseTakesStays() {
+    TestCluster drained = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
+    drained.pod("demo-0-2").terminating();
+    assertThat(steps(drained)).isEmpty();
+
+    TestCluster repaired =
+        restarting(new DisruptionType.Repair(RestartReason.IMAGE_CHANGED), "demo-0-2", "local");
+    repaired.pod("demo-0-2").terminating();
+    assertThat(steps(repaired)).isEmpty();
+
+    TestCluster another = restarting(RESTART, "demo-0-1", "local");
+    another.pod("demo-0-2").terminating();
+    assertThat(steps(another)).isEmpty();
+
+    TestCluster madeAnew = restarting(RESTART, "demo-0-2", "local");
+    madeAnew.born("demo-0-2", 0, "5EED").terminating();
+    assertThat(steps(madeAnew)).isEmpty();
+  }
+
+  @Test
+  void theClaimStaysWhenAnotherServerHasStoppedServingMeanwhile() {
+    TestCluster world = restarting(RESTART, "demo-0-2", "local");
+    world.pod("demo-0-2").terminating();
+    world.pod("demo-0-0").down("CrashLoopBackOff");
+    assertThat(steps(world)).isEmpty();
+  }
+
+  @Test
+  void theClaimOfAnotherClusterStays() {
+    TestCluster world = restarting(RESTART, "demo-0-2", "local");
+    world.pod("demo-0-2").terminating();
+    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
+    world.withObject(
+        StoredClaims.labelled(claim, Clusters.resource(world.spec()).names().labels()));
+    assertThat(steps(world)).noneMatch(Step.Delete.class::isInstance);
+  }
+
+  private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
+    PendingDisruption told =
+        new PendingDisruption(
+            purpose,
+            new TreeMap<>(Map.of(pod, new Uid("uid-" + pod))),
+            true,
+            "5EED",
+            Clusters.NOON.minus(Duration.ofSeconds(20)));
+    TestCluster world = TestCluster.calm(StoredClaims.local(3, storageClass, true)).claimed();
+    OperatorState calm = world.situation().ledger();
+    return world.ledger(calm.withDisruption(state -> state.withCurrent(told)));
+  }
+
+  private static List<Step> steps(TestCluster world) {
+    return new PvcPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+        ? act.steps()
+        : List.of();
+  }
+}

@@ -1,0 +1,250 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** F122, F123, B099: pods have Services of their own from before their birth to their end. */
+class PodServicesTest {
+  private static final String ON = "{podService: {}}";
+
+  @Test
+  @Tag("B099")
+  @Tag("F122")
+  @Tag("F123")
+  void everyPodThatIsToBeHasOneBeforeItIsThere() {
+    ReconcileContext nothingYet =
+        new ReconcileContext(Clusters.bare(Clusters.resource(spec(3, ON))), Clusters.NOON);
+
+    assertThat(steps(nothingYet))
+        .extracting(step -> step.target().name())
+        .containsExactly("demo", "demo-0-0-pod", "demo-0-1-pod", "demo-0-2-pod");
+  }
+
+  @Test
+  void isMadeAsThePeerMakesItSoThatATakeoverKeepsIt() {
+    JsonObject body = body(TestCluster.fresh(spec(3, ON)), "demo-0-1-pod");
+
+    assertThat(body.text("spec", "type")).contains("ClusterIP");
+    assertThat(body.map("spec").map("selector").texts())
+        .containsExactly(Map.entry("statefulset.kubernetes.io/pod-name", "demo-0-1"));
+    assertThat(body.map("metadata").map("labels").texts())
+        .containsEntry(ObjectNames.POD_SERVICE_LABEL, "demo-0-1")
+        .containsEntry(ObjectNames.INSTANCE_LABEL, "demo");
+    assertThat(body.map("spec").list("ports").maps())
+        .singleElement()
+        .satisfies(port -> assertThat(port.text("port")).contains("3000"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ClusterIP", "NodePort", "LoadBalancer"})
+  void opensNothingButThePortForClientsWhateverItsType(String type) {
+    TestCluster world = TestCluster.fresh(spec(1, "{podService: {serviceType: " + type + "}}"));
+
+    JsonObject body = body(world, "demo-0-0-pod");
+
+    assertThat(body.text("spec", "type")).contains(type);
+    assertThat(body.map("spec").list("ports").maps())
+        .extracting(port -> port.text("name").orElse(""))
+        .containsExactly("service");
+  }
+
+  @Test
+  @Tag("B103")
+  @Tag("F120")
+  void namesThePortThatTheServersHave() {
+    TestCluster world =
+        TestCluster.fresh(
+            spec(1, "{podService: {}, aerospikeConfig: {network: {service: {port: 3010}}}}"));
+
+    JsonObject port = body(world, "demo-0-0-pod").map("spec").list("ports").maps().getFirst();
+
+    assertThat(port.text("port")).contains("3010");
+    assertThat(port.text("targetPort")).contains("3010");
+  }
+
+  @Test
+  void bearsTheUsersMetadataBelowItsOwn() {
+    TestCluster world =
+        TestCluster.fresh(
+            spec(
+                1,
+                "{podService: {metadata: {annotations: {a: b}, labels: {team: data,"
+                    + " acko.io/pod-service: other}}}}"));
+
+    JsonObject metadata = body(world, "demo-0-0-pod").map("metadata");
+
+    assertThat(metadata.text("annotations", "a")).contains("b");
+    assertThat(metadata.text("labels", "team")).contains("data");
+    assertThat(metadata.text("labels", ObjectNames.POD_SERVICE_LABEL)).contains("demo-0-0");
+  }
+
+  @Test
+  void areWrittenOnceAndThenCostNothing() {
+    TestCluster world = TestCluster.calm(spec(3, ON));
+    world.pass();
+
+    assertThat(steps(world)).isEmpty();
+  }
+
+  /** The API server allots ports of nodes; they are nobody's wish and must stay. */
+  @Test
+  void aPortOfANodeIsNoDifference() {
+    TestCluster world = TestCluster.calm(spec(1, "{podService: {serviceType: NodePort}}"));
+    world.pass();
+    ObservedObject made = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    JsonObject port =
+        made.body()
+            .map("spec")
+            .list("ports")
+            .maps()
+            .getFirst()
+            .with("nodePort", JsonValue.of(31234));
+    world.withObject(
+        with(
+            made,
+            made.body()
+                .with(
+                    "spec",
+                    made.body()
+                        .map("spec")
+                        .with("ports", JsonArray.of(port))
+                        .with("clusterIP", JsonValue.of("10.1.2.3")))));
+
+    assertThat(steps(world)).isEmpty();
+  }
+
+  @Test
+  @Tag("B125")
+  void allGoWithTheWishForThem() {
+    TestCluster world = TestCluster.calm(spec(3, ON));
+    world.pass();
+    world.wanting(spec(3, "{}"));
+
+    assertThat(removed(world)).containsExactly("demo-0-0-pod", "demo-0-1-pod", "demo-0-2-pod");
+  }
+
+  @Test
+  void oneStaysUntilItsPodHasLeftForGood() {
+    TestCluster world = TestCluster.calm(spec(3, ON));
+    world.pass();
+    world.wanting(spec(2, ON));
+    assertThat(removed(world)).as("its set still has the pod").isEmpty();
+    world.replicas("demo-0", 2).pod("demo-0-2").terminating();
+    assertThat(removed(world)).as("the pod is still there").isEmpty();
+    world.without("demo-0-2");
+
+    assertThat(removed(world)).containsExactly("demo-0-2-pod");
+  }
+
+  @Test
+  void aPodThatIsMadeAnewKeepsIts() {
+    TestCluster world = TestCluster.calm(spec(3, ON));
+    world.pass();
+    world.without("demo-0-2");
+
+    assertThat(steps(world)).isEmpty();
+  }
+
+  /** The mark and the owner tell, and no name does. */
+  @Test
+  @Tag("F048")
+  void anothersServiceIsLeftAloneWhateverItsNameAndMark() {
+    TestCluster world = TestCluster.calm(spec(1, ON));
+    world.pass();
+    ObservedObject ours = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    world.wanting(spec(1, "{}"));
+    world.withObject(
+        new ObservedObject(
+            new ObjectRef(ObjectKind.SERVICE, "x-demo-0-0-pod"),
+            new Uid("another"),
+            ours.version(),
+            Optional.of(new Uid("another-cluster")),
+            false,
+            ours.body()));
+    world.withObject(
+        new ObservedObject(
+            new ObjectRef(ObjectKind.SERVICE, "demo-0-7-pod"),
+            new Uid("unmarked"),
+            ours.version(),
+            ours.owner(),
+            false,
+            JsonObject.EMPTY));
+
+    assertThat(removed(world)).containsExactly("demo-0-0-pod");
+  }
+
+  /** It cannot be changed into one with an address, and a refused change would open the breaker. */
+  @Test
+  void oneThatCannotBecomeWhatIsWantedIsMadeAnew() {
+    TestCluster world = TestCluster.calm(spec(1, ON));
+    world.pass();
+    ObservedObject made = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    world.withObject(
+        with(
+            made,
+            made.body()
+                .with("spec", made.body().map("spec").with("clusterIP", JsonValue.of("None")))));
+
+    assertThat(removed(world)).containsExactly("demo-0-0-pod");
+  }
+
+  private static ObservedObject with(ObservedObject object, JsonObject body) {
+    return new ObservedObject(
+        object.ref(), object.uid(), object.version(), object.owner(), object.terminating(), body);
+  }
+
+  private static ClusterSpec spec(int size, String more) {
+    return ClusterSpec.read(TestCluster.spec(size).document().overlaidBy(Doc.of(more)));
+  }
+
+  private static List<Step> steps(TestCluster world) {
+    return steps(world.situation());
+  }
+
+  private static List<Step> steps(ReconcileContext situation) {
+    return switch (new ServicePolicy().examine(situation)) {
+      case PolicyResult.Apply act -> act.steps();
+      case PolicyResult.InSync _ -> List.of();
+      case PolicyResult.Wait hold -> throw new AssertionError(hold);
+      case PolicyResult.Fail reject -> throw new AssertionError(reject);
+    };
+  }
+
+  private static List<String> removed(TestCluster world) {
+    return steps(world).stream()
+        .filter(Step.Delete.class::isInstance)
+        .map(step -> step.target().name())
+        .toList();
+  }
+
+  private static JsonObject body(TestCluster world, String name) {
+    TestCluster bare = world.withoutObject(new ObjectRef(ObjectKind.SERVICE, name));
+    return steps(bare).stream()
+        .filter(step -> step.target().name().equals(name))
+        .map(step -> ((Step.Apply) step).manifest().body())
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,259 @@
+package io.acko.domain.policy.resources;
+
+import static io.acko.domain.policy.Shrinking.leaves;
+import static io.acko.domain.policy.Shrinking.next;
+import static io.acko.domain.policy.Shrinking.rescale;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.StoredClaims;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of the claims of a cluster. */
+class PvcPolicyTest {
+  private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
+
+  @Test
+  void claimsThatAreAsTheyWereMadeAreLeftAlone() {
+    assertThat(steps(world("1Gi", true))).isEmpty();
+  }
+
+  @Test
+  void aClaimThatThePeerMadeIsMarkedAsThisClustersOwn() {
+    TestCluster world = world("1Gi", true);
+    ObservedObject claim = claim(world, LAST);
+    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
+    world.withObject(StoredClaims.labelled(claim, peers));
+
+    List<Step> steps = steps(world);
+
+    assertThat(steps).hasSize(1);
+    JsonObject body = ((Step.Apply) steps.getFirst()).manifest().body();
+    assertThat(body.text("metadata", "labels", ObjectNames.CLUSTER_UID_LABEL))
+        .contains(Clusters.UID.text());
+    assertThat(body.text("metadata", "annotations", ObjectNames.CASCADE_DELETE)).contains("true");
+    assertThat(body.text("spec", "resources", "requests", "storage")).contains("1Gi");
+    assertThat(((Step.Apply) steps.getFirst()).expected()).contains(claim.uid());
+  }
+
+  @Test
+  @Tag("B137")
+  @Tag("F048")
+  void aClaimOfAnotherClusterIsNeverTouchedThoughItsNameIsTheSame() {
+    TestCluster world = world("1Gi", true);
+    ObservedObject claim = claim(world, LAST);
+    world.withObject(
+        StoredClaims.labelled(
+            claim,
+            Map.of(
+                ObjectNames.CLUSTER_UID_LABEL, "another",
+                ObjectNames.RACK_LABEL, "0",
+                ObjectNames.VOLUME_LABEL, "data")));
+    assertThat(steps(world)).isEmpty();
+    world.without("demo-0-2").replicas("demo-0", 2).wanting(spec(2, "1Gi", true));
+    assertThat(steps(world)).isEmpty();
+  }
+
+  /** Of a former cluster of this name: its pod has it now, and before that nobody takes it away. */
+  @Test
+  void aClaimThatAFormerClusterLeftIsMarkedAnewWithItsPodAndNotDeletedWithoutOne() {
+    TestCluster world = world("1Gi", true);
+    TreeMap<String, String> formers =
+        new TreeMap<>(Clusters.resource(world.spec()).names().rackLabels(0));
+    formers.put(ObjectNames.CLUSTER_UID_LABEL, "former");
+    formers.put(ObjectNames.VOLUME_LABEL, "data");
+    ObservedObject former = StoredClaims.labelled(claim(world, LAST), formers);
+
+    assertThat(steps(world.withObject(former)))
+        .hasSize(1)
+        .allMatch(step -> step.target().equals(LAST) && step instanceof Step.Apply);
+    assertThat(steps(left(true).withObject(former))).isEmpty();
+    assertThat(left(true).withObject(former).deleting().pass().plan().steps())
+        .noneMatch(step -> step.target().equals(LAST));
+  }
+
+  @Test
+  @Tag("F048")
+  void aClaimWithoutAMarkIsNotTakenForOursBecauseOfHowItsNameEnds() {
+    TestCluster world = world("1Gi", true);
+    ObservedObject claim = claim(world, LAST);
+    ObjectRef other = new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, "data-x-demo-0-7");
+    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
+    world.withObject(
+        new ObservedObject(
+            other,
+            claim.uid(),
+            claim.version(),
+            claim.owner(),
+            false,
+            StoredClaims.labelled(claim, peers).body()));
+    assertThat(steps(world)).isEmpty();
+  }
+
+  @Test
+  @Tag("B031")
+  @Tag("B036")
+  void aLargerVolumeIsAskedForAtEveryClaimAndNeverASmallerOne() {
+    TestCluster world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
+    assertThat(steps(world))
+        .hasSize(3)
+        .allSatisfy(
+            step ->
+                assertThat(
+                        ((Step.Apply) step)
+                            .manifest()
+                            .body()
+                            .text("spec", "resources", "requests", "storage"))
+                    .contains("2Gi"));
+    for (String same : List.of("1024Mi", "0.5Gi")) {
+      assertThat(steps(world("1Gi", true).wantingOnly(spec(3, same, true)))).as(same).isEmpty();
+    }
+  }
+
+  /**
+   * The set cannot be changed, and is not made anew: its pods would have no controller meanwhile.
+   */
+  @Test
+  @Tag("B174")
+  void theStatefulSetKeepsTheSizeThatItWasMadeWith() {
+    TestCluster world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
+    assertThat(world.pass().plan().steps())
+        .extracting(step -> step.target().kind())
+        .containsOnly(ObjectKind.PERSISTENT_VOLUME_CLAIM);
+  }
+
+  @Test
+  @Tag("B025")
+  @Tag("F046")
+  void theClaimOfAPodThatLeftGoesOnceTheOthersAreAtRestWithoutIt() {
+    TestCluster world = world("1Gi", true).wanting(spec(2, "1Gi", true));
+    Step.Scale step = rescale(world);
+    leaves(world, step, "A2");
+    assertThat(next(world, Duration.ofMinutes(1)).getFirst())
+        .isInstanceOf(Step.SendInfoCommands.class);
+    ObservedObject claim = claim(world, LAST);
+
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .containsExactly(
+            new Step.Delete(
+                LAST,
+                new WritePrecondition(claim.uid(), claim.version()),
+                "its pod has left for good, and cascadeDelete says so"));
+  }
+
+  @Test
+  void aClaimThatIsToStayStays() {
+    TestCluster world = world("1Gi", false).wanting(spec(2, "1Gi", false));
+    leaves(world, rescale(world), "A2");
+    assertThat(next(world, Duration.ofMinutes(1)).getFirst())
+        .isInstanceOf(Step.SendInfoCommands.class);
+    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
+  }
+
+  @Test
+  void noClaimGoesWhileAServerIsSilentOrItsPodIsMissingThoughWanted() {
+    TestCluster silent = left(true);
+    silent.pod("demo-0-0").silent();
+    assertThat(steps(silent)).isEmpty();
+
+    TestCluster missing = world("1Gi", true).without("demo-0-2");
+    assertThat(steps(missing)).isEmpty();
+  }
+
+  /** Neither the rack nor its storage is in the spec any more: the claim itself knows (F047). */
+  @Test
+  @Tag("B034")
+  @Tag("F047")
+  void theClaimsOfARackThatIsGoneGoByWhatTheyBear() {
+    for (boolean cascade : List.of(true, false)) {
+      ObservedObject former = claim(world("1Gi", cascade), LAST);
+      JsonObject rack = JsonObject.build().put("id", 7).build();
+      JsonObject racks = JsonObject.build().put("racks", JsonArray.of(rack)).build();
+      TestCluster world =
+          TestCluster.calm(
+                  ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
+              .withObject(former);
+      assertThat(steps(world)).hasSize(cascade ? 1 : 0).allMatch(Step.Delete.class::isInstance);
+    }
+  }
+
+  @Test
+  @Tag("B080")
+  @Tag("B154")
+  @Tag("F068")
+  @Tag("F069")
+  void aDeletedClusterLosesItsSetsThenItsClaimsThenItsFinalizer() {
+    TestCluster world = world("1Gi", true).deleting();
+    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
+    world.withObject(StoredClaims.labelled(claim(world, LAST), peers));
+    ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+
+    Step mark = world.copy().pass().plan().steps().getFirst();
+    assertThat(mark).isInstanceOf(Step.Apply.class);
+    assertThat(mark.target()).isEqualTo(LAST);
+    world.claimed();
+    assertThat(world.copy().pass().plan().steps())
+        .hasSize(1)
+        .allMatch(Step.Delete.class::isInstance)
+        .allMatch(step -> step.target().equals(set));
+    world.withoutObject(set);
+    world.podNames().forEach(world::without);
+    List<Step> claims = world.copy().pass().plan().steps();
+    assertThat(claims).hasSize(3).allMatch(Step.Delete.class::isInstance);
+    claims.forEach(step -> world.withObject(StoredClaims.terminating(claim(world, step.target()))));
+    assertThat(world.copy().pass().plan().steps()).isEmpty();
+    claims.forEach(step -> world.withoutObject(step.target()));
+    assertThat(world.copy().pass().plan().steps().getFirst())
+        .isInstanceOf(Step.PatchMetadata.class);
+  }
+
+  @Test
+  void aDeletedClusterWhoseClaimsAreToStayGoesAtOnce() {
+    TestCluster world = world("1Gi", false).deleting();
+    assertThat(world.pass().plan().steps())
+        .hasSize(1)
+        .allMatch(Step.PatchMetadata.class::isInstance);
+  }
+
+  /** A cluster at rest without the last of its pods, whose claim is still there. */
+  private static TestCluster left(boolean cascade) {
+    TestCluster two = TestCluster.calm(spec(2, "1Gi", cascade)).claimed();
+    ObservedObject last = claim(world("1Gi", cascade), LAST);
+    return two.withObject(last);
+  }
+
+  private static TestCluster world(String size, boolean cascade) {
+    return TestCluster.calm(spec(3, size, cascade)).claimed();
+  }
+
+  private static ClusterSpec spec(int size, String volume, boolean cascade) {
+    return ClusterSpec.read(
+        TestCluster.spec(size).document().with("storage", StoredClaims.storage(volume, cascade)));
+  }
+
+  private static ObservedObject claim(TestCluster world, ObjectRef ref) {
+    return world.view().object(ref).orElseThrow();
+  }
+
+  private static List<Step> steps(TestCluster world) {
+    return new PvcPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+        ? act.steps()
+        : List.of();
+  }
+}

@@ -1,0 +1,108 @@
+package io.acko.domain.policy.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.StoredClaims;
+import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.Shrinking;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** A pod whose local volume went with its Kubernetes node. */
+class LostVolumeTest {
+  private static final String POD = "demo-0-2";
+  private static final ObjectRef CLAIM = ObjectNames.claim("data", POD);
+  private static final String VOLUME = "pv-2";
+  private static final Duration WHILE = Duration.ofMinutes(5);
+
+  @Test
+  void itsClaimAndThenThePodGoOnceTheOthersHoldAllRecords() {
+    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+
+    List<Step> steps = Shrinking.next(world, WHILE);
+
+    assertThat(steps)
+        .extracting(Step::target)
+        .extracting(ObjectRef::name)
+        .containsExactly(CLAIM.name(), POD);
+    assertThat(world.ledger().disruption().current().orElseThrow().type())
+        .isEqualTo(new DisruptionType.Repair(RestartReason.NODE_GONE));
+  }
+
+  @Test
+  void bothStayWhileAnotherServerIsAwayThatMayHoldTheLastCopy() {
+    TestCluster world = lost(true).machines(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
+    world.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+  }
+
+  @Test
+  void bothStayWhileRecordsAreStillCopied() {
+    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "17");
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+  }
+
+  /** It may come back with its disk: a node that is shut or silent is still one of them. */
+  @Test
+  void bothStayWhileTheNodeIsKnownToKubernetes() {
+    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+  }
+
+  @Test
+  void bothStayWhereNobodyCanTellWhichNodesReachTheVolume() {
+    TestCluster world =
+        lost(true)
+            .surroundings(
+                new UnwatchedResources(
+                    new TreeMap<>(),
+                    new Reading.Known<>(new TreeSet<>(Set.of("a", "b"))),
+                    new TreeMap<>(Map.of(VOLUME, new Reading.Unknown<>("forbidden")))));
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+  }
+
+  @Test
+  void bothStayWhereTheUserLetsNoClaimGo() {
+    TestCluster world = lost(false).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+  }
+
+  @Test
+  void itIsAskedFromWhereAVolumeIsReachedOnlyForAPodWithoutANode() {
+    TestCluster world = lost(true);
+    assertThat(UnwatchedResourceQuery.of(world.view()).volumes()).containsExactly(VOLUME);
+    assertThat(UnwatchedResourceQuery.of(lost(false).view()).volumes()).isEmpty();
+    world.pod(POD).on("d");
+    assertThat(UnwatchedResourceQuery.of(world.view()).volumes()).isEmpty();
+  }
+
+  /** The node c is gone: its pod was made anew and finds no place, and the others go on. */
+  private static TestCluster lost(boolean releases) {
+    TestCluster world = TestCluster.calm(StoredClaims.local(3, "local", releases)).claimed();
+    world.pod("demo-0-0").on("a");
+    world.pod("demo-0-1").on("b");
+    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
+    JsonObject spec = claim.body().map("spec").with("volumeName", JsonValue.of(VOLUME));
+    world.withObject(StoredClaims.saying(claim, claim.body().with("spec", spec)));
+    world.born(POD, 0, TestCluster.KEY).server(ServerContainerState.ABSENT);
+    return world.joined("AB1");
+  }
+}

@@ -1,0 +1,227 @@
+package io.acko.domain.policy.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Step;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** How pods leave nodes that the user lists. */
+class NodeBlockListPolicyTest {
+  private static final Set<String> NODES = Set.of("a", "b", "c", "d");
+  private static final Duration SOON = Duration.ofSeconds(6);
+
+  /** Three pods on the nodes a, b and c; the user has just listed some. */
+  private static TestCluster blocking(String... nodes) {
+    return blocking(Clusters.spec(3), nodes);
+  }
+
+  private static TestCluster blocking(ClusterSpec spec, String... nodes) {
+    TestCluster world = TestCluster.calm(spec);
+    List<String> names = world.podNames();
+    for (int i = 0; i < names.size(); i++) {
+      world.pod(names.get(i)).on(String.valueOf((char) ('a' + i)));
+    }
+    return world.wanting(listing(spec, nodes)).machines(NODES, Map.of());
+  }
+
+  private static ClusterSpec listing(ClusterSpec spec, String... nodes) {
+    return ClusterSpec.read(
+        spec.document()
+            .overlaidBy(Doc.of("{k8sNodeBlockList: [" + String.join(", ", nodes) + "]}")));
+  }
+
+  private static List<String> taken(ReconcileDecision decision) {
+    return decision.plan().steps().stream()
+        .filter(Step::disrupts)
+        .map(step -> step.target().name())
+        .toList();
+  }
+
+  /** Whom the next passes take, some seconds apart. */
+  private static List<String> takenSoon(TestCluster world) {
+    for (int i = 0; i < 8; i++) {
+      List<String> taken = taken(world.pass());
+      if (!taken.isEmpty()) {
+        return taken;
+      }
+      world.later(SOON);
+    }
+    return List.of();
+  }
+
+  private static PolicyResult.Wait held(TestCluster world) {
+    return (PolicyResult.Wait) new NodeBlockListPolicy().examine(world.situation());
+  }
+
+  @Test
+  void whoIsElsewhereIsLeftAlone() {
+    assertThat(new NodeBlockListPolicy().examine(blocking("d").situation()))
+        .isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  /** A list that changes must not roll a cluster: the hash of a pod knows nothing of it. */
+  @Test
+  void theListIsNoPartOfWhatAPodIsMadeOf() {
+    ClusterSpec spec = Clusters.spec(3);
+    assertThat(PodSpecHash.digest(listing(spec, "a", "b"), Rack.IMPLICIT))
+        .isEqualTo(PodSpecHash.digest(spec, Rack.IMPLICIT));
+  }
+
+  @Test
+  void aMoveIsAnnouncedAndBegunOnlyAtASecondLook() {
+    TestCluster world = blocking("b");
+    assertThat(taken(world.pass())).isEmpty();
+    assertThat(world.ledger().disruption().current().orElseThrow().type())
+        .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
+    world.later(SOON);
+    assertThat(taken(world.pass())).as("others are kept off first").isEmpty();
+    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+  }
+
+  @Test
+  @Tag("F131")
+  void podsLeaveOneAfterTheOther() {
+    TestCluster world = blocking("a", "b", "c");
+    assertThat(takenSoon(world)).containsExactly("demo-0-2");
+
+    world.born("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);
+    world.later(SOON);
+    for (int i = 0; i < 5; i++) {
+      assertThat(taken(world.pass())).isEmpty();
+      world.later(SOON);
+    }
+    world.pod("demo-0-2").server(ServerContainerState.READY);
+    world.joined("AB1");
+    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+  }
+
+  @Test
+  void nobodyMovesWhileAnyServerLeavesAnythingOpen() {
+    TestCluster world = blocking("b");
+    world.pod("demo-0-0").silent();
+    for (int i = 0; i < 5; i++) {
+      assertThat(taken(world.pass())).isEmpty();
+      world.later(SOON);
+    }
+  }
+
+  @Test
+  void nobodyMovesWhereNoOtherNodeTakesPods() {
+    TestCluster world = blocking("b").machines(Set.of("b"), Map.of());
+    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+    assertThat(held(world).awaited().message()).contains("demo-0-1", "no other node");
+  }
+
+  @Test
+  void nobodyMovesWhereEveryOtherNodeHasAPodAndOnlyOneIsAllowedOnEach() {
+    ClusterSpec spec =
+        ClusterSpec.read(
+            Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
+    TestCluster world = blocking(spec, "b").machines(Set.of("a", "b", "c"), Map.of());
+    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+    world.machines(NODES, Map.of());
+    assertThat(held(world).awaited().reason()).isEqualTo("SecondLook");
+  }
+
+  @Test
+  void nobodyMovesWhileItIsNotKnownWhatOtherNodesThereAre() {
+    TestCluster world = blocking("b").surroundings(UnwatchedResources.UNASKED);
+    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+  }
+
+  /** A pod on a local volume would come back to nowhere, or be deleted for ever. */
+  @Test
+  @Tag("B033")
+  void aPodWhoseClaimIsReachedFromItsNodeAloneStaysThere() {
+    TestCluster world = withClaims("b");
+    assertThat(UnwatchedResourceQuery.of(world.view()).volumes())
+        .containsExactly("pv-data-demo-0-1");
+    world.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
+    assertThat(held(world).awaited().message())
+        .contains("demo-0-1", "data-demo-0-1", "reached from no other node");
+    for (int i = 0; i < 5; i++) {
+      assertThat(taken(world.pass())).isEmpty();
+      world.later(SOON);
+    }
+  }
+
+  @Test
+  void aPodWhoseClaimIsReachedFromAnotherNodeMoves() {
+    TestCluster world = withClaims("b");
+    world.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
+    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+  }
+
+  private static TestCluster withClaims(String... nodes) {
+    JsonObject volume =
+        Doc.of(
+            "{storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}},"
+                + " aerospike: {path: /opt/aerospike/data}}]}}");
+    TestCluster world =
+        blocking(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(volume)), nodes).claimed();
+    world.view().objects().values().stream()
+        .filter(object -> object.ref().name().startsWith("data-"))
+        .forEach(claim -> world.withObject(bound(claim)));
+    return world;
+  }
+
+  private static ObservedObject bound(ObservedObject claim) {
+    JsonObject spec =
+        claim.body().map("spec").with("volumeName", JsonValue.of("pv-" + claim.ref().name()));
+    return new ObservedObject(
+        claim.ref(),
+        claim.uid(),
+        claim.version(),
+        claim.owner(),
+        claim.terminating(),
+        claim.body().with("spec", spec));
+  }
+
+  /** The next would not be where this one is, so that it is no use to wait for its health. */
+  @Test
+  void aPodWhoseServerIsDownOnAListedNodeIsMadeAnewElsewhere() {
+    TestCluster world = blocking("b");
+    world.pod("demo-0-1").down("Error: disk is gone");
+    world
+        .pod("demo-0-0")
+        .answers()
+        .set("statistics/cluster_size", "2")
+        .set("cluster-stable", "AB2");
+    world.joined("AB2");
+    boolean gone = false;
+    for (int i = 0; i < 10 && !gone; i++) {
+      gone =
+          world.pass().plan().steps().stream()
+              .anyMatch(step -> step.target().name().equals("demo-0-1"));
+      world.later(SOON);
+    }
+    assertThat(gone).isTrue();
+  }
+
+  @Test
+  void nobodyIsAskedWhereNoPodIsToMove() {
+    assertThat(UnwatchedResourceQuery.of(blocking("d").view()).isEmpty()).isTrue();
+    assertThat(UnwatchedResourceQuery.of(blocking("b").view()).machines()).isTrue();
+  }
+}

@@ -1,0 +1,152 @@
+package io.acko.domain.policy.rollout;
+
+import static io.acko.domain.policy.Shrinking.leaves;
+import static io.acko.domain.policy.Shrinking.next;
+import static io.acko.domain.policy.Shrinking.rescale;
+import static io.acko.domain.policy.Shrinking.shrinking;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What follows when a pod has been removed. */
+class ScaleDownVerificationPolicyTest {
+
+  @Test
+  @Tag("B102")
+  void theOthersForgetWhereTheNodeWas() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    Step.SendInfoCommands step =
+        (Step.SendInfoCommands) next(world, Duration.ofMinutes(1)).getFirst();
+    assertThat(step.orders())
+        .containsExactly(
+            new AdminCommand.TipClear(
+                List.of(
+                    new HostAndPort("demo-0-3.demo.data.svc", 3002),
+                    new HostAndPort("demo-0-3.demo.data.svc.cluster.local", 3002))),
+            new AdminCommand.AlumniReset());
+  }
+
+  @Test
+  void whoDidNotAnswerIsToldAgainBeforeTheNextPodGoes() {
+    TestCluster world = shrinking(5, 3);
+    leaves(world, rescale(world), "A1");
+    StepOutcome silence = new StepOutcome.Deferred("no answer", Duration.ofSeconds(5));
+    for (int i = 0; i < 3; i++) {
+      assertThat(world.pass(silence).plan().steps())
+          .hasSize(1)
+          .allMatch(Step.SendInfoCommands.class::isInstance);
+    }
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .allMatch(Step.SendInfoCommands.class::isInstance);
+    assertThat(rescale(world).replicas()).isEqualTo(3);
+  }
+
+  @Test
+  void aPodWhoseLeavingCostRecordsComesBackAndStays() {
+    TestCluster world = shrinking(5, 3);
+    leaves(world, rescale(world), "A1");
+    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "100");
+    List<ClusterEvent> told = new ArrayList<>();
+    Step.Scale back = null;
+    for (int i = 0; i < 10 && back == null; i++) {
+      List<Step> steps = world.pass().plan().steps();
+      told.addAll(world.settled().notices());
+      back = steps.isEmpty() ? null : (Step.Scale) steps.getFirst();
+      world.later(Duration.ofSeconds(1));
+    }
+    assertThat(back).isNotNull();
+    assertThat(back.replicas()).isEqualTo(5);
+    assertThat(back.disrupts()).isFalse();
+    assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownUndone");
+    assertThat(world.ledger().disruption().scaleDownRollback().orElseThrow().missing())
+        .contains("namespace test");
+
+    world.replicas("demo-0", 5);
+    world.born("demo-0-4", 0, "0");
+    world.joined("A2");
+    assertThat(next(world, Duration.ofHours(2))).as("not tried again").isEmpty();
+    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
+        .isEqualTo("ScaleDownUndone");
+
+    world.wanting(TestCluster.spec(4));
+    assertThat(rescale(world).replicas()).as("another wish is another try").isEqualTo(4);
+  }
+
+  @Test
+  void recordsThatClientsDeleteMeanwhileAreNoLoss() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "325");
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .allMatch(Step.SendInfoCommands.class::isInstance);
+  }
+
+  @Test
+  void whatTheUserGaveUpByNameIsNotMissed() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.annotate("acko.io/consent-to-data-loss", "test");
+    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .allMatch(Step.SendInfoCommands.class::isInstance);
+  }
+
+  @Test
+  void aRemovalThatIsTakenBackIsFollowedNoMore() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.pod("demo-0-0").silent();
+    world.pass();
+    assertThat(world.ledger().disruption().scaleDown()).isPresent();
+    world.wanting(TestCluster.spec(4)).replicas("demo-0", 4).pass();
+    assertThat(world.ledger().disruption().scaleDown()).isEmpty();
+  }
+
+  /** The restart waits for the removal to be over, and not the removal for the restart. */
+  @Test
+  void aChangeInTheMiddleOfARemovalHoldsNeither() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.wanting(TestCluster.changed(TestCluster.spec(3)));
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .allMatch(Step.SendInfoCommands.class::isInstance);
+    assertThat(next(world, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
+  }
+
+  /** A pod that breaks meanwhile is mended, and the records are counted all the same. */
+  @Test
+  void aPodThatBreaksInTheMiddleOfARemovalIsMendedAndTheRecordsAreCountedAfter() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.pod("demo-0-1").down("CrashLoopBackOff");
+    world.joined("A2").wanting(TestCluster.changed(TestCluster.spec(3)));
+    List<Step> repair = next(world, Duration.ofMinutes(1));
+    assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
+    world.born("demo-0-1", 0, "0");
+    world.joined("A3");
+    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    assertThat(next(world, Duration.ofMinutes(1)))
+        .allMatch(step -> step instanceof Step.Scale back && back.replicas() == 4);
+  }
+
+  @Test
+  void aClusterIsNotCompletedBeforeTheOthersHaveForgotten() {
+    TestCluster world = shrinking(4, 3);
+    leaves(world, rescale(world), "A1");
+    world.pass(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));
+    assertThat(world.status().phase()).contains(ClusterPhase.SCALING_DOWN);
+  }
+}

@@ -1,0 +1,77 @@
+package io.acko.domain.policy.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.StoredClaims;
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.scaleup.StalePvcCheck;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A pod waits for what an earlier one of its name left. */
+class ScaleUpBlockedPolicyTest {
+  private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
+
+  @Test
+  @Tag("B026")
+  @Tag("B028")
+  void aPodDoesNotComeBackWithWhatItsPredecessorLeftUnlessAllowed() {
+    TestCluster world = left(false).wantingOnly(spec(3, "1Gi", false));
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
+    PolicyResult verdict = new ScaleUpBlockedPolicy().examine(world.situation());
+    assertThat(verdict).isInstanceOf(PolicyResult.Wait.class);
+    assertThat(((PolicyResult.Wait) verdict).awaited().message())
+        .contains("data-demo-0-2", "demo-0-2", StalePvcCheck.ANNOTATION);
+
+    world.annotate(StalePvcCheck.ANNOTATION, "demo-0-9, demo-0-2");
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+    assertThat(new ScaleUpBlockedPolicy().examine(world.situation()))
+        .isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @Test
+  @Tag("B026")
+  void growingWaitsForAClaimThatIsBeingDeleted() {
+    TestCluster world = left(true);
+    world.withObject(StoredClaims.terminating(claim(world, LAST)));
+    world.wantingOnly(spec(4, "1Gi", true));
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
+    world.withoutObject(LAST);
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(4);
+  }
+
+  @Test
+  void aStatefulSetThatSomebodyDeletedGetsItsOwnClaimsBack() {
+    TestCluster world = world("1Gi", false);
+    world.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
+    world.podNames().forEach(world::without);
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+  }
+
+  /** A cluster at rest without the last of its pods, whose claim is still there. */
+  private static TestCluster left(boolean cascade) {
+    TestCluster two = TestCluster.calm(spec(2, "1Gi", cascade)).claimed();
+    ObservedObject last = claim(world("1Gi", cascade), LAST);
+    return two.withObject(last);
+  }
+
+  private static TestCluster world(String size, boolean cascade) {
+    return TestCluster.calm(spec(3, size, cascade)).claimed();
+  }
+
+  private static ClusterSpec spec(int size, String volume, boolean cascade) {
+    return ClusterSpec.read(
+        TestCluster.spec(size).document().with("storage", StoredClaims.storage(volume, cascade)));
+  }
+
+  private static ObservedObject claim(TestCluster world, ObjectRef ref) {
+    return world.view().object(ref).orElseThrow();
+  }
+}

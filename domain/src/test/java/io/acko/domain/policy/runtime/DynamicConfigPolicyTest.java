@@ -1,0 +1,405 @@
+package io.acko.domain.policy.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DynamicConfigRollout.Stage;
+import io.acko.domain.status.DynamicConfigStatus;
+import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class DynamicConfigPolicyTest {
+  private static final String FILES = "set-config:context=service;proto-fd-max=";
+  private static final String COPIES =
+      "set-config:context=namespace;namespace=test;replication-factor=";
+  private static final Duration SOON = Duration.ofSeconds(6);
+
+  /** Pods whose servers say no to everything. */
+  private final Set<String> refusing = new TreeSet<>();
+
+  /** Pods whose servers do not go back. */
+  private final Set<String> stuck = new TreeSet<>();
+
+  private final List<Step> all = new ArrayList<>();
+
+  private static ClusterSpec live(ClusterSpec spec) {
+    return ClusterSpec.read(spec.document().with("enableDynamicConfigUpdate", JsonValue.of(true)));
+  }
+
+  /** A cluster of three that has come to rest, with 15,000 files on every server. */
+  private static TestCluster world(boolean live) {
+    ClusterSpec spec = live ? live(TestCluster.spec(3)) : TestCluster.spec(3);
+    TestCluster world = TestCluster.calm(spec);
+    world.status(Statuses.applied(world.status(), spec.document()));
+    world.podNames().forEach(pod -> world.pod(pod).has(FILES, "15000").has(COPIES, "2"));
+    return world;
+  }
+
+  /** Plays passes for a while; servers do as they are told unless they refuse. */
+  private void play(TestCluster world, int passes) {
+    for (int i = 0; i < passes; i++) {
+      ReconcileDecision decision = world.pass();
+      decision.plan().steps().forEach(step -> happens(world, step));
+      all.addAll(decision.plan().steps());
+      world.later(SOON);
+    }
+  }
+
+  private void happens(TestCluster world, Step step) {
+    if (step instanceof Step.RecordConfigHash(String pod, String hash, String process, var _)) {
+      world.pod(pod).marked(hash, process);
+    }
+    if (step instanceof Step.SendInfoCommands(var _, var nodes, var orders)) {
+      nodes.forEach(node -> orders.forEach(order -> told(world, node.pod(), order)));
+    }
+  }
+
+  private void told(TestCluster world, String pod, AdminCommand order) {
+    if (order instanceof AdminCommand.SetConfig(var change)) {
+      int end = change.text().lastIndexOf('=') + 1;
+      String value = change.text().substring(end);
+      boolean back = value.equals("15000") && stuck.contains(pod);
+      if (!refusing.contains(pod) && !back) {
+        world.pod(pod).has(change.text().substring(0, end), value);
+      }
+    }
+  }
+
+  private static TestCluster wanting(TestCluster world) {
+    return world.wanting(TestCluster.changed(world.spec()));
+  }
+
+  private static Condition degraded(TestCluster world) {
+    return world.status().condition(ConditionType.CONFIG_DEGRADED).orElseThrow();
+  }
+
+  private static List<Optional<DynamicConfigStatus>> told(TestCluster world) {
+    return world.status().pods().values().stream().map(PodStatus::liveChange).toList();
+  }
+
+  private List<Step> ofKind(Class<? extends Step> kind) {
+    return all.stream().filter(kind::isInstance).toList();
+  }
+
+  @Test
+  void whatServersCanTakeIsToldToThemAndNoPodIsRestarted() {
+    TestCluster world = wanting(world(true));
+    play(world, 8);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(degraded(world).truth()).isEqualTo(Status.FALSE);
+    assertThat(told(world)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
+    world.pod("demo-0-1").startedAgain();
+    world.pass();
+    assertThat(told(world).get(1)).as("it has its file's settings again").isEmpty();
+  }
+
+  @Test
+  void nothingIsToldBeforeWhatServersHadIsWrittenDown() {
+    TestCluster world = wanting(world(true));
+    assertThat(world.pass().plan().steps()).isEmpty();
+    assertThat(world.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
+        .containsEntry(FILES, "15000");
+    assertThat(told(world)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
+    assertThat(world.later(SOON).pass().plan().steps())
+        .hasOnlyElementsOfType(Step.SendInfoCommands.class);
+  }
+
+  @Test
+  void ordersThatWereNeverGivenAreNotCountedAsRefused() {
+    for (StepOutcome hindrance :
+        List.of(
+            new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "the last look")),
+            new StepOutcome.Conflict("no lease"))) {
+      TestCluster world = wanting(world(true));
+      for (int pass = 0; pass < 6; pass++) {
+        world.later(Duration.ofMinutes(1)).pass(hindrance);
+      }
+
+      play(world, 12);
+
+      assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    }
+  }
+
+  @Test
+  @Tag("B047")
+  void noPodIsRecordedBeforeItsServerWasReadToHaveIt() {
+    TestCluster world = wanting(world(true));
+    refusing.add("demo-0-2");
+    play(world, 12);
+    assertThat(ofKind(Step.RecordConfigHash.class)).isEmpty();
+  }
+
+  @Test
+  void withoutBeingAskedForItIsBroughtAboutByRestarts() {
+    TestCluster world = wanting(world(false));
+    play(world, 4);
+    assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
+    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+  }
+
+  /** Refused half-way, all get back what they had, and nothing is restarted for it. */
+  @Test
+  @Tag("B047")
+  @Tag("F021")
+  @Tag("F022")
+  void whatIsRefusedHalfWayIsTakenBackEverywhere() {
+    TestCluster world = wanting(world(true));
+    refusing.add("demo-0-1");
+    play(world, 14);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
+    assertThat(world.ledger().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+    assertThat(degraded(world))
+        .satisfies(
+            condition -> {
+              assertThat(condition.truth()).isEqualTo(Status.TRUE);
+              assertThat(condition.reason()).isEqualTo("ChangeRefused");
+              assertThat(condition.message())
+                  .contains("demo-0-1 did not take proto-fd-max 20000")
+                  .doesNotContain("demo-0-0", "demo-0-2");
+            });
+    assertThat(world.status().phaseReason()).contains("enableDynamicConfigUpdate");
+    assertThat(told(world))
+        .containsExactly(
+            Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
+    int said = ofKind(Step.SendInfoCommands.class).size();
+    play(world, 10);
+    assertThat(ofKind(Step.SendInfoCommands.class)).as("not tried again").hasSize(said);
+    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
+  }
+
+  @Test
+  void whatCannotBeTakenBackIsToldForEachServer() {
+    TestCluster world = wanting(world(true));
+    refusing.add("demo-0-1");
+    stuck.add("demo-0-2");
+    play(world, 14);
+    assertThat(degraded(world))
+        .satisfies(
+            condition -> {
+              assertThat(condition.truth()).isEqualTo(Status.TRUE);
+              assertThat(condition.reason()).isEqualTo("ServersDiffer");
+              assertThat(condition.message())
+                  .contains("demo-0-2 has proto-fd-max 20000 instead of 15000")
+                  .doesNotContain("demo-0-0", "demo-0-1");
+            });
+    stuck.clear();
+    play(world, 3);
+    assertThat(world.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
+    assertThat(degraded(world).reason()).isEqualTo("ChangeRefused");
+  }
+
+  @Test
+  void takingARefusedChangeBackLeavesNothingBehind() {
+    TestCluster world = world(true);
+    ClusterSpec before = world.spec();
+    refusing.add("demo-0-1");
+    play(wanting(world), 14);
+    play(world.wanting(before), 4);
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    assertThat(degraded(world).truth()).isEqualTo(Status.FALSE);
+    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+  }
+
+  @Test
+  void aRefusedChangeIsBroughtAboutByRestartsOnceItsUserSaysSo() {
+    TestCluster world = world(true);
+    refusing.add("demo-0-1");
+    play(wanting(world), 14);
+    world.wanting(
+        ClusterSpec.read(
+            world.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
+    play(world, 6);
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+  }
+
+  @Test
+  void anotherWishTakesBackWhatWasBegunForTheFirst() {
+    TestCluster world = world(true);
+    ClusterSpec before = world.spec();
+    wanting(world);
+    play(world, 2);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    play(world.wanting(before), 4);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+  }
+
+  /** Promise 476: one concern told the wanted factor and this one the former, in turn, for good. */
+  @Test
+  void takingATrialBackLeavesTheReplicationFactorAsItIsWanted() {
+    TestCluster world = world(true);
+    ClusterSpec before = world.spec();
+    world.wanting(TestCluster.withCopies(TestCluster.changed(before), 3));
+    haveCopies(world, "3");
+    play(world, 2);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+
+    haveCopies(world.wanting(before), "2");
+    play(world, 4);
+
+    assertThat(world.podNames())
+        .allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"))
+        .allMatch(pod -> world.pod(pod).setting(COPIES).equals("2"));
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+  }
+
+  private static void haveCopies(TestCluster world, String copies) {
+    for (String pod : world.podNames()) {
+      world
+          .pod(pod)
+          .has(COPIES, copies)
+          .answers()
+          .set("namespace/test/effective_replication_factor", copies);
+    }
+  }
+
+  /** Found by a seed: the operator died after the pods were recorded and before the status was. */
+  @Test
+  void whatIsRecordedAtThePodsIsNotTakenBackAlthoughTheStatusWasNotWritten() {
+    TestCluster world = wanting(world(true));
+    play(world, 2);
+    ClusterStatus before = world.status();
+    play(world, 1);
+    assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
+    play(world.status(before), 3);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+  }
+
+  @Test
+  void aServerThatLeavesOpenWhatItHasIsNeitherChangedNorRecorded() {
+    TestCluster world = world(true);
+    world.pod("demo-0-1").has("other", "");
+    TestCluster silent = wanting(world);
+    silent.pod("demo-0-1").forgets(FILES);
+    play(silent, 5);
+    assertThat(all)
+        .noneMatch(
+            step -> step instanceof Step.SendInfoCommands || step instanceof Step.RecordConfigHash);
+    assertThat(silent.status().phaseReason()).contains("demo-0-1 leaves open its proto-fd-max");
+  }
+
+  /** The file of a server that is started again in its pod is as old as the pod. */
+  @Test
+  void aServerThatLostItsChangedSettingsIsRestartedWithTheFile() {
+    TestCluster world = wanting(world(true));
+    play(world, 8);
+    world.pod("demo-0-1").startedAgain().has(FILES, "15000");
+    play(world, 4);
+    assertThat(ofKind(Step.RestartPod.class))
+        .extracting(step -> step.target().name())
+        .containsOnly("demo-0-1");
+  }
+
+  /** The difference is that of the rack and not of the cluster. */
+  @Test
+  @Tag("F017")
+  void aChangeOfOneRackIsToldToThatRack() {
+    ClusterSpec spec = live(racks(15_000));
+    TestCluster world = TestCluster.calm(spec);
+    world.status(Statuses.applied(world.status(), spec.document()));
+    world.podNames().forEach(pod -> world.pod(pod).has(FILES, "15000").has(COPIES, "2"));
+    play(world.wanting(live(racks(20_000))), 8);
+    assertThat(ofKind(Step.RecordConfigHash.class))
+        .extracting(step -> step.target().name())
+        .allMatch(pod -> pod.startsWith("demo-2-"))
+        .isNotEmpty();
+    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+  }
+
+  private static ClusterSpec racks(int files) {
+    JsonObject own =
+        JsonObject.EMPTY.with(
+            "service", JsonObject.EMPTY.with("proto-fd-max", JsonValue.of(files)));
+    JsonObject second = JsonObject.build().put("id", 2).put("aerospikeConfig", own).build();
+    JsonObject racks =
+        JsonObject.build()
+            .put("racks", JsonArray.of(List.of(JsonObject.build().put("id", 1).build(), second)))
+            .build();
+    return ClusterSpec.read(TestCluster.spec(4).document().with("rackConfig", racks));
+  }
+
+  /** Whole numbers are written out. */
+  @Test
+  @Tag("F018")
+  void aLargeNumberIsWrittenOut() {
+    TestCluster world = world(true);
+    JsonObject config = world.spec().aerospikeConfig().orElseThrow();
+    JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(2_000_000));
+    world.wanting(
+        ClusterSpec.read(
+            world.spec().document().with("aerospikeConfig", config.with("service", service))));
+    play(world, 3);
+    assertThat(world.pod("demo-0-0").setting(FILES)).isEqualTo("2000000");
+  }
+
+  /** Whether asked for or not: a server that starts with another factor freezes the cluster. */
+  @Test
+  void aChangedReplicationFactorIsToldToAllBeforeAnyIsRestarted() {
+    TestCluster world = world(false);
+    world.wanting(TestCluster.withCopies(world.spec(), 3));
+    play(world, 3);
+    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(COPIES).equals("3"));
+    assertThat(ofKind(Step.RestartPod.class)).isEmpty();
+    assertThat(ofKind(Step.SendInfoCommands.class))
+        .last()
+        .satisfies(
+            step ->
+                assertThat(((Step.SendInfoCommands) step).orders())
+                    .containsExactly(new AdminCommand.Recluster()));
+    assertThat(world.ledger().dynamicConfig()).isEmpty();
+  }
+
+  @Test
+  void anImageThatChangesTooIsRestartedWithoutTellingAnything() {
+    TestCluster world = world(true);
+    world.wanting(
+        ClusterSpec.read(
+            TestCluster.changed(world.spec())
+                .document()
+                .with("image", JsonValue.of("aerospike:ce-8.1.2.1"))));
+    play(world, 3);
+    assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
+    assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
+  }
+
+  @Test
+  void aBrokenPodIsMendedWhateverWasRefused() {
+    TestCluster world = wanting(world(true));
+    refusing.add("demo-0-1");
+    play(world, 14);
+    world.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
+    play(world, 4);
+    assertThat(all).anyMatch(step -> step instanceof Step.Delete);
+  }
+}

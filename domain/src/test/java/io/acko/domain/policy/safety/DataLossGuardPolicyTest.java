@@ -1,0 +1,72 @@
+package io.acko.domain.policy.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.spec.ClusterSpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DataLossGuardPolicyTest {
+  private static final String MEMORY = "{type: memory, data-size: 1073741824}";
+  private static final String FILE = "{type: device, file: /data/a.dat, filesize: 4294967296}";
+  private static final String OTHER = "{type: device, file: /data/b.dat, filesize: 4294967296}";
+
+  @Test
+  void aNamespaceWithRecordsLeavesNoFileUntilTheyAreGivenUp() {
+    TestCluster world = running(MEMORY).wantingOnly(spec("tset", MEMORY, false));
+    assertThat(world.pass().plan().steps()).isEmpty();
+    assertThat(world.status().phaseReason())
+        .contains("namespace test", DataLossOverride.ANNOTATION);
+
+    world.podNames().forEach(pod -> world.pod(pod).silent());
+    assertThat(isHeld(world)).as("unknown is not empty").isTrue();
+
+    assertThat(isHeld(world.annotate(DataLossOverride.ANNOTATION, "test"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {MEMORY, OTHER})
+  void recordsMoveToAnotherPlaceByARollAndNeverInTheirSleep(String before) {
+    assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, false)))).isFalse();
+    assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, true)))).isTrue();
+  }
+
+  @Test
+  void whateverLeavesThemWhereTheyAreMayBeChangedWithHibernation() {
+    assertThat(isHeld(running(FILE).wantingOnly(TestCluster.changed(spec("test", FILE, true)))))
+        .isFalse();
+  }
+
+  @Test
+  void nobodySleepsWhileAServerRunsWithAChangeThatWasTakenBack() {
+    TestCluster world = running(FILE).wanting(spec("test", OTHER, false));
+    world.born("demo-0-2", 0, "A1");
+
+    assertThat(isHeld(world.joined("A1").wantingOnly(spec("test", FILE, true)))).isTrue();
+  }
+
+  private static TestCluster running(String engine) {
+    TestCluster world = TestCluster.calm(spec("test", engine, false));
+    return world.status(Statuses.applied(world.status(), world.spec().document()));
+  }
+
+  private static boolean isHeld(TestCluster world) {
+    return new DataLossGuardPolicy().examine(world.situation()) instanceof PolicyResult.Wait;
+  }
+
+  private static ClusterSpec spec(String namespace, String engine, boolean hibernated) {
+    String more =
+        "{lifecycle: {hibernated: %s}, storage: {volumes: [{name: d, aerospike: {path: /data},"
+            + " source: {persistentVolume: {size: 10Gi}}}]}, aerospikeConfig: {namespaces:"
+            + " [{name: %s, replication-factor: 2, storage-engine: %s}]}}";
+    return ClusterSpec.read(
+        Clusters.specDocument(3).overlaidBy(Doc.of(more.formatted(hibernated, namespace, engine))));
+  }
+}

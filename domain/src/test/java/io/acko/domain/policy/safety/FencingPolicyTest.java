@@ -1,0 +1,118 @@
+package io.acko.domain.policy.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.PdbMode;
+import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.Step;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FencingPolicyTest {
+
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final ObjectRef POD = new ObjectRef(ObjectKind.POD, "demo-0-2");
+  private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+  private static final ClusterSpec CHANGED = TestCluster.changed(TestCluster.spec(3));
+
+  private static TestCluster announcing(ClusterSpec wish) {
+    TestCluster world = TestCluster.calm(3).wanting(wish);
+    world.pass();
+    world.pass();
+    assertThat(world.ledger().disruption().current()).isPresent();
+    return world;
+  }
+
+  private static ClusterSpec with(ClusterSpec spec, String flag) {
+    return ClusterSpec.read(spec.document().with(flag, JsonValue.of(true)));
+  }
+
+  /** What a few passes revoke and take, in their order. */
+  private static List<String> deeds(TestCluster world) {
+    return IntStream.range(0, 6)
+        .mapToObj(_ -> world.later(LONG).pass().plan().steps())
+        .flatMap(List::stream)
+        .filter(step -> step.disrupts() || step instanceof Step.Annotate)
+        .map(step -> (step.disrupts() ? "take " : "revoke ") + step.target())
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void aRestartThatGivesWayToARemovalIsRevokedFirst() {
+    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(2));
+
+    assertThat(deeds(world)).containsExactly("revoke " + POD, "take " + SET);
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+  }
+
+  @Test
+  void aRemovalThatGivesWayToARestartIsRevokedFirst() {
+    assertThat(deeds(announcing(TestCluster.spec(2)).wanting(CHANGED)))
+        .containsExactly("revoke " + SET, "take " + POD);
+  }
+
+  @Test
+  void whatAPauseGaveUpIsRevokedAfterIt() {
+    TestCluster world = announcing(CHANGED).wantingOnly(with(CHANGED, "paused"));
+
+    assertThat(deeds(world)).isEmpty();
+    assertThat(deeds(world.wanting(TestCluster.spec(3)))).containsExactly("revoke " + POD);
+  }
+
+  @Test
+  void nothingIsTakenWhileTheRevocationDoesNotComeThrough() {
+    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(2));
+
+    for (int pass = 0; pass < 6; pass++) {
+      assertThat(world.later(LONG).pass(new StepOutcome.Conflict("changed")).plan().steps())
+          .noneMatch(Step::disrupts);
+    }
+    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
+  }
+
+  @Test
+  void whatIsOnlyAnnouncedAgainUnderAnotherKeyCostsNoWrite() {
+    assertThat(deeds(announcing(CHANGED).joined("5EEE"))).containsExactly("take " + POD);
+  }
+
+  @Test
+  void whatHasGoneByItselfIsForgotten() {
+    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(3));
+    world.pass();
+    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
+
+    assertThat(deeds(world.without(POD.name()))).isEmpty();
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+  }
+
+  @Test
+  void untilThenNobodyEvictsAndNothingIsCalledCompleted() {
+    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(3));
+    world.pass();
+
+    assertThat(PdbMode.of(world.view(), world.ledger(), world.now(), ReconcileDelays.DEFAULT))
+        .isEqualTo(PdbMode.HELD);
+    assertThat(world.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
+  }
+
+  @Test
+  void aShrinkThatArrivesBeforeItsRevocationIsFollowedLikeAnyOther() {
+    TestCluster world = announcing(TestCluster.spec(2));
+    world.wantingOnly(with(world.spec(), "paused")).pass();
+
+    world.replicas(SET.name(), 2).pass();
+
+    assertThat(world.ledger().disruption().scaleDown()).isPresent();
+    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+  }
+}

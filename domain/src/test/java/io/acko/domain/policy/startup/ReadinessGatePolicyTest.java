@@ -1,0 +1,304 @@
+package io.acko.domain.policy.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.Requeue;
+import io.acko.domain.plan.Step;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.spec.ClusterSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When pods may be called ready. */
+class ReadinessGatePolicyTest {
+  private static final String FIRST = "demo-0-0";
+  private static final String OTHER = "0DD";
+
+  /** A cluster at rest whose pods all wait for the operator's word, and have it or not. */
+  private static TestCluster gated(int size, boolean opened) {
+    TestCluster world = TestCluster.calm(gatedSpec(size));
+    world.podNames().forEach(name -> world.pod(name).gated(opened));
+    return world;
+  }
+
+  private static ClusterSpec gatedSpec(int size) {
+    return ClusterSpec.read(
+        Clusters.specDocument(size).overlaidBy(Doc.of("{podSpec: {readinessGateEnabled: true}}")));
+  }
+
+  /** The words that are given, as {@code pod=true}. */
+  private static List<String> words(ReconcileDecision decision) {
+    return decision.plan().steps().stream()
+        .filter(Step.SetReadinessGate.class::isInstance)
+        .map(step -> (Step.SetReadinessGate) step)
+        .map(vouch -> vouch.pod() + "=" + vouch.holds())
+        .toList();
+  }
+
+  @Test
+  void whoIsOneOfTheClusterMayBeCalledReadyAndIsToldSoOnce() {
+    TestCluster world = gated(3, false);
+    assertThat(words(world.pass()))
+        .containsExactly("demo-0-0=true", "demo-0-1=true", "demo-0-2=true");
+
+    world.podNames().forEach(name -> world.pod(name).gated(true));
+    assertThat(words(world.pass())).isEmpty();
+  }
+
+  @Test
+  void aClusterThatAsksForNoGateHasNone() {
+    assertThat(words(TestCluster.calm(3).pass())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "statistics/cluster_key=0DD",
+        "statistics/cluster_key=0",
+        "statistics/cluster_is_member=false",
+        "statistics/migrate_allowed=false",
+        "statistics/migrate_partitions_remaining=4096",
+        "partition-generation=-1"
+      })
+  void whoHasNotJoinedOrHasNotItsRecordsYetWaits(String fact) {
+    TestCluster world = gated(3, false);
+    String[] parts = fact.split("=", 2);
+    world.pod(FIRST).answers().set(parts[0], parts[1]);
+    assertThat(words(world.pass())).containsExactly("demo-0-1=true", "demo-0-2=true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "statistics/cluster_key",
+        "statistics/cluster_is_member",
+        "statistics/migrate_allowed",
+        "statistics/migrate_partitions_remaining",
+        "partition-generation"
+      })
+  @Tag("F115")
+  void whatAServerLeavesOpenChangesNothing(String fact) {
+    for (boolean before : List.of(true, false)) {
+      TestCluster world = gated(3, before);
+      world.pod(FIRST).answers().forget(fact);
+      assertThat(words(world.pass())).noneMatch(word -> word.startsWith(FIRST));
+    }
+  }
+
+  @Test
+  void whoDoesNotAnswerKeepsWhatItHad() {
+    for (boolean before : List.of(true, false)) {
+      TestCluster world = gated(3, before);
+      world.pod(FIRST).silent();
+      assertThat(words(world.pass())).noneMatch(word -> word.startsWith(FIRST));
+    }
+  }
+
+  /** A migration of the whole cluster would empty its Service. */
+  @Test
+  @Tag("F118")
+  void noMigrationTakesTheWordBack() {
+    TestCluster world = gated(3, true);
+    world
+        .podNames()
+        .forEach(
+            name ->
+                world
+                    .pod(name)
+                    .answers()
+                    .set("statistics/migrate_partitions_remaining", "4096")
+                    .set("statistics/migrate_allowed", "false"));
+    assertThat(words(world.pass())).isEmpty();
+  }
+
+  @Test
+  void whoIsAloneWhileMostAreTogetherIsNotCalledReadyAnyMore() {
+    TestCluster world = gated(3, true);
+    apart(world);
+    assertThat(words(world.pass())).containsExactly("demo-0-0=false");
+  }
+
+  @Test
+  void whoIsInNoClusterWhileMostAreTogetherIsNotCalledReadyAnyMore() {
+    TestCluster world = gated(3, true);
+    apart(world);
+    world
+        .pod(FIRST)
+        .answers()
+        .set("statistics/cluster_is_member", "false")
+        .set("statistics/cluster_key", "0")
+        .set("statistics/cluster_size", "0");
+    assertThat(words(world.pass())).containsExactly("demo-0-0=false");
+  }
+
+  private static void apart(TestCluster world) {
+    world
+        .pod(FIRST)
+        .answers()
+        .set("statistics/cluster_key", OTHER)
+        .set("statistics/cluster_size", "1");
+    for (String name : List.of("demo-0-1", "demo-0-2")) {
+      world.pod(name).answers().set("statistics/cluster_size", "2");
+    }
+  }
+
+  /** Servers tell of a new cluster at different moments. */
+  @Test
+  void whoStillTellsOfTheClusterFromBeforeKeepsTheWord() {
+    TestCluster world = gated(3, true);
+    world.pod(FIRST).answers().set("statistics/cluster_key", OTHER);
+    assertThat(words(world.pass())).isEmpty();
+  }
+
+  /**
+   * Whatever servers say, the word is never taken from most of those that serve: all ways in which
+   * four servers answer, hold a key, count the members of their cluster and belong to it, of which
+   * every 81st is tried, a number that has no factor in common with that of the ways.
+   */
+  @Test
+  void theServiceIsNeverEmptied() {
+    List<String> keys = List.of(TestCluster.KEY, OTHER, "0");
+    List<String> sizes = List.of("0", "1", "2", "3", "4");
+    int ways = keys.size() * sizes.size() + 1;
+    for (int code = 0; code < ways * ways * ways * ways; code += 81) {
+      TestCluster world = gated(4, true);
+      int rest = code;
+      for (String name : world.podNames()) {
+        say(world, name, rest % ways, keys, sizes);
+        rest /= ways;
+      }
+      long shut =
+          new ReadinessGatePolicy().examine(world.situation())
+                  instanceof io.acko.domain.policy.PolicyResult.Apply act
+              ? act.steps().size()
+              : 0;
+      assertThat(shut).as("code " + code).isLessThan(2);
+    }
+  }
+
+  private static void say(
+      TestCluster world, String name, int way, List<String> keys, List<String> sizes) {
+    if (way == keys.size() * sizes.size()) {
+      world.pod(name).silent();
+    } else {
+      String key = keys.get(way / sizes.size());
+      world
+          .pod(name)
+          .answers()
+          .set("statistics/cluster_key", key)
+          .set("statistics/cluster_is_member", String.valueOf(!key.equals("0")))
+          .set("statistics/cluster_size", sizes.get(way % sizes.size()));
+    }
+  }
+
+  /** A set that makes one pod after the other waits for the first before there is a second. */
+  @Test
+  void theFirstOfASetThatMakesOnePodAfterTheOtherIsReadyAlone() {
+    TestCluster world = gated(3, false);
+    world.without("demo-0-1").without("demo-0-2").joined(TestCluster.KEY);
+    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
+  }
+
+  @Test
+  void whoseServerDoesNotServeOrIsToGoGetsNoWord() {
+    TestCluster world = gated(3, false);
+    world.pod(FIRST).server(ServerContainerState.RUNNING);
+    world.pod("demo-0-1").terminating();
+    assertThat(words(world.pass())).noneMatch(word -> !word.startsWith("demo-0-2"));
+  }
+
+  /** Otherwise nobody would ask the servers again: no watch tells that they came together. */
+  @Test
+  void serversBehindShutGatesAreAskedAgainSoon() {
+    TestCluster world = gated(3, false);
+    world.podNames().forEach(name -> apartFromAll(world, name));
+    world.pass();
+    assertThat(world.settled().requeue().at().orElseThrow())
+        .isBefore(world.now().plus(Duration.ofSeconds(30)));
+  }
+
+  private static void apartFromAll(TestCluster world, String name) {
+    world
+        .pod(name)
+        .answers()
+        .set("statistics/cluster_key", "AB" + name.hashCode())
+        .set("statistics/cluster_size", "1");
+  }
+
+  @Test
+  void aPodThatCameBackIsCalledReadyWhileTheClusterIsPaused() {
+    TestCluster world = gated(3, true);
+    world.wanting(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
+    world.pod(FIRST).gated(false);
+    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
+    assertThat(world.settled().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
+  }
+
+  /** Whatever is wrong with the spec is not wrong with the pod. */
+  @Test
+  void aPodThatCameBackIsCalledReadyWhileTheBreakerIsOpen() {
+    TestCluster world = gated(3, true);
+    world.wantingOnly(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
+    world.pass();
+    Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    assertThat(operator.inquiry(world.view(), world.now())).isEmpty();
+
+    world.pod(FIRST).gated(false);
+    assertThat(operator.inquiry(world.view(), world.now()))
+        .extracting(AerospikeEndpoint::pod)
+        .containsExactlyElementsOf(new TreeSet<>(world.podNames()));
+    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
+    assertThat(world.settled().requeue().at().orElseThrow())
+        .isBefore(world.now().plus(Duration.ofMinutes(2)));
+  }
+
+  /** Optional parts never block core parts: where the role lacks pods/status a roll goes on. */
+  @Test
+  void aWordThatNeverComesThroughKeepsNobodyElseWaiting() {
+    TestCluster world = gated(3, false);
+    world.wanting(TestCluster.changed(world.spec()));
+    boolean taken = false;
+    for (int i = 0; i < 8 && !taken; i++) {
+      ReconcileDecision decision = world.pass();
+      assertThat(words(decision)).hasSize(3);
+      taken = decision.plan().steps().stream().anyMatch(Step::disrupts);
+      world.later(Duration.ofSeconds(6));
+    }
+    assertThat(taken).isTrue();
+  }
+
+  @Test
+  void aRollWithGatesIsNotHeldByThemAndEachPodComesToBeCalledReady() {
+    TestCluster world = gated(3, true);
+    world.wanting(TestCluster.changed(world.spec()));
+    List<String> taken = new ArrayList<>();
+    for (int i = 0; i < 60 && taken.size() < 3; i++) {
+      ReconcileDecision decision = world.pass();
+      for (Step step : decision.plan().steps()) {
+        if (step instanceof Step.SetReadinessGate vouch) {
+          world.pod(vouch.pod()).gated(vouch.holds());
+        } else if (step.disrupts()) {
+          taken.add(step.target().name());
+          world.born(step.target().name(), 0, "AB" + taken.size()).gated(false);
+          world.joined("AB" + taken.size());
+        }
+      }
+      world.later(Duration.ofSeconds(6));
+    }
+    assertThat(taken).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
+    world.pass();
+  }
+}

@@ -1,0 +1,78 @@
+package io.acko.domain.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReconcilePipelineTest {
+
+  /** The order and the modes protect data, so changing them must be deliberate. */
+  @Test
+  void declaresTheOrderModesAndBlockers() {
+    assertThat(ReconcilePipeline.STAGES.stream().map(ReconcilePipelineTest::row))
+        .containsExactlyElementsOf(
+            """
+            Validation           | ACTIVE HIBERNATED                     |                               | SpecValidationPolicy
+            DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT FAILED_STEP | DeletionProtectionPolicy
+            Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT FAILED_STEP | DeletionPolicy
+            StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | RecollectionPolicy
+            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | PreparationPolicy ReadinessPolicy
+            PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | EvictionPolicy
+            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | RevocationPolicy
+            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplatePolicy CustodyPolicy
+            ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationPolicy
+            Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy NetworkPolicy IsolationPolicy ClaimPolicy WorkloadPolicy MonitoringPolicy
+            PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AddressPolicy
+            Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | DeparturePolicy DynamicConfigPolicy RestartPolicy
+            Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
+            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScalingPolicy OperationPolicy BlockListPolicy GrowthPolicy
+            """
+                .lines()
+                .map(line -> line.replaceAll(" +", " "))
+                .toList());
+  }
+
+  @ParameterizedTest(name = "spec.paused: {0}")
+  @Tag("F114")
+  @CsvSource({"true,true", "false,false", ",false"})
+  void pausesOnlyWhenTheSpecSaysSo(Boolean field, boolean paused) {
+    JsonObject spec = Clusters.specDocument(3);
+    ClusterSpec read =
+        ClusterSpec.read(field == null ? spec : spec.with("paused", JsonValue.of(field)));
+
+    ReconcileMode course =
+        new Reconciler("test", CircuitBreakerConfig.DEFAULT)
+            .decide(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
+            .course();
+
+    assertThat(course instanceof ReconcileMode.Paused).isEqualTo(paused);
+  }
+
+  private static String row(PipelineStage stage) {
+    List<String> policies =
+        stage.policies().stream().map(policy -> policy.getClass().getSimpleName()).toList();
+    return String.join(
+            " | ",
+            stage.name(),
+            names(stage.modes()),
+            names(stage.blockedBy()),
+            String.join(" ", policies))
+        .replaceAll(" +", " ");
+  }
+
+  private static String names(Collection<? extends Enum<?>> values) {
+    return values.stream().sorted().map(Enum::name).collect(Collectors.joining(" "));
+  }
+}

@@ -1,0 +1,58 @@
+package io.acko.domain.reconcile.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.ConditionType;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EventFactoryTest {
+  private static final Instant WRITTEN = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** The process died after it had told and before it had recorded: the next tells it again. */
+  @ParameterizedTest
+  @CsvSource({
+    "DISRUPTION_OVERDUE, RestartsWait",
+    "DISRUPTION_HELD, RestartFailed",
+    "CONFIG_DEGRADED, Refused"
+  })
+  void whatIsToldAgainBeforeItIsRecordedIsOneHappening(ConditionType type, String reason) {
+    ClusterResource before = resource(WRITTEN);
+
+    ClusterEvent first = told(before, type, reason, WRITTEN.plusSeconds(10));
+    ClusterEvent again = told(before, type, reason, WRITTEN.plusSeconds(14));
+    ClusterEvent later =
+        told(resource(WRITTEN.plusSeconds(60)), type, reason, WRITTEN.plusSeconds(70));
+
+    assertThat(again.once()).isEqualTo(first.once());
+    assertThat(later.once()).isNotEqualTo(first.once());
+  }
+
+  private static ClusterEvent told(
+      ClusterResource before, ConditionType type, String reason, Instant at) {
+    List<ClusterEvent> notices = EventFactory.of(before, having(type, reason, at));
+    assertThat(notices).hasSize(1);
+    return notices.getFirst();
+  }
+
+  private static ClusterResource resource(Instant written) {
+    ClusterResource resource = Clusters.resource(Clusters.spec(3));
+    return resource.withStatus(resource.status().reconciledAt(Optional.of(written)));
+  }
+
+  private static ClusterStatus having(ConditionType type, String reason, Instant since) {
+    TreeMap<ConditionType, Condition> conditions = new TreeMap<>();
+    conditions.put(type, new Condition(type, Status.TRUE, reason, "some words", 1, since));
+    return ClusterStatus.builder().conditions(conditions).build();
+  }
+}

@@ -1,0 +1,52 @@
+package io.acko.domain.reconcile.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Statuses;
+import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.OperationState.Stage;
+import io.acko.domain.status.OperatorState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A process that begins with an old view tells no end twice. */
+class OperationEventsTest {
+  @ParameterizedTest
+  @EnumSource(names = {"COMPLETED", "ERROR"})
+  void anEndIsKnownByItsLastPodWhicheverStatusWasWrittenMeanwhile(Stage end) {
+    assertThat(once(end, "last", 0))
+        .isEqualTo(once(end, "last", 30))
+        .isNotEqualTo(once(end, "of-another-run", 0));
+  }
+
+  private static String once(Stage end, String awaited, int writtenAt) {
+    ClusterStatus before =
+        status(Stage.IN_PROGRESS, Map.of("demo-0-0", new Uid(awaited)))
+            .reconciledAt(Optional.of(Clusters.NOON.plusSeconds(writtenAt)));
+    return OperationEvents.of(Clusters.resource(Clusters.spec(3), 1, before), status(end, Map.of()))
+        .getFirst()
+        .once();
+  }
+
+  private static ClusterStatus status(Stage stage, Map<String, Uid> due) {
+    OperationState run =
+        new OperationState(
+            "one",
+            OperationKind.POD_RESTART,
+            stage,
+            new TreeMap<>(due),
+            new TreeSet<>(),
+            new TreeSet<>(),
+            "");
+    return Statuses.remembering(
+        ClusterStatus.NONE, OperatorState.EMPTY.withOperation(Optional.of(run)));
+  }
+}

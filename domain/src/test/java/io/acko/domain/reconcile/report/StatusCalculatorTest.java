@@ -1,0 +1,158 @@
+package io.acko.domain.reconcile.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Nodes;
+import io.acko.domain.TestCluster;
+import io.acko.domain.TestPod;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.breaker.CircuitBreakerEvent;
+import io.acko.domain.breaker.OpenCause;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.NodeInfoQuery;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.reconcile.Reconciler;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.OperatorState;
+import io.acko.domain.status.PodStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StatusCalculatorTest {
+  private final StatusCalculator policy = new StatusCalculator("test");
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster_size=3, cluster_size=2",
+    "cluster_size=3, cluster_size=many",
+    "cluster_key=5EED, cluster_key=5EEE",
+    "cluster_key=5EED, other=5EED",
+    "cluster_integrity=true, cluster_integrity=false",
+    "cluster_integrity=true, cluster_integrity=",
+    "cluster_is_member=true, cluster_is_member=false",
+    "cluster_is_member=true, other=true",
+    "migrate_allowed=true, migrate_allowed=false",
+    "migrate_allowed=true, other=true",
+    "migrate_partitions_remaining=0, other=0"
+  })
+  void takesNoClusterForStableUnlessEveryServerSaysSo(String told, String instead) {
+    assertThat(phase(settled())).isEqualTo(ClusterPhase.COMPLETED);
+    assertThat(phase(withStatistics(told, instead))).isEqualTo(ClusterPhase.IN_PROGRESS);
+  }
+
+  @Test
+  void saysWhichServerLeavesAQuestionOpen() {
+    assertThat(compose(withStatistics("cluster_size=3", "cluster_size=many")).conditionList())
+        .extracting(Condition::message)
+        .anyMatch(
+            message -> message.contains("demo-0-1: statistics cluster_size is no number: many"));
+  }
+
+  @Test
+  void countsNoPodAsReadyThatIsOnItsWayOut() {
+    ObservedCluster settled = settled();
+    List<ObservedPod> pods = new ArrayList<>(settled.pods());
+    ObservedPod last = pods.removeLast();
+    pods.add(TestPod.from(last).terminating(true).build());
+    ClusterStatus status =
+        compose(
+            ObservedCluster.of(
+                    settled.resource(), settled.objects(), pods, settled.kubernetes().seenUpTo())
+                .withNodes(settled.aerospike().nodes()));
+    assertThat(status.size()).isEqualTo(2);
+    assertThat(status.phase()).contains(ClusterPhase.IN_PROGRESS);
+  }
+
+  @Test
+  void letsDetailsWaitForMoreAndWhatPeopleWaitForNot() {
+    ClusterStatus before = compose(settled());
+    StatusInput soon = result(settled(), Duration.ofSeconds(2));
+    ClusterStatus otherSize = compose(Clusters.withPods(settled(), 3, 3));
+    assertThat(StatusCalculator.patience(before, otherSize, soon)).isEqualTo(patienceLeft(2));
+    assertThat(
+            StatusCalculator.patience(before, otherSize, result(settled(), Duration.ofMinutes(2))))
+        .isZero();
+    assertThat(StatusCalculator.patience(before, compose(Clusters.withPods(settled(), 3, 2)), soon))
+        .isZero();
+  }
+
+  /** What clients may be told; of a server that did not say it nothing is made up. */
+  @Test
+  void tellsWhereEachServerIsReachedAndNothingOfOneThatIsSilent() {
+    TestCluster world = TestCluster.calm(3);
+    world.pod("demo-0-1").answers().set("service-clear-std", "10.0.0.7:4000,192.0.2.7:31000");
+    world.pod("demo-0-2").silent();
+
+    Map<String, PodStatus> pods = compose(world.view()).pods();
+
+    assertThat(pods.get("demo-0-0").accessEndpoints()).containsExactly("10.0.0.1:3000");
+    assertThat(pods.get("demo-0-1").accessEndpoints())
+        .containsExactly("10.0.0.7:4000", "192.0.2.7:31000");
+    assertThat(pods.get("demo-0-2").accessEndpoints()).isEmpty();
+  }
+
+  @Test
+  void tellsEveryOpeningByANameOfItsOwn() {
+    assertThat(once(1)).isNotEqualTo(once(2)).isEqualTo(once(1));
+  }
+
+  private static String once(int openings) {
+    CircuitBreakerEvent event =
+        new CircuitBreakerEvent.Opened(
+            OpenCause.PERMANENT_ERROR, FailureReason.INVALID_SPEC, "bad", Clusters.NOON, openings);
+    return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").once();
+  }
+
+  private static Duration patienceLeft(int seconds) {
+    return StatusCalculator.DETAIL_DELAY.minusSeconds(seconds);
+  }
+
+  private static ObservedCluster settled() {
+    ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
+    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    return Clusters.withPods(
+        Clusters.after(bare, reconciliation.decide(bare, Clusters.NOON).plan().steps()), 3, 3);
+  }
+
+  private static ObservedCluster withStatistics(String told, String instead) {
+    Map<String, String> answers = Nodes.answers("A1", 3, "5EED", 0);
+    answers.computeIfPresent("statistics", (_, text) -> text.replace(told, instead));
+    ObservedCluster settled = settled();
+    TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>(settled.aerospike().nodes());
+    nodes.put("demo-0-1", new Reading.Known<>(new NodeInfoQuery(3).of(answers::get)));
+    return settled.withNodes(nodes);
+  }
+
+  private ClusterPhase phase(ObservedCluster view) {
+    return compose(view).phase().orElseThrow();
+  }
+
+  private ClusterStatus compose(ObservedCluster view) {
+    return policy.compose(result(view, Duration.ZERO));
+  }
+
+  private static StatusInput result(ObservedCluster view, Duration later) {
+    return new StatusInput(
+        view,
+        new ReconcileMode.Active(List.of()),
+        false,
+        CircuitBreaker.NEW,
+        OperatorState.EMPTY,
+        List.of(),
+        Clusters.NOON.plus(later));
+  }
+}

@@ -1,0 +1,44 @@
+package io.acko.domain.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class CircuitBreakerOverridesTest {
+
+  @Test
+  void changesOnlyWhatTheSpecGives() {
+    JsonObject given =
+        JsonObject.build().put("failureThreshold", 3).put("openFor", "1h30m").build();
+    CircuitBreakerConfig policy =
+        CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT);
+    assertThat(policy.threshold()).isEqualTo(3);
+    assertThat(policy.openFor()).isEqualTo(Duration.ofMinutes(90));
+    assertThat(policy.backoff()).isEqualTo(CircuitBreakerConfig.DEFAULT.backoff());
+    assertThat(policy.maxOpenFor()).isEqualTo(CircuitBreakerConfig.DEFAULT.maxOpenFor());
+  }
+
+  @Test
+  void letsNonsenseChangeNothing() {
+    JsonObject given =
+        JsonObject.build()
+            .put("failureThreshold", -1)
+            .put("openFor", "soon")
+            .put("initialBackoff", "0s")
+            .put("maxOpenFor", "")
+            .build();
+    assertThat(CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT))
+        .isEqualTo(CircuitBreakerConfig.DEFAULT);
+  }
+
+  @Test
+  void keepsTheCapAboveTheFirstWait() {
+    JsonObject given = JsonObject.build().put("initialBackoff", "10m").build();
+    assertThat(
+            CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT).backoff().cap())
+        .isEqualTo(Duration.ofMinutes(10));
+  }
+}

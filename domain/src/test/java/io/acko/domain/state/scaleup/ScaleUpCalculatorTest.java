@@ -1,0 +1,94 @@
+package io.acko.domain.state.scaleup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Growing waits for nobody's health, and for room among eight nodes. */
+class ScaleUpCalculatorTest {
+
+  @Test
+  void noSetEverLosesAPodByGrowingAndNoNinthIsEverTold() {
+    for (int from = 2; from <= 8; from++) {
+      for (int racks = 1; racks <= 3; racks++) {
+        for (int to = Math.max(2, racks); to <= 8; to++) {
+          TestCluster world = TestCluster.calm(from).wantingOnly(racks(to, racks));
+          List<Integer> replicas = ScaleUpCalculator.replicas(world.view());
+          int sum = replicas.stream().mapToInt(Integer::intValue).sum();
+          assertThat(from + sum)
+              .as("%d in rack 0 and %s in %d racks of %d", from, replicas, racks, to)
+              .isEqualTo(Math.min(ScaleUpCalculator.MAX_NODES, from + to));
+        }
+      }
+    }
+  }
+
+  @Test
+  void aPodThatIsStillGoingTakesARoom() {
+    TestCluster world = TestCluster.calm(8).replicas("demo-0", 7).wantingOnly(racks(8, 1));
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(0);
+    world.without("demo-0-7");
+    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(1);
+  }
+
+  @Test
+  void aSetKeepsWhatItHasAndGetsWhatItLacks() {
+    assertThat(
+            ScaleUpCalculator.replicas(TestCluster.calm(5).wantingOnly(TestCluster.spec(3)).view()))
+        .containsExactly(5);
+    assertThat(
+            ScaleUpCalculator.replicas(TestCluster.calm(3).wantingOnly(TestCluster.spec(5)).view()))
+        .containsExactly(5);
+  }
+
+  /** Its pods run on without it, and nobody sees them: whatever is less would stop the others. */
+  @Test
+  void aSetThatSomebodyDeletedComesBackForAllThatItHad() {
+    JsonObject asleep = JsonObject.build().put("hibernated", true).build();
+    for (ClusterSpec wanted :
+        List.of(
+            TestCluster.spec(3),
+            TestCluster.spec(5),
+            ClusterSpec.read(TestCluster.spec(5).document().with("lifecycle", asleep)))) {
+      TestCluster world = TestCluster.calm(5).wantingOnly(wanted);
+      world.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
+      world.podNames().forEach(world::without);
+
+      world.pass();
+
+      assertThat(world.replicasOf("demo-0")).as("wanted are %d", wanted.size()).isEqualTo(5);
+    }
+  }
+
+  /** Another may have been made by a write that timed out. */
+  @Test
+  void theOnlyRackThatIsSeenMayShareItsRoomWithOneThatIsNot() {
+    TestCluster world = TestCluster.calm(3);
+    ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
+
+    assertThat(ScaleUpCalculator.takesSharedRoom(world.view(), set, setOf(4))).isTrue();
+    assertThat(ScaleUpCalculator.takesSharedRoom(world.view(), set, setOf(3))).isFalse();
+  }
+
+  private static JsonObject setOf(int replicas) {
+    return JsonObject.EMPTY.with("spec", JsonObject.build().put("replicas", replicas).build());
+  }
+
+  private static ClusterSpec racks(int size, int count) {
+    List<JsonObject> racks =
+        IntStream.rangeClosed(1, count)
+            .mapToObj(id -> JsonObject.build().put("id", id).build())
+            .toList();
+    JsonObject config = JsonObject.build().put("racks", JsonArray.of(racks)).build();
+    return ClusterSpec.read(Clusters.specDocument(size).with("rackConfig", config));
+  }
+}
