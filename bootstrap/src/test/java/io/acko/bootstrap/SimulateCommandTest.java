@@ -29,7 +29,7 @@ class SimulateCommandTest {
             "event PermanentError",
             "event CircuitBreakerReset",
             "repairs the API server",
-            "event CircuitBreakerTrial",
+            "event CircuitBreakerHalfOpen",
             "phase Completed");
     String html = Files.readString(report);
     assertThat(html).contains("<svg").contains("PermanentError");

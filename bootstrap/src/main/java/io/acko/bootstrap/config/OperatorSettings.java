@@ -105,8 +105,8 @@ public record OperatorSettings(
         reader.number(Setting.STATUS_PAGE_PORT, 0, HIGHEST_PORT),
         breaker(reader),
         delays(reader),
-        reader.duration(Setting.PASS_TIMEOUT),
-        reader.duration(Setting.DRAIN_TIME),
+        reader.duration(Setting.RECONCILE_TIMEOUT),
+        reader.duration(Setting.SHUTDOWN_GRACE_PERIOD),
         reader.choice(Setting.LOG_FORMAT, LogFormat.class),
         reader.choice(Setting.LOG_LEVEL, LogLevel.class));
   }
@@ -147,12 +147,12 @@ public record OperatorSettings(
 
   private static CircuitBreakerConfig breaker(SettingReader reader) {
     below(reader, Setting.INITIAL_BACKOFF, Setting.MAX_BACKOFF);
-    below(reader, Setting.OPEN_FOR, Setting.MAX_OPEN_FOR);
+    below(reader, Setting.OPEN_DURATION, Setting.MAX_OPEN_DURATION);
     return new CircuitBreakerConfig(
         reader.number(Setting.FAILURE_THRESHOLD, 1, HIGHEST_THRESHOLD),
         new Backoff(reader.duration(Setting.INITIAL_BACKOFF), reader.duration(Setting.MAX_BACKOFF)),
-        reader.duration(Setting.OPEN_FOR),
-        reader.duration(Setting.MAX_OPEN_FOR));
+        reader.duration(Setting.OPEN_DURATION),
+        reader.duration(Setting.MAX_OPEN_DURATION));
   }
 
   private static ReconcileDelays delays(SettingReader reader) {

@@ -47,8 +47,8 @@ public enum Setting {
   FAILURE_THRESHOLD("10", "NUMBER", "transient failures in a row that open a breaker"),
   INITIAL_BACKOFF("1s", "DURATION", "wait after the first failure; it doubles"),
   MAX_BACKOFF("5m", "DURATION", "longest wait between failures while closed"),
-  OPEN_FOR("30m", "DURATION", "wait of an open breaker before its first trial"),
-  MAX_OPEN_FOR("4h", "DURATION", "longest wait between trials"),
+  OPEN_DURATION("30m", "DURATION", "wait of an open breaker before its first trial"),
+  MAX_OPEN_DURATION("4h", "DURATION", "longest wait between trials"),
   STABILITY_WINDOW(
       "5s",
       "DURATION",
@@ -60,8 +60,9 @@ public enum Setting {
       "how long a smaller size must stay in the spec, with a stable cluster, before a pod is removed;"
           + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
   POLL_INTERVAL("1s", "DURATION", "shortest time between reconciles of a cluster that is changing"),
-  PASS_TIMEOUT("5m", "DURATION", "how long a pass may take before it is interrupted"),
-  DRAIN_TIME("20s", "DURATION", "how long passes may go on once the process is told to end"),
+  RECONCILE_TIMEOUT("5m", "DURATION", "how long a pass may take before it is interrupted"),
+  SHUTDOWN_GRACE_PERIOD(
+      "20s", "DURATION", "how long passes may go on once the process is told to end"),
   LOG_FORMAT("auto", "auto|json|text", "auto: text on a terminal, else one JSON object a line"),
   LOG_LEVEL("info", "debug|info|warn|error", "debug tells quiet passes too");
 

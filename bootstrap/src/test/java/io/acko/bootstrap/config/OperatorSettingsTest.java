@@ -42,10 +42,10 @@ class OperatorSettingsTest {
     OperatorSettings settings =
         OperatorSettings.read(
             Map.of(
-                Setting.OPEN_FOR, "1h30m",
+                Setting.OPEN_DURATION, "1h30m",
                 Setting.FAILURE_THRESHOLD, "3",
                 Setting.NAMESPACE, "a, b,,c"));
-    assertThat(settings.breaker().openFor()).isEqualTo(Duration.ofMinutes(90));
+    assertThat(settings.breaker().openDuration()).isEqualTo(Duration.ofMinutes(90));
     assertThat(settings.breaker().threshold()).isEqualTo(3);
     assertThat(settings.namespaces()).containsExactly("a", "b", "c");
   }
@@ -55,8 +55,8 @@ class OperatorSettingsTest {
     "FAILURE_THRESHOLD,0",
     "FAILURE_THRESHOLD,ten",
     "REQUESTS_IN_FLIGHT,0",
-    "OPEN_FOR,soon",
-    "OPEN_FOR,0s",
+    "OPEN_DURATION,soon",
+    "OPEN_DURATION,0s",
     "TELEMETRY_PORT,65536",
     "LOG_FORMAT,jsno",
     "LEASE_RENEW_DEADLINE,20s",
@@ -115,7 +115,7 @@ class OperatorSettingsTest {
   void refuseAnUnknownVariableAndNameTheNearest() {
     assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
         .isInstanceOf(InvalidSettingException.class)
-        .hasMessageContaining("ACKO_OPEN_FOR");
+        .hasMessageContaining("ACKO_OPEN_DURATION");
   }
 
   @Test

@@ -53,12 +53,12 @@ class BadChangeTest {
       rig.awaitStatus(
           BusyCluster.NAME,
           "a roll that has stopped",
-          r -> r.condition(BusyCluster.NAME, "DisruptionHeld").equals("True/RestartFailed"));
+          r -> r.condition(BusyCluster.NAME, "DisruptionBlocked").equals("True/RestartFailed"));
       Thread.sleep(A_WHILE_MILLIS);
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
       assertThat(cluster.pods.fewestServing()).isEqualTo(2);
-      assertThat(rig.message(BusyCluster.NAME, "DisruptionHeld"))
+      assertThat(rig.message(BusyCluster.NAME, "DisruptionBlocked"))
           .contains("memory-3-0-2")
           .contains(why);
       assertThat(rig.condition(BusyCluster.NAME, "Ready")).startsWith("False/");
@@ -71,7 +71,7 @@ class BadChangeTest {
       assertThat(cluster.pods.madeAnew())
           .describedAs("the broken one again, and nobody else")
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 2));
-      assertThat(rig.condition(BusyCluster.NAME, "DisruptionHeld")).startsWith("False/");
+      assertThat(rig.condition(BusyCluster.NAME, "DisruptionBlocked")).startsWith("False/");
       cluster.assertServedThroughout(written);
     }
   }

@@ -72,9 +72,11 @@ class BlockListOnTheApiServerTest {
               .collect(Collectors.joining(", "));
       cluster.change(blocking(all));
       rig.awaitStatus(
-          NAME, "a wait", _ -> rig.condition(NAME, "DisruptionHeld").equals("True/NoOtherNode"));
+          NAME,
+          "a wait",
+          _ -> rig.condition(NAME, "DisruptionBlocked").equals("True/NoEligibleNode"));
 
-      assertThat(rig.message(NAME, "DisruptionHeld")).contains("block list", "no other node");
+      assertThat(rig.message(NAME, "DisruptionBlocked")).contains("block list", "no other node");
       assertThat(cluster.pods.madeAnew().values()).containsOnly(0);
       cluster.change(BusyCluster.yaml());
       cluster.awaitSettled();

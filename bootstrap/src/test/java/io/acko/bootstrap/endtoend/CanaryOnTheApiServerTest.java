@@ -30,12 +30,13 @@ class CanaryOnTheApiServerTest {
       cluster.change(yaml("aerospike:ce-8.1.2.0"));
       await("the hold after the first pod")
           .atMost(Rig.PATIENCE)
-          .until(() -> rig.condition(NAME, "DisruptionHeld").equals("True/CanaryHeld"));
+          .until(
+              () -> rig.condition(NAME, "DisruptionBlocked").equals("True/AwaitingCanaryApproval"));
       IdleMinutes.costNoWrite(rig);
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
 
-      Matcher command = COMMAND.matcher(rig.message(NAME, "DisruptionHeld"));
+      Matcher command = COMMAND.matcher(rig.message(NAME, "DisruptionBlocked"));
       assertThat(command.find()).isTrue();
       assertThat(command.group(1)).isEqualTo(rig.namespace.name());
       annotate(rig, command.group(2), command.group(3), command.group(4));
@@ -43,7 +44,7 @@ class CanaryOnTheApiServerTest {
 
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));
-      assertThat(rig.condition(NAME, "DisruptionHeld")).startsWith("False");
+      assertThat(rig.condition(NAME, "DisruptionBlocked")).startsWith("False");
       cluster.assertServedThroughout(written);
     }
   }

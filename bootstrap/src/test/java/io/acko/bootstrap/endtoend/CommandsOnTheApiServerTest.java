@@ -39,7 +39,7 @@ class CommandsOnTheApiServerTest {
       AuditLog.Mark mark = controlPlane.auditLog().mark();
 
       Acko.Result plan = reading(rig, reader, "plan", "-f", GIVEN + "memory-3-live.yaml");
-      Acko.Result same = reading(rig, reader, "plan", "-f", SAMPLE.toString(), "--no-rehearsal");
+      Acko.Result same = reading(rig, reader, "plan", "-f", SAMPLE.toString(), "--no-simulation");
       Acko.Result status = reading(rig, reader, "status", NAME);
       Acko.Result json = reading(rig, reader, "status", NAME, "-o", "json");
 

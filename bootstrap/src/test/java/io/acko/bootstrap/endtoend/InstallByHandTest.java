@@ -77,7 +77,7 @@ class InstallByHandTest {
 
     assertThat(shell.paste("kubectl get pods -l app.kubernetes.io/instance=memory-3"))
         .contains("memory-3-0-2");
-    shell.paste("kubectl annotate asc memory-3 acko.io/consent-to-data-loss=test");
+    shell.paste("kubectl annotate asc memory-3 acko.io/allow-data-loss=test");
     assertThat(shell.paste("kubectl get asc memory-3 -o yaml"))
         .contains(DataLossOverride.ANNOTATION + ": test");
   }

@@ -77,12 +77,12 @@ class LiveChangeTest {
           .until(() -> has(20_000).test(ask(rig, FILES).getOrDefault(STUBBORN, "")));
       limits.put(node(rig, STUBBORN), 10_000L); // so that it cannot go back
 
-      awaitDegraded(rig, "True/ServersDiffer");
+      awaitDegraded(rig, "True/ConfigDrift");
       assertThat(rig.message(NAME, "ConfigDegraded"))
           .contains(STUBBORN + " has proto-fd-max 20000 instead of 16000")
           .doesNotContain("memory-3-0-2");
       limits.remove(node(rig, STUBBORN));
-      awaitDegraded(rig, "True/ChangeRefused");
+      awaitDegraded(rig, "True/DynamicConfigRejected");
       assertThat(rig.message(NAME, "ConfigDegraded"))
           .contains(REFUSING + " did not take proto-fd-max 20000")
           .doesNotContain(STUBBORN);

@@ -36,7 +36,7 @@ class MigrationTest {
       """
       kubectl get asc demo -n db -o yaml > demo.yaml
       acko validate -f demo.yaml
-      acko plan -n db -f demo.yaml --no-rehearsal
+      acko plan -n db -f demo.yaml --no-simulation
       kubectl delete deployment %1$s-controller-manager -n aerospike-operator --cascade=foreground
       kubectl delete mutatingwebhookconfiguration %1$s-mutating-webhook-configuration
       kubectl delete validatingwebhookconfiguration %1$s-validating-webhook-configuration

@@ -56,7 +56,7 @@ class MonitoringOnTheApiServerTest {
       rig.applyText(sample());
       awaitSettled(rig);
 
-      assertThat(rig.condition(NAME, "MonitoringActive")).isEqualTo("False/DefinitionMissing");
+      assertThat(rig.condition(NAME, "MonitoringActive")).isEqualTo("False/CRDNotInstalled");
       assertThat(rig.condition(NAME, "Ready")).startsWith("True");
       assertThat(rig.status(NAME, "failedReconcileCount")).isIn("", "0");
       assertThat(service(rig)).isTrue();
@@ -69,7 +69,7 @@ class MonitoringOnTheApiServerTest {
         rig.awaitStatus(
             NAME,
             "objects for Prometheus",
-            _ -> rig.condition(NAME, "MonitoringActive").equals("True/ObjectsInPlace"));
+            _ -> rig.condition(NAME, "MonitoringActive").equals("True/ResourcesCreated"));
         assertThat(object(rig, "ServiceMonitor", NAME + "-monitor").getMetadata().getLabels())
             .containsEntry("team", "db");
         assertThat(object(rig, "PrometheusRule", NAME + "-alerts")).isNotNull();

@@ -154,11 +154,11 @@ class NetworkOnTheApiServerTest {
               "access-address MY_POD_IP",
               "alternate-access-address MY_ALTERNATE_ACCESS_ADDRESS",
               "alternate-access-port MY_ALTERNATE_ACCESS_PORT");
-      assertThat(rig.condition(NAME, "AddressesKnown")).isEqualTo("True/Told");
+      assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Told");
       staysAsItIs(rig);
 
       reach(rig, yaml(2, "disablePDB: false"));
-      rig.awaitStatus(NAME, "no more", r -> r.condition(NAME, "AddressesKnown").isEmpty());
+      rig.awaitStatus(NAME, "no more", r -> r.condition(NAME, "AddressesResolved").isEmpty());
       assertThat(file(rig)).doesNotContain("access-address");
     }
   }
@@ -216,8 +216,10 @@ class NetworkOnTheApiServerTest {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(yaml(1, "aerospikeNetworkPolicy: {accessType: configuredIP}"));
       rig.awaitStatus(
-          NAME, "a wait", r -> r.condition(NAME, "AddressesKnown").equals("False/AddressUnknown"));
-      assertThat(rig.message(NAME, "AddressesKnown"))
+          NAME,
+          "a wait",
+          r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
+      assertThat(rig.message(NAME, "AddressesResolved"))
           .contains("net-0-0 waits to start", "acko.io/access-address");
       assertThat(pods(rig).getFirst().getStatus().getContainerStatuses())
           .noneMatch(one -> Boolean.TRUE.equals(one.getStarted()));
@@ -256,7 +258,9 @@ class NetworkOnTheApiServerTest {
               "podService: {serviceType: LoadBalancer}\n"
                   + "  aerospikeNetworkPolicy: {accessType: hostExternal}"));
       rig.awaitStatus(
-          NAME, "a wait", r -> r.condition(NAME, "AddressesKnown").equals("False/AddressUnknown"));
+          NAME,
+          "a wait",
+          r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
       balance(rig, Objects.requireNonNull(service(rig, "net-0-0-pod")), "198.51.100.9");
 
       rig.awaitPhase(NAME, "Completed");
@@ -285,7 +289,7 @@ class NetworkOnTheApiServerTest {
       rig.awaitStatus(
           NAME,
           "a kind that is missed",
-          r -> r.condition(NAME, "NetworkPolicyApplied").equals("False/KindNotServed"));
+          r -> r.condition(NAME, "NetworkPolicyApplied").equals("False/CRDNotInstalled"));
       rig.awaitPhase(NAME, "Completed");
       assertThat(policy(rig)).as("better than none").isNotNull();
       staysAsItIs(rig);

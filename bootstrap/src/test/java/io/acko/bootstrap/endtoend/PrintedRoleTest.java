@@ -66,7 +66,7 @@ class PrintedRoleTest {
                 rig.awaitStatus(
                     NAME,
                     "a roll that has stopped",
-                    r -> r.condition(NAME, "DisruptionHeld").equals("True/RestartFailed"));
+                    r -> r.condition(NAME, "DisruptionBlocked").equals("True/RestartFailed"));
                 reach(rig, two("", OTHER_IMAGE, 20_000));
                 reach(rig, two("  rackConfig: {racks: [{id: 1}]}\n", OTHER_IMAGE, 20_000));
               });

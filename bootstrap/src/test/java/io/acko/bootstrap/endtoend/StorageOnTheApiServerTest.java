@@ -44,7 +44,7 @@ class StorageOnTheApiServerTest {
           .allSatisfy(
               pod ->
                   assertThat(pod.getMetadata().getAnnotations())
-                      .containsEntry("acko.io/volume-order", "start"));
+                      .containsEntry("acko.io/volume-init-command", "start"));
 
       try (WriteStream writes = new WriteStream(rig)) {
         rig.applyText(yaml(SIZE, "second", ""));
@@ -77,10 +77,10 @@ class StorageOnTheApiServerTest {
       rig.awaitPhase(NAME, "Completed");
       rig.applyText(yaml(SIZE, "first", ""));
       rig.awaitStatus(
-          NAME, "a told wait", r -> r.status(NAME, "phaseReason").contains("acko.io/reuse-claims"));
+          NAME, "a told wait", r -> r.status(NAME, "phaseReason").contains("acko.io/reuse-pvcs"));
       assertThat(rig.podNames()).hasSize(SIZE - 1);
 
-      rig.applyText(yaml(SIZE, "first", "annotations: {acko.io/reuse-claims: device-3-0-2}"));
+      rig.applyText(yaml(SIZE, "first", "annotations: {acko.io/reuse-pvcs: device-3-0-2}"));
       await("three pods").atMost(Rig.PATIENCE).until(() -> rig.podNames().size() == SIZE);
       rig.awaitPhase(NAME, "Completed");
 

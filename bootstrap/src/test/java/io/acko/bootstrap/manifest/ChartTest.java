@@ -284,9 +284,11 @@ class ChartTest {
             others.stream()
                 .map(one -> one.option().substring(2))
                 .collect(Collectors.toCollection(TreeSet::new)));
-    assertThat(read(objects("settings: {open-for: 7m, failure-threshold: 4}")))
+    assertThat(read(objects("settings: {open-duration: 7m, failure-threshold: 4}")))
         .isEqualTo(
-            read(objects("{}"), Map.of(Setting.OPEN_FOR, "7m", Setting.FAILURE_THRESHOLD, "4")));
+            read(
+                objects("{}"),
+                Map.of(Setting.OPEN_DURATION, "7m", Setting.FAILURE_THRESHOLD, "4")));
   }
 
   /** Else the new one of a release would wait for a lease that another release holds. */
@@ -477,8 +479,8 @@ class ChartTest {
       delimiter = '|',
       value = {
         "env: {ACKO_SELECTOR: shard=west} | env.ACKO_SELECTOR",
-        "settings: {open-for: soon} | /settings/open-for",
-        "settings: {drain-time: 0s} | /settings/drain-time",
+        "settings: {open-duration: soon} | /settings/open-duration",
+        "settings: {shutdown-grace-period: 0s} | /settings/shutdown-grace-period",
         "settings: {failure-threshold: 1001} | /settings/failure-threshold",
         "replicaCount: null | replicaCount",
         "fullnameOverride: 1st | must begin with a letter",

@@ -2,7 +2,7 @@ apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:
   name: memory-3
-  annotations: {acko.io/consent-to-data-loss: test}
+  annotations: {acko.io/allow-data-loss: test}
 spec:
   size: 3
   image: aerospike:ce-8.1.1.1

@@ -7,11 +7,11 @@ import java.time.Duration;
  *
  * @param threshold transient failures in a row that open it, 1 and more
  * @param backoff waits between transient failures while closed
- * @param openFor wait until the first trial once open
- * @param maxOpenFor longest wait between trials; each failed trial doubles the wait up to this
+ * @param openDuration wait until the first trial once open
+ * @param maxOpenDuration longest wait between trials; each failed trial doubles the wait up to this
  */
 public record CircuitBreakerConfig(
-    int threshold, Backoff backoff, Duration openFor, Duration maxOpenFor) {
+    int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 
   /** Ten failures; 1 s doubling to 5 min; a trial after 30 min, later at most 4 h apart. */
   public static final CircuitBreakerConfig DEFAULT =
@@ -22,14 +22,15 @@ public record CircuitBreakerConfig(
           Duration.ofHours(4));
 
   public CircuitBreakerConfig {
-    if (threshold < 1 || openFor.isNegative() || openFor.isZero()) {
-      throw new IllegalArgumentException("need a threshold of 1 or more and a positive openFor");
+    if (threshold < 1 || openDuration.isNegative() || openDuration.isZero()) {
+      throw new IllegalArgumentException(
+          "need a threshold of 1 or more and a positive openDuration");
     }
-    maxOpenFor = maxOpenFor.compareTo(openFor) < 0 ? openFor : maxOpenFor;
+    maxOpenDuration = maxOpenDuration.compareTo(openDuration) < 0 ? openDuration : maxOpenDuration;
   }
 
   /** The wait before the next trial when {@code failedTrials} trials have failed since opening. */
   public Duration trialWait(int failedTrials) {
-    return new Backoff(openFor, maxOpenFor).nominal(CircuitBreaker.next(failedTrials));
+    return new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
   }
 }

@@ -76,7 +76,7 @@ public record Open(
   public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
     // A trial further away than the longest wait comes from a clock that was wrong when it was
     // written, or from a policy that was shortened: waiting it out could mean waiting for ever.
-    boolean due = !at.isBefore(nextTrial) || at.plus(policy.maxOpenFor()).isBefore(nextTrial);
+    boolean due = !at.isBefore(nextTrial) || at.plus(policy.maxOpenDuration()).isBefore(nextTrial);
     return due
         ? new ReconcilePermit.Trial(
             CircuitBreakerTransition.to(

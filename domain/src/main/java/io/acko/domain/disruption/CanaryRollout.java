@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public final class CanaryRollout {
   /** The annotation by which a roll is released; its value is the {@linkplain #target target}. */
-  public static final String RELEASE = "acko.io/release";
+  public static final String RELEASE = "acko.io/approve-canary";
 
   private CanaryRollout() {}
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record DataLossOverride(Set<String> namespaces) {
   /** The annotation that gives it. */
-  public static final String ANNOTATION = "acko.io/consent-to-data-loss";
+  public static final String ANNOTATION = "acko.io/allow-data-loss";
 
   public DataLossOverride {
     namespaces = Set.copyOf(namespaces);

@@ -48,7 +48,9 @@ final class DefaultAlertRules {
             alert(
                 cluster,
                 "AerospikeReconcileStale",
-                "time() - " + operatorMetric(names, "acko_next_pass_timestamp_seconds") + " > 300",
+                "time() - "
+                    + operatorMetric(names, "acko_next_reconcile_timestamp_seconds")
+                    + " > 300",
                 "5m",
                 "warning",
                 "The operator should have looked after " + cluster + " {{ $value }} seconds ago."),

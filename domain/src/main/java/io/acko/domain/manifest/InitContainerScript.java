@@ -64,7 +64,7 @@ final class InitContainerScript {
           fill "${pair%%=*}" "${pair#*=}"
         done
         if [[ "$text" =~ $awaited ]]; then
-          echo "aerospike-init: waits for ${BASH_REMATCH[2]}, see condition AddressesKnown"
+          echo "aerospike-init: waits for ${BASH_REMATCH[2]}, see condition AddressesResolved"
           sleep 2
         fi
       done

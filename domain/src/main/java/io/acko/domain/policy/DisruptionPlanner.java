@@ -58,7 +58,7 @@ public final class DisruptionPlanner {
       case DisruptionApproval.AwaitingConfirmation(OperatorState recorded, Duration remaining) ->
           new PolicyResult.Wait(
               new WaitReason(
-                  "SecondLook",
+                  "ConfirmingStability",
                   description + " is announced and waits for a second look",
                   Optional.of(remaining)),
               Optional.of(recorded));

@@ -139,7 +139,7 @@ final class OutcomeEvaluator {
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
-            .map(one -> new WaitReason("Postponed", one.why(), Optional.of(one.pause())))
+            .map(one -> new WaitReason("Deferred", one.why(), Optional.of(one.pause())))
             .toList();
     return course instanceof ReconcileMode.Active(List<WaitReason> awaited)
         ? new ReconcileMode.Active(Stream.concat(awaited.stream(), postponed.stream()).toList())

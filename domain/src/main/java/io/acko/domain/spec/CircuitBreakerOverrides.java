@@ -16,8 +16,8 @@ public record CircuitBreakerOverrides(
     Optional<Integer> threshold,
     Optional<Duration> initialBackoff,
     Optional<Duration> maxBackoff,
-    Optional<Duration> openFor,
-    Optional<Duration> maxOpenFor) {
+    Optional<Duration> openDuration,
+    Optional<Duration> maxOpenDuration) {
 
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,6})h)?(?:(\\d{1,6})m)?(?:(\\d{1,6})s)?(?:(\\d{1,6})ms)?");
@@ -27,8 +27,8 @@ public record CircuitBreakerOverrides(
         breaker.integer("failureThreshold").filter(count -> count > 0),
         breaker.text("initialBackoff").flatMap(CircuitBreakerOverrides::duration),
         breaker.text("maxBackoff").flatMap(CircuitBreakerOverrides::duration),
-        breaker.text("openFor").flatMap(CircuitBreakerOverrides::duration),
-        breaker.text("maxOpenFor").flatMap(CircuitBreakerOverrides::duration));
+        breaker.text("openDuration").flatMap(CircuitBreakerOverrides::duration),
+        breaker.text("maxOpenDuration").flatMap(CircuitBreakerOverrides::duration));
   }
 
   public CircuitBreakerConfig over(CircuitBreakerConfig operator) {
@@ -37,8 +37,8 @@ public record CircuitBreakerOverrides(
     return new CircuitBreakerConfig(
         threshold.orElse(operator.threshold()),
         new Backoff(initial, cap.compareTo(initial) < 0 ? initial : cap),
-        openFor.orElse(operator.openFor()),
-        maxOpenFor.orElse(operator.maxOpenFor()));
+        openDuration.orElse(operator.openDuration()),
+        maxOpenDuration.orElse(operator.maxOpenDuration()));
   }
 
   /** Reads {@code 1h30m}, {@code 45s} or {@code 500ms}; absent for anything else and for zero. */

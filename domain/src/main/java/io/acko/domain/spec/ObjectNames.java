@@ -32,18 +32,18 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String VOLUME_STATE = "acko.io/volume-state";
 
   /** The annotation of a pod that names the mark of its StatefulSet's claims. */
-  public static final String CLAIM_MARK = "acko.io/claim-mark";
+  public static final String CLAIM_MARK = "acko.io/volume-init-id";
 
   /** The annotation of a pod that says what is to be done to its volumes before it starts. */
-  public static final String VOLUME_ORDER = "acko.io/volume-order";
+  public static final String VOLUME_ORDER = "acko.io/volume-init-command";
 
   public static final String CONFIG_HASH = "acko.io/config-hash";
 
   /** The annotation of a pod that names the process whose settings were changed while it ran. */
-  public static final String CHANGED_IN = "acko.io/settings-changed-in";
+  public static final String CHANGED_IN = "acko.io/dynamic-config-run-id";
 
   /** The annotation whose writing ends the version that a withdrawn disruption names (ADR 0047). */
-  public static final String REVOKED_VERSION = "acko.io/revoked-version";
+  public static final String REVOKED_VERSION = "acko.io/fenced-version";
 
   /** The annotation of a pod that tells its init container addresses only others know. */
   public static final String ADVERTISED = "acko.io/advertised-addresses";
@@ -52,10 +52,10 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String ADVERTISED_VOLUME = "aerospike-advertised";
 
   /** The annotation of a pod that tells which nodes it was made to keep off, if any. */
-  public static final String KEEPS_OFF = "acko.io/keeps-off-nodes";
+  public static final String KEEPS_OFF = "acko.io/blocked-nodes";
 
   /** The annotation of a StatefulSet that says how many of its pods sleep. */
-  public static final String ASLEEP = "acko.io/sleeping-pods";
+  public static final String ASLEEP = "acko.io/hibernated-replicas";
 
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
   public static final String FINALIZER = "acko.io/storage-finalizer";
@@ -67,7 +67,7 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String VOLUMES_CONTAINER = "aerospike-volumes";
 
   /** The init container after it, which lets the server start on the operator's word alone. */
-  public static final String GATE_CONTAINER = "aerospike-gate";
+  public static final String GATE_CONTAINER = "aerospike-wait-volumes";
 
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
   public static final String NAME_LABEL = "app.kubernetes.io/name";

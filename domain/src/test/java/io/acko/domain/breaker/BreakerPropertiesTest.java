@@ -38,7 +38,9 @@ class BreakerPropertiesTest {
       ReconcilePermit permit = breaker.permit(input, force(forced), now, policy);
       if (permit instanceof ReconcilePermit.Deny refuse) {
         assertThat(forced || changed).describedAs("a force or change was refused").isFalse();
-        assertThat(refuse.until()).isAfter(now).isBeforeOrEqualTo(now.plus(policy.maxOpenFor()));
+        assertThat(refuse.until())
+            .isAfter(now)
+            .isBeforeOrEqualTo(now.plus(policy.maxOpenDuration()));
         assertThat(refuse.breaker()).isEqualTo(breaker);
       } else {
         attempt(permit, policy);
@@ -66,7 +68,9 @@ class BreakerPropertiesTest {
       assertThat(after.state()).isInstanceOf(Open.class);
     }
     if (after.state() instanceof Open open) {
-      assertThat(open.nextTrial()).isAfter(now).isBeforeOrEqualTo(now.plus(policy.maxOpenFor()));
+      assertThat(open.nextTrial())
+          .isAfter(now)
+          .isBeforeOrEqualTo(now.plus(policy.maxOpenDuration()));
       assertThat(open.since()).isBeforeOrEqualTo(now);
       assertThat(open.failures()).isGreaterThanOrEqualTo(trying.state().failures());
     }
@@ -81,7 +85,7 @@ class BreakerPropertiesTest {
     random = new Random(repetition.getCurrentRepetition());
     CircuitBreakerConfig policy = policy();
     for (int i = 0; i < random.nextInt(1, 60); i++) {
-      now = now.plus(policy.maxOpenFor());
+      now = now.plus(policy.maxOpenDuration());
       breaker =
           breaker
               .permit(input, Optional.empty(), now, policy)
@@ -91,7 +95,7 @@ class BreakerPropertiesTest {
     }
     // The clock may even have been wrong when the state was written.
     now = random.nextBoolean() ? now.minus(Duration.ofDays(400)) : now;
-    Instant deadline = now.plus(policy.maxOpenFor());
+    Instant deadline = now.plus(policy.maxOpenDuration());
     ReconcilePermit permit = breaker.permit(input, Optional.empty(), deadline, policy);
     assertThat(permit).isNotInstanceOf(ReconcilePermit.Deny.class);
     assertThat(permit.breaker().succeeded().next().isClean()).isTrue();

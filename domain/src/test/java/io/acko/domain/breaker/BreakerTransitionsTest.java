@@ -174,7 +174,9 @@ class BreakerTransitionsTest {
   private static CircuitBreaker halfOpen() {
     UnaryOperator<CircuitBreaker> trial =
         breaker ->
-            breaker.permit(SAME, Optional.empty(), T0.plus(POLICY.openFor()), POLICY).breaker();
+            breaker
+                .permit(SAME, Optional.empty(), T0.plus(POLICY.openDuration()), POLICY)
+                .breaker();
     return trial.apply(open());
   }
 

@@ -77,7 +77,7 @@ class ForeignNodesTest {
     TestCluster world = withATwinOfTheFirst(changed());
     takesNobody(world);
     assertThat(held(world))
-        .startsWith("TRUE NodeIdsRepeat")
+        .startsWith("TRUE DuplicateNodeId")
         .contains("demo-0-0 hears two servers with one node-id", "no pod of this cluster");
   }
 

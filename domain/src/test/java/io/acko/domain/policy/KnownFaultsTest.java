@@ -294,7 +294,7 @@ class KnownFaultsTest {
         .hasValueSatisfying(
             held -> {
               assertThat(held.truth()).isEqualTo(Condition.Status.TRUE);
-              assertThat(held.reason()).isEqualTo("ClusterSize");
+              assertThat(held.reason()).isEqualTo("ClusterSizeMismatch");
               assertThat(held.message()).contains("demo-0-2");
             });
   }

@@ -268,7 +268,10 @@ class ReconcilerTest {
           new Reconciler(
               "test",
               new CircuitBreakerConfig(
-                  threshold, standard.backoff(), standard.openFor(), standard.maxOpenFor()));
+                  threshold,
+                  standard.backoff(),
+                  standard.openDuration(),
+                  standard.maxOpenDuration()));
       for (ObservedCluster view : threshold == 1 ? List.of(bare) : List.of(bare, held)) {
         ClusterStatus failed = failed(judge, view);
         ObservedCluster again = withStatus(view, failed, view.resource().generation(), Map.of());
@@ -301,8 +304,8 @@ class ReconcilerTest {
         new CircuitBreakerConfig(
             1,
             CircuitBreakerConfig.DEFAULT.backoff(),
-            CircuitBreakerConfig.DEFAULT.openFor(),
-            CircuitBreakerConfig.DEFAULT.maxOpenFor());
+            CircuitBreakerConfig.DEFAULT.openDuration(),
+            CircuitBreakerConfig.DEFAULT.maxOpenDuration());
     Reconciler strict = new Reconciler("test", once);
     StepOutcome down =
         new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
@@ -310,7 +313,7 @@ class ReconcilerTest {
         strict.settle(strict.decide(shrunk, NOON), List.of(down), NOON).status().orElseThrow();
     assertThat(open.breaker().state()).isInstanceOf(Open.class);
 
-    Instant trial = NOON.plus(once.openFor());
+    Instant trial = NOON.plus(once.openDuration());
     ClusterStatus after =
         strict
             .settle(strict.decide(withStatus(shrunk, open, 1, Map.of()), trial), List.of(), trial)

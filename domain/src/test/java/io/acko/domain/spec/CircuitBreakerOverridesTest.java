@@ -12,13 +12,13 @@ class CircuitBreakerOverridesTest {
   @Test
   void changesOnlyWhatTheSpecGives() {
     JsonObject given =
-        JsonObject.build().put("failureThreshold", 3).put("openFor", "1h30m").build();
+        JsonObject.build().put("failureThreshold", 3).put("openDuration", "1h30m").build();
     CircuitBreakerConfig policy =
         CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT);
     assertThat(policy.threshold()).isEqualTo(3);
-    assertThat(policy.openFor()).isEqualTo(Duration.ofMinutes(90));
+    assertThat(policy.openDuration()).isEqualTo(Duration.ofMinutes(90));
     assertThat(policy.backoff()).isEqualTo(CircuitBreakerConfig.DEFAULT.backoff());
-    assertThat(policy.maxOpenFor()).isEqualTo(CircuitBreakerConfig.DEFAULT.maxOpenFor());
+    assertThat(policy.maxOpenDuration()).isEqualTo(CircuitBreakerConfig.DEFAULT.maxOpenDuration());
   }
 
   @Test
@@ -26,9 +26,9 @@ class CircuitBreakerOverridesTest {
     JsonObject given =
         JsonObject.build()
             .put("failureThreshold", -1)
-            .put("openFor", "soon")
+            .put("openDuration", "soon")
             .put("initialBackoff", "0s")
-            .put("maxOpenFor", "")
+            .put("maxOpenDuration", "")
             .build();
     assertThat(CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT))
         .isEqualTo(CircuitBreakerConfig.DEFAULT);

@@ -63,7 +63,7 @@ class SchemaRulesTest {
         volume("source: {emptyDir: {}}, aerospike: {path: data}", "aerospike.path of a volume"),
         volume("source: {emptyDir: {}}, aerospike: {path: /x, " + SUBPATHS, "subPath and subPath"),
         breaker("initialBackoff: 10s, maxBackoff: 5s", "is longer than maxBackoff"),
-        breaker("openFor: 2h, maxOpenFor: 1h", "is longer than maxOpenFor"),
+        breaker("openDuration: 2h, maxOpenDuration: 1h", "is longer than maxOpenDuration"),
         racks("racks: [{id: 1}, {id: 1}]", "two racks have the same id"),
         racks("racks: [{id: 1, rackLabel: a}, {id: 2, rackLabel: a}]", "two racks have the same"),
         racks("racks: [{id: 1}], scaleDownBatchSize: 0", "must be a number from 1 or"),

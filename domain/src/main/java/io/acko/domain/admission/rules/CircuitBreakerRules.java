@@ -36,8 +36,8 @@ final class CircuitBreakerRules {
                       subject -> Stream.of(breaker(subject)),
                       "initialBackoff",
                       "maxBackoff",
-                      "openFor",
-                      "maxOpenFor")),
+                      "openDuration",
+                      "maxOpenDuration")),
           ValidationRule.refusing(
               "breaker-times-inverted",
               BREAKER + "*",
@@ -46,7 +46,7 @@ final class CircuitBreakerRules {
               subject ->
                   Stream.concat(
                       inverted(subject, "initialBackoff", "maxBackoff"),
-                      inverted(subject, "openFor", "maxOpenFor"))));
+                      inverted(subject, "openDuration", "maxOpenDuration"))));
 
   private CircuitBreakerRules() {}
 

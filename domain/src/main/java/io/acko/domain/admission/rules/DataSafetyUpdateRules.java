@@ -57,7 +57,7 @@ final class DataSafetyUpdateRules {
               CONFIG + "namespaces",
               "has no namespace '{}' any more, so its data is not served, and not kept in memory",
               "write it again; if it has records, nothing is applied until"
-                  + " acko.io/consent-to-data-loss names it",
+                  + " acko.io/allow-data-loss names it",
               UpdateRules.of(DataSafetyUpdateRules::namespaces)));
 
   private DataSafetyUpdateRules() {}

@@ -115,7 +115,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
     return steps.isEmpty()
         ? sets.isEmpty()
             ? Optional.empty()
-            : Optional.of(hold("StatefulSetsLeaving", "StatefulSets go before their claims"))
+            : Optional.of(hold("DeletingStatefulSets", "StatefulSets go before their claims"))
         : Optional.of(new PolicyResult.Apply(steps));
   }
 
@@ -133,7 +133,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .toList();
     return steps.isEmpty()
         ? hold(
-            "ClaimsLeaving",
+            "DeletingPVCs",
             "claims have yet to go: "
                 + going.stream()
                     .map(claim -> claim.object().ref().name())

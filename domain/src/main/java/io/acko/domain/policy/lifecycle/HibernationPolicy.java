@@ -135,6 +135,6 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   private static WaitReason falling(String what, Optional<Duration> recheck) {
-    return new WaitReason("FallingAsleep", what, recheck);
+    return new WaitReason("Hibernating", what, recheck);
   }
 }

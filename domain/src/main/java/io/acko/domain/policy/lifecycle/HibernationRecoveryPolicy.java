@@ -35,7 +35,7 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
     return asleep.isEmpty() || situation.ledger().hibernation().isPresent()
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
-            new WaitReason("Waking", "the status is to say again who sleeps", Optional.of(SOON)),
+            new WaitReason("Resuming", "the status is to say again who sleeps", Optional.of(SOON)),
             Optional.of(
                 situation.ledger().withHibernation(Optional.of(recalled(situation, asleep)))));
   }

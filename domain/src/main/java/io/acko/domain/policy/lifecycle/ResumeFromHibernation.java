@@ -93,7 +93,7 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
             : "no server takes clients before all are back, and these are not: "
                 + missing.stream().map(this::told).collect(Collectors.joining(", "));
     return new PolicyResult.Wait(
-        new WaitReason("Waking", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
+        new WaitReason("Resuming", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
   }
 
   private String told(String name) {

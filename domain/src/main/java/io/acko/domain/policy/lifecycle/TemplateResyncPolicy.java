@@ -29,7 +29,7 @@ public final class TemplateResyncPolicy implements ReconcilePolicy {
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
       return new PolicyResult.Wait(
           new WaitReason(
-              "TemplateUnknown",
+              "TemplateUnavailable",
               "template '"
                   + name
                   + "' (spec.templateRef): "

@@ -74,7 +74,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static PolicyResult stay(ReconcileContext situation, ObservedPod pod) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "NoOtherNode",
+            "NoEligibleNode",
             pod.name()
                 + " stays on node "
                 + pod.nodeName().orElseThrow()

@@ -88,7 +88,7 @@ public final class OperationPolicy implements ReconcilePolicy {
             .collect(Collectors.joining(", "));
     return new PolicyResult.Wait(
         new WaitReason(
-            "OperationUnderWay",
+            "OperationInProgress",
             "operation " + run.id() + " waits until it serves again: " + others,
             Optional.empty()));
   }

@@ -54,7 +54,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   private static PolicyResult refused(ScaleDownRollback undone) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "ScaleDownUndone",
+            "ScaleDownRolledBack",
             undone.statefulSet()
                 + " keeps "
                 + undone.replicas()

@@ -24,7 +24,7 @@ public final class ScaleUpBlockedPolicy implements ReconcilePolicy {
         .flatMap(Optional::stream)
         .findFirst()
         .<PolicyResult>map(
-            why -> new PolicyResult.Wait(new WaitReason("StaleClaim", why, Optional.empty())))
+            why -> new PolicyResult.Wait(new WaitReason("StalePVC", why, Optional.empty())))
         .orElseGet(PolicyResult.InSync::new);
   }
 }

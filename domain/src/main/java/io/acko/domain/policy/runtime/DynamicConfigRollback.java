@@ -42,7 +42,7 @@ record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout tr
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
             new WaitReason(
-                "ConfigRefused",
+                "DynamicConfigRejected",
                 "running servers do not take the changed settings and have what they had; correct"
                     + " the configuration, or set enableDynamicConfigUpdate to false to have it"
                     + " brought about by restarts",

@@ -24,7 +24,7 @@ final class SetConfigSteps {
   /** How often servers are told the same. */
   static final int TRIES = 3;
 
-  static final String REASON = "ChangingSettings";
+  static final String REASON = "ApplyingDynamicConfig";
   static final Duration SOON = Duration.ofSeconds(1);
   private static final Duration LATER = Duration.ofSeconds(5);
 
@@ -101,7 +101,7 @@ final class SetConfigSteps {
   static PolicyResult waiting(List<String> unknown) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "SettingsUnknown",
+            "RuntimeConfigUnknown",
             unknown.stream().limit(3).collect(Collectors.joining("; ")),
             Optional.of(LATER)));
   }

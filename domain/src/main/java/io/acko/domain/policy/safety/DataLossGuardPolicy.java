@@ -52,7 +52,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         "nothing is applied: namespace " + namespace + " " + why + ", or give its records up: ";
     return new PolicyResult.Wait(
         new WaitReason(
-            "RecordsLeftBehind", what + DataLossOverride.how(namespace), Optional.empty()));
+            "SpecWouldLoseData", what + DataLossOverride.how(namespace), Optional.empty()));
   }
 
   /** Those that a file still has. */

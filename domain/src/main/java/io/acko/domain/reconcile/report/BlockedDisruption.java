@@ -31,7 +31,7 @@ record BlockedDisruption(String reason, String message) {
 
   /** An announcement is no wait of its own: it ends by itself in seconds. */
   private static final Set<String> PASSING =
-      Set.of("SecondLook", "ChangingSettings", "OperationUnderWay");
+      Set.of("ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress");
 
   static Optional<BlockedDisruption> of(StatusInput result) {
     Optional<PendingDisruption> begun =

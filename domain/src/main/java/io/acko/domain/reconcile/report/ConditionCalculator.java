@@ -121,7 +121,7 @@ final class ConditionCalculator {
     put(
         ConditionType.SPEC_WARNINGS,
         Status.of(!all.isEmpty()),
-        all.isEmpty() ? "NoWarning" : "RulesWarn",
+        all.isEmpty() ? "NoWarning" : "ValidationWarning",
         all.isEmpty()
             ? "no rule has anything to say of the spec"
             : more > 0 ? told + "; and " + more + " more" : told);
@@ -144,7 +144,7 @@ final class ConditionCalculator {
     put(
         ConditionType.CONFIG_DEGRADED,
         Status.of(degraded),
-        degraded ? (refused ? "ChangeRefused" : "ServersDiffer") : "AsRecorded",
+        degraded ? (refused ? "DynamicConfigRejected" : "ConfigDrift") : "InSync",
         degraded
             ? (refused
                 ? "running servers have what they had before, since "
@@ -170,7 +170,7 @@ final class ConditionCalculator {
         switch (complete) {
           case TRUE -> "MigrationComplete";
           case FALSE -> "MigrationInProgress";
-          case UNKNOWN -> "ServersNotAsked";
+          case UNKNOWN -> "MigrationStateUnknown";
         },
         switch (complete) {
           case TRUE -> "no partition waits for migration";
@@ -184,7 +184,7 @@ final class ConditionCalculator {
     put(
         ConditionType.REVISION_PENDING,
         Status.of(pending),
-        pending ? "NewerRecipe" : "UpToDate",
+        pending ? "OperatorUpgraded" : "UpToDate",
         pending
             ? "made as wanted by an earlier version, and made as today at their next restart: "
                 + String.join(", ", health.pending())
@@ -215,7 +215,7 @@ final class ConditionCalculator {
     put(
         ConditionType.DISRUPTION_HELD,
         Status.of(waiting.isPresent()),
-        waiting.map(BlockedDisruption::reason).orElse("NothingHeld"),
+        waiting.map(BlockedDisruption::reason).orElse("NotBlocked"),
         waiting.map(BlockedDisruption::message).orElse("no pod waits to be taken away"));
     boolean overdue =
         waitingSince()
@@ -224,7 +224,7 @@ final class ConditionCalculator {
     put(
         ConditionType.DISRUPTION_OVERDUE,
         Status.of(overdue),
-        overdue ? "TakesTooLong" : "InTime",
+        overdue ? "DeadlineExceeded" : "WithinDeadline",
         overdue
             ? "for more than "
                 + BlockedDisruption.LIMIT.toMinutes()

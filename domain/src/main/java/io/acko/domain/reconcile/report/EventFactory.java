@@ -48,7 +48,7 @@ public final class EventFactory {
       case CircuitBreakerEvent.HalfOpened(OpenCause cause, int openings) ->
           new ClusterEvent(
               Severity.NORMAL,
-              "CircuitBreakerTrial",
+              "CircuitBreakerHalfOpen",
               "one trial after " + cause.text(),
               "trial/" + openings);
       case CircuitBreakerEvent.Reset(var cause, int openings) ->
@@ -140,7 +140,7 @@ public final class EventFactory {
         ? Optional.of(
             new ClusterEvent(
                 Severity.WARNING,
-                "WokenWithoutPod",
+                "ResumedWithMissingPod",
                 step.target().name() + " does not serve, and the cluster no longer waits for it",
                 "woken/" + step.precondition().uid().text()))
         : Optional.empty();
@@ -156,7 +156,7 @@ public final class EventFactory {
             once)
         : new ClusterEvent(
             Severity.WARNING,
-            "ReadinessGateShut",
+            "ReadinessGateBlocking",
             vouch.pod() + " is not called ready any more: " + vouch.message(),
             once);
   }
@@ -202,7 +202,7 @@ public final class EventFactory {
                 notices.add(
                     new ClusterEvent(
                         Severity.WARNING,
-                        "ScaleDownUndone",
+                        "ScaleDownRolledBack",
                         undone.statefulSet() + " gets its pod back: " + undone.missing(),
                         "undone/" + undone.generation() + "/" + undone.replicas())));
     return notices;

@@ -49,7 +49,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
     if (isLeaving(observed)) {
       return Optional.of(
           new MonitoringCondition(
-              Status.FALSE, "ObjectsLeaving", "what is not asked for any more is removed"));
+              Status.FALSE, "DeletingResources", "what is not asked for any more is removed"));
     }
     return wanted.stream().anyMatch(ref -> !seen.objects().containsKey(ref))
         ? Optional.empty()
@@ -60,7 +60,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
                 .orElseGet(
                     () ->
                         new MonitoringCondition(
-                            Status.TRUE, "ObjectsInPlace", "Prometheus is told of it")));
+                            Status.TRUE, "ResourcesCreated", "Prometheus is told of it")));
   }
 
   private static Optional<MonitoringCondition> missing(ObservedCluster observed, ObjectRef ref) {
@@ -80,7 +80,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
           Optional.of(
               new MonitoringCondition(
                   Status.FALSE,
-                  "DefinitionMissing",
+                  "CRDNotInstalled",
                   "the API server knows no "
                       + ref.kind().kind()
                       + "; it is made within a minute once the Prometheus operator's definitions"
@@ -88,7 +88,7 @@ record MonitoringCondition(Status truth, String reason, String text) {
       case ObjectLookup.Unclear(String why) ->
           Optional.of(
               new MonitoringCondition(
-                  Status.UNKNOWN, "NotVisible", ref + " cannot be looked up: " + why));
+                  Status.UNKNOWN, "Forbidden", ref + " cannot be looked up: " + why));
     };
   }
 }

@@ -39,7 +39,7 @@ record NetworkConditions(Status truth, String reason, String message) {
     if (observed.kubernetes().unserved().contains(kind)) {
       return new NetworkConditions(
           Status.FALSE,
-          "KindNotServed",
+          "CRDNotInstalled",
           "the API server serves no "
               + kind.kind()
               + " that this operator may list: install its definition, or set"
@@ -74,7 +74,7 @@ record NetworkConditions(Status truth, String reason, String message) {
     }
     return changed.isEmpty()
         ? new NetworkConditions(
-            Status.TRUE, "Told", "every pod was told its addresses or is about to be")
+            Status.TRUE, "Resolved", "every pod was told its addresses or is about to be")
         : new NetworkConditions(
             Status.FALSE,
             "AddressChanged",

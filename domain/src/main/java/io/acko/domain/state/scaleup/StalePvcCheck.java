@@ -30,7 +30,7 @@ public final class StalePvcCheck {
   /**
    * The annotation of a cluster that names pods which may have the claims of their predecessors.
    */
-  public static final String ANNOTATION = "acko.io/reuse-claims";
+  public static final String ANNOTATION = "acko.io/reuse-pvcs";
 
   private StalePvcCheck() {}
 

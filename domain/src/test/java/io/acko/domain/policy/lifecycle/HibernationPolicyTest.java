@@ -65,10 +65,10 @@ class HibernationPolicyTest {
 
     assertThat(Shrinking.next(world, WHILE)).isEmpty();
     Condition held = condition(world, ConditionType.DISRUPTION_HELD);
-    assertThat(held.reason()).isEqualTo("RecordsWouldBeLost");
-    assertThat(held.message()).contains("namespace test", "acko.io/consent-to-data-loss");
+    assertThat(held.reason()).isEqualTo("DataNotPersisted");
+    assertThat(held.message()).contains("namespace test", "acko.io/allow-data-loss");
 
-    world.annotate("acko.io/consent-to-data-loss", "test");
+    world.annotate("acko.io/allow-data-loss", "test");
     assertThat(Shrinking.next(world, WHILE)).hasSize(2);
   }
 
@@ -127,7 +127,7 @@ class HibernationPolicyTest {
     assertThat(Shrinking.next(world, WHILE)).isEmpty();
 
     Condition held = condition(world, ConditionType.DISRUPTION_HELD);
-    assertThat(held.reason()).isEqualTo("Waking");
+    assertThat(held.reason()).isEqualTo("Resuming");
     assertThat(held.message()).contains("demo-0-1");
     assertThat(world.status().phase()).contains(ClusterPhase.SCALING_UP);
   }
@@ -135,7 +135,7 @@ class HibernationPolicyTest {
   /** Else one that starts late would wait for all long after nobody remembers that any slept. */
   @Test
   void consentDoesNotOvertakeServersThatAreStarting() {
-    TestCluster world = woken(sleeping(3).annotate("acko.io/consent-to-data-loss", "test"));
+    TestCluster world = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
     world.pod("demo-0-1").server(ServerContainerState.ABSENT);
 
     world.pass();
@@ -151,7 +151,7 @@ class HibernationPolicyTest {
     world.pod("demo-0-1").down("CrashLoopBackOff");
     assertThat(Shrinking.next(world, WHILE)).as("nobody has consented").isEmpty();
 
-    world.annotate("acko.io/consent-to-data-loss", "test");
+    world.annotate("acko.io/allow-data-loss", "test");
     List<Step> steps = Shrinking.next(world, WHILE);
 
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())

@@ -172,7 +172,7 @@ class TemplateResyncPolicyTest {
 
     assertThat(decision.plan().steps()).isEmpty();
     WaitReason wait = ((ReconcileMode.Active) decision.course()).awaited().getFirst();
-    assertThat(wait.reason()).isEqualTo("TemplateUnknown");
+    assertThat(wait.reason()).isEqualTo("TemplateUnavailable");
     assertThat(wait.message()).contains("'small'");
   }
 }

@@ -49,7 +49,7 @@ class MonitoringPolicyTest {
           "aerospike_namespace_stop_writes",
           "aerospike_namespace_data_used_pct",
           "aerospike_node_stats_cluster_size",
-          "acko_next_pass_timestamp_seconds",
+          "acko_next_reconcile_timestamp_seconds",
           "acko_circuit_breaker_active");
 
   private static TestCluster world(String wish, ObjectLookup found) {
@@ -118,7 +118,7 @@ class MonitoringPolicyTest {
     world.pass();
     Condition told = world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
     assertThat(told.truth()).isEqualTo(Status.FALSE);
-    assertThat(told.reason()).isEqualTo("DefinitionMissing");
+    assertThat(told.reason()).isEqualTo("CRDNotInstalled");
     assertThat(told.message()).contains("ServiceMonitor", "definitions");
     assertThat(world.status().condition(ConditionType.READY).orElseThrow().truth())
         .as("what only watches is no part of the database")

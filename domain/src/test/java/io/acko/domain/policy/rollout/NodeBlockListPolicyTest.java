@@ -129,7 +129,7 @@ class NodeBlockListPolicyTest {
   @Test
   void nobodyMovesWhereNoOtherNodeTakesPods() {
     TestCluster world = blocking("b").machines(Set.of("b"), Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
     assertThat(held(world).awaited().message()).contains("demo-0-1", "no other node");
   }
 
@@ -139,15 +139,15 @@ class NodeBlockListPolicyTest {
         ClusterSpec.read(
             Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
     TestCluster world = blocking(spec, "b").machines(Set.of("a", "b", "c"), Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
     world.machines(NODES, Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("SecondLook");
+    assertThat(held(world).awaited().reason()).isEqualTo("ConfirmingStability");
   }
 
   @Test
   void nobodyMovesWhileItIsNotKnownWhatOtherNodesThereAre() {
     TestCluster world = blocking("b").surroundings(UnwatchedResources.UNASKED);
-    assertThat(held(world).awaited().reason()).isEqualTo("NoOtherNode");
+    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
   }
 
   /** A pod on a local volume would come back to nowhere, or be deleted for ever. */

@@ -183,14 +183,14 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(world, Duration.ofDays(2))).isEmpty();
     Condition held = world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
     assertThat(held.truth()).isEqualTo(Status.TRUE);
-    assertThat(held.reason()).isEqualTo("CanaryHeld");
+    assertThat(held.reason()).isEqualTo("AwaitingCanaryApproval");
     assertThat(held.message())
         .contains("demo-0-2 runs what is wanted")
-        .contains("acko.io/release=");
+        .contains("acko.io/approve-canary=");
 
-    world.annotate("acko.io/release", "0123456789abcdef");
+    world.annotate("acko.io/approve-canary", "0123456789abcdef");
     assertThat(takenWithin(world, Duration.ofHours(1))).as("a word for another roll").isEmpty();
-    world.annotate("acko.io/release", word(world));
+    world.annotate("acko.io/approve-canary", word(world));
     assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-1");
     assertThat(comesBack(world, "demo-0-1", "A2")).isEmpty();
     assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-0");
@@ -211,7 +211,7 @@ class RollingRestartPolicyTest {
   void theNextChangeIsWatchedAgainAndTheWordForTheLastIsNoneForIt() {
     TestCluster world = withCanary();
     takenWithin(world, Duration.ofMinutes(10));
-    world.annotate("acko.io/release", word(world));
+    world.annotate("acko.io/approve-canary", word(world));
     for (String pod : List.of("demo-0-1", "demo-0-0")) {
       assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly(pod);
       assertThat(comesBack(world, pod, "B" + pod.charAt(7))).isEmpty();
@@ -352,7 +352,7 @@ class RollingRestartPolicyTest {
     world.pod("demo-0-0").server(ServerContainerState.RUNNING);
     world.wanting(TestCluster.changed(world.spec()));
     assertThat(takenWithin(world, Duration.ofMinutes(10))).isEmpty();
-    world.annotate("acko.io/consent-to-data-loss", "test");
+    world.annotate("acko.io/allow-data-loss", "test");
     assertThat(firstStep(world)).isInstanceOf(Step.Delete.class);
   }
 
@@ -640,7 +640,7 @@ class RollingRestartPolicyTest {
     assertThat(world.status().pendingRestartPods())
         .containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
     Condition held = world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
-    assertThat(held.reason()).isEqualTo("ServerNotAnswering");
+    assertThat(held.reason()).isEqualTo("AerospikeUnreachable");
     assertThat(held.since()).isEqualTo(Clusters.NOON);
     world.later(Duration.ofMinutes(3)).pass();
     assertThat(world.status().condition(ConditionType.DISRUPTION_HELD)).contains(held);

@@ -109,7 +109,7 @@ class ScaleDownPolicyTest {
         .forEach(pod -> world.pod(pod).answers().set("namespace/test/data_used_bytes", "450000"));
     assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
     assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
-        .isEqualTo("NoRoomForRecords");
+        .isEqualTo("InsufficientCapacity");
     world
         .podNames()
         .forEach(pod -> world.pod(pod).answers().set("namespace/test/data_used_bytes", "400000"));

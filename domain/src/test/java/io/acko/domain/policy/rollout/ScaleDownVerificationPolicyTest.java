@@ -70,7 +70,7 @@ class ScaleDownVerificationPolicyTest {
     assertThat(back).isNotNull();
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
-    assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownUndone");
+    assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
     assertThat(world.ledger().disruption().scaleDownRollback().orElseThrow().missing())
         .contains("namespace test");
 
@@ -79,7 +79,7 @@ class ScaleDownVerificationPolicyTest {
     world.joined("A2");
     assertThat(next(world, Duration.ofHours(2))).as("not tried again").isEmpty();
     assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
-        .isEqualTo("ScaleDownUndone");
+        .isEqualTo("ScaleDownRolledBack");
 
     world.wanting(TestCluster.spec(4));
     assertThat(rescale(world).replicas()).as("another wish is another try").isEqualTo(4);
@@ -98,7 +98,7 @@ class ScaleDownVerificationPolicyTest {
   void whatTheUserGaveUpByNameIsNotMissed() {
     TestCluster world = shrinking(4, 3);
     leaves(world, rescale(world), "A1");
-    world.annotate("acko.io/consent-to-data-loss", "test");
+    world.annotate("acko.io/allow-data-loss", "test");
     world.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
     assertThat(next(world, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);

@@ -181,7 +181,7 @@ class DynamicConfigPolicyTest {
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
-              assertThat(condition.reason()).isEqualTo("ChangeRefused");
+              assertThat(condition.reason()).isEqualTo("DynamicConfigRejected");
               assertThat(condition.message())
                   .contains("demo-0-1 did not take proto-fd-max 20000")
                   .doesNotContain("demo-0-0", "demo-0-2");
@@ -206,7 +206,7 @@ class DynamicConfigPolicyTest {
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
-              assertThat(condition.reason()).isEqualTo("ServersDiffer");
+              assertThat(condition.reason()).isEqualTo("ConfigDrift");
               assertThat(condition.message())
                   .contains("demo-0-2 has proto-fd-max 20000 instead of 15000")
                   .doesNotContain("demo-0-0", "demo-0-1");
@@ -214,7 +214,7 @@ class DynamicConfigPolicyTest {
     stuck.clear();
     play(world, 3);
     assertThat(world.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
-    assertThat(degraded(world).reason()).isEqualTo("ChangeRefused");
+    assertThat(degraded(world).reason()).isEqualTo("DynamicConfigRejected");
   }
 
   @Test

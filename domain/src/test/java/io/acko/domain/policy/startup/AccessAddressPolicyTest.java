@@ -133,7 +133,7 @@ class AccessAddressPolicyTest {
     ReconcileDecision decision = world.pass();
 
     assertThat(((ReconcileMode.Active) decision.course()).awaited().getFirst().reason())
-        .isEqualTo("RecordsLeftBehind");
+        .isEqualTo("SpecWouldLoseData");
     assertThat(decision.plan().steps())
         .last()
         .isInstanceOfSatisfying(

@@ -202,7 +202,7 @@ class VolumeInitPolicyTest {
       List<JsonObject> containers = template(world).map("spec").list("initContainers").maps();
       assertThat(containers)
           .extracting(one -> one.text("name").orElse(""))
-          .containsExactly("aerospike-init", "aerospike-volumes", "aerospike-gate");
+          .containsExactly("aerospike-init", "aerospike-volumes", "aerospike-wait-volumes");
       JsonObject preparing = containers.get(1);
       assertThat(preparing.text("securityContext", "runAsUser")).contains("1000");
       assertThat(preparing.toString()).contains("/volumes/data");

@@ -95,7 +95,7 @@ class AllConditionsTest {
         fails(ConditionType.SPEC_WARNINGS, "NoWarning", "no rule", calm),
         holds(
             ConditionType.SPEC_WARNINGS,
-            "RulesWarn",
+            "ValidationWarning",
             "spec.maxUnavailable: is 2 and has no effect, because disablePDB is true",
             AllConditionsTest::warned),
         fails(
@@ -103,10 +103,10 @@ class AllConditionsTest {
             "EditionUnsupported",
             "spec.aerospikeAccessControl",
             AllConditionsTest::withAccessControl),
-        fails(ConditionType.CONFIG_DEGRADED, "AsRecorded", "no server", calm),
+        fails(ConditionType.CONFIG_DEGRADED, "InSync", "no server", calm),
         holds(
             ConditionType.CONFIG_DEGRADED,
-            "ServersDiffer",
+            "ConfigDrift",
             "demo-0-1 has proto-fd-max 20000 instead of 15000",
             AllConditionsTest::drifted),
         holds(ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "no partition", calm),
@@ -118,7 +118,7 @@ class AllConditionsTest {
         new Case(
             ConditionType.MIGRATION_COMPLETE,
             Status.UNKNOWN,
-            "ServersNotAsked",
+            "MigrationStateUnknown",
             "not every server has answered",
             AllConditionsTest::silent),
         fails(ConditionType.DATA_AT_RISK, "NoNodeLost", "no node has left", calm),
@@ -128,13 +128,13 @@ class AllConditionsTest {
             "RecordsMayBeLost",
             "demo-0-1, demo-0-2; as many as there are copies",
             world -> lost(lost(world), "demo-0-1")),
-        fails(ConditionType.DISRUPTION_HELD, "NothingHeld", "", calm),
+        fails(ConditionType.DISRUPTION_HELD, "NotBlocked", "", calm),
         holds(
             ConditionType.DISRUPTION_HELD,
             "PartitionsMigrating",
             "still migrates",
             world -> migrating(changed(world))),
-        fails(ConditionType.DISRUPTION_OVERDUE, "InTime", "", calm),
+        fails(ConditionType.DISRUPTION_OVERDUE, "WithinDeadline", "", calm),
         holds(
             ConditionType.NETWORK_POLICY_APPLIED,
             "Applied",
@@ -145,7 +145,7 @@ class AllConditionsTest {
             }),
         fails(
             ConditionType.NETWORK_POLICY_APPLIED,
-            "KindNotServed",
+            "CRDNotInstalled",
             "CiliumNetworkPolicy",
             world ->
                 world
@@ -161,12 +161,12 @@ class AllConditionsTest {
         fails(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", calm),
         fails(
             ConditionType.MONITORING_ACTIVE,
-            "DefinitionMissing",
+            "CRDNotInstalled",
             "knows no ServiceMonitor",
             world -> monitored(world, new ObjectLookup.KindUnknown())),
         holds(
             ConditionType.MONITORING_ACTIVE,
-            "ObjectsInPlace",
+            "ResourcesCreated",
             "Prometheus",
             world -> monitored(world, new ObjectLookup.Found(serviceMonitor()))),
         fails(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", calm),

@@ -56,7 +56,7 @@ public final class PlanCommand implements Callable<Integer> {
   private Optional<String> from = Optional.empty();
 
   @Option(
-      names = "--no-rehearsal",
+      names = "--no-simulation",
       description = "Leave out what happens to a simulated copy after the next passes.")
   private boolean noRehearsal;
 

@@ -54,7 +54,7 @@ class ClusterMappingTest {
         rackConfig:
           racks: [{id: 1, zone: a}, {id: 99999999999}]
           scaleDownBatchSize: 99999999999
-        circuitBreaker: {failureThreshold: 3, openFor: 30m}
+        circuitBreaker: {failureThreshold: 3, openDuration: 30m}
       status:
         phase: PhaseOfTheFuture
         size: 2

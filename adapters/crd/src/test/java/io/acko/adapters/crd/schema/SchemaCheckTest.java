@@ -39,7 +39,7 @@ class SchemaCheckTest {
           spec: {rackConfig: {racks: [{id: 0}]}}              | spec.rackConfig.racks[0].id
           spec: {rackConfig: {racks: [{id: 1}, {zone: a}]}}   | spec.rackConfig.racks[1].id
           spec: {podSpec: {podManagementPolicy: Both}}        | spec.podSpec.podManagementPolicy
-          spec: {circuitBreaker: {openFor: soon}}             | spec.circuitBreaker.openFor
+          spec: {circuitBreaker: {openDuration: soon}}             | spec.circuitBreaker.openDuration
           spec: {templateRef: {name: ''}}                     | spec.templateRef.name
           spec: {operations: [{kind: PodRestart, id: a}, {kind: PodRestart, id: b}]} | spec.operations
           spec: {monitoring: {metricLabels: {a: 1}}}          | spec.monitoring.metricLabels.a

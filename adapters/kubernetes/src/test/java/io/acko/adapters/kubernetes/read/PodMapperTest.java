@@ -134,7 +134,8 @@ class PodMapperTest {
   void volumesArePreparedWhenTheirContainerHasEndedWell(boolean carriedOut, String containers) {
     String marked =
         POD.replace(
-            "annotations: {", "annotations: {acko.io/claim-mark: m, acko.io/volume-order: prep, ");
+            "annotations: {",
+            "annotations: {acko.io/volume-init-id: m, acko.io/volume-init-command: prep, ");
     String status = "status: {phase: Pending, initContainerStatuses: " + containers + "}\n";
 
     assertThat(PodMapper.of(YAML.unmarshal(marked + status, Pod.class)).volumes())
@@ -155,7 +156,7 @@ class PodMapperTest {
         "status: {initContainerStatuses: [{name: aerospike-init, state: {terminated:"
             + " {exitCode: %d, message: '%s'}}}]}".formatted(exit, message);
     Pod pod = YAML.unmarshal(POD + status, Pod.class);
-    pod.getMetadata().getAnnotations().put("acko.io/settings-changed-in", changedIn);
+    pod.getMetadata().getAnnotations().put("acko.io/dynamic-config-run-id", changedIn);
 
     assertThat(PodMapper.of(pod).revision().configHash()).isEqualTo(hash);
   }
@@ -240,7 +241,7 @@ class PodMapperTest {
           """)
   void theStateOfAContainerIsTroubleOrNot(String state, String trouble) {
     assertThat(read("status: {containerStatuses: [{name: s, state: " + state + "}]}").problem())
-        .hasValue(trouble == null ? "" : trouble);
+        .isEqualTo(Optional.ofNullable(trouble));
   }
 
   @Test

@@ -97,12 +97,12 @@ enum Metric {
   HEARTBEAT(
       Kind.GAUGE,
       Origin.OWN,
-      "acko_last_pass_timestamp_seconds",
+      "acko_last_reconcile_attempt_timestamp_seconds",
       "When the cluster was last looked after, whatever came of it, in Unix time"),
   NEXT_PASS(
       Kind.GAUGE,
       Origin.OWN,
-      "acko_next_pass_timestamp_seconds",
+      "acko_next_reconcile_timestamp_seconds",
       "When the cluster is looked after again at the latest, in Unix time; absent while only a"
           + " change is awaited"),
   PAUSED_FOR(
@@ -111,7 +111,7 @@ enum Metric {
       "acko_cluster_paused_duration_seconds",
       "How long the cluster has been paused; 0 when it is not"),
   WANTED_PODS(
-      Kind.GAUGE, Origin.OWN, "acko_cluster_wanted_pods", "How many pods the spec asks for"),
+      Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "How many pods the spec asks for"),
   CONDITION(
       Kind.GAUGE,
       Origin.OWN,

@@ -45,7 +45,7 @@ spec:
           annotations:
             summary: The operator runs short of memory
             description: '{{ $value | humanizePercentage }} of what {{ $labels.instance }} may use is in use after a collection.'
-        - alert: AerospikeOperatorPassesOverdue
+        - alert: AerospikeOperatorQueueStalled
           expr: acko_queue_overdue_seconds > 60
           for: 2m
           labels: {severity: critical}
@@ -69,7 +69,7 @@ spec:
           annotations:
             summary: Passes fail again and again
             description: 'Passes fail with {{ $labels.reason }} ({{ $labels.kind }}); acko_reconcile_errors_total tells of which clusters.'
-        - alert: AerospikeOperatorWatchSilent
+        - alert: AerospikeOperatorWatchStale
           expr: max by (job, instance, kind) (acko_watch_age_seconds) > 900
           for: 5m
           labels: {severity: warning}
@@ -92,7 +92,7 @@ spec:
           annotations:
             summary: The API server fails the operator
             description: '{{ $value | humanizePercentage }} of its requests were not answered, throttled or failed.'
-        - alert: AerospikeOperatorWebhookCertificateEnding
+        - alert: AerospikeOperatorWebhookCertificateExpiring
           expr: |-
             min by (certificate) (
               acko_webhook_certificate_expiry_timestamp_seconds - time()
@@ -113,7 +113,7 @@ spec:
             description: 'The operator has stopped trying for {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}; the condition CircuitBreakerOpen says why and what to do.'
         - alert: AerospikeReconcileOverdue
           expr: |-
-            time() - max by (namespace, exported_namespace, name) (acko_next_pass_timestamp_seconds) > 300
+            time() - max by (namespace, exported_namespace, name) (acko_next_reconcile_timestamp_seconds) > 300
           for: 5m
           labels: {severity: warning}
           annotations:
@@ -121,14 +121,14 @@ spec:
             description: 'The operator should have looked after {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago.'
         - alert: AerospikeClusterPodsMissing
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_wanted_pods)
+            max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
             unless max by (namespace, exported_namespace, name) (acko_cluster_phase) >= 9
           for: 15m
           labels: {severity: warning}
           annotations:
             summary: Fewer pods are ready than wanted
             description: 'Only {{ $value }} pods of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} are ready.'
-        - alert: AerospikeServersDisagree
+        - alert: AerospikeClusterSplit
           # Servers are not asked while the breaker is open.
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
@@ -156,7 +156,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: A change waits for the cluster to be whole
-            description: 'A pod of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has waited for half an hour to be taken; the condition DisruptionHeld says for what.'
+            description: 'A pod of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has waited for half an hour to be taken; the condition DisruptionBlocked says for what.'
         - alert: AerospikeConfigDegraded
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_condition{type="ConfigDegraded"}) == 1

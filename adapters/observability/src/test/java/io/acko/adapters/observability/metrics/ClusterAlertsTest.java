@@ -96,7 +96,7 @@ class ClusterAlertsTest {
               "AerospikeHighMemoryUsage",
               all -> all.first().with("aerospike_namespace_data_used_pct.*\"hot\"", since(61, 60)),
               "AerospikeReconcileStale",
-              all -> all.operator().with("acko_next_pass_timestamp_seconds" + DEMO, soon()),
+              all -> all.operator().with("acko_next_reconcile_timestamp_seconds" + DEMO, soon()),
               "AerospikeClusterSizeMismatch",
               all -> {
                 all.first().with("aerospike_node_stats_cluster_size", since(1, 3));

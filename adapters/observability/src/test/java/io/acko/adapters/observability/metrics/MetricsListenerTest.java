@@ -83,7 +83,7 @@ class MetricsListenerTest {
             "acko_circuit_breaker_transitions_total"
                 + "{cause=\"PermanentError\",from=\"closed\",to=\"open\"} 1.0")
         .contains("acko_cluster_phase" + CLUSTER + " 3.0")
-        .contains("acko_cluster_wanted_pods" + CLUSTER + " 3.0")
+        .contains("acko_cluster_desired_pods" + CLUSTER + " 3.0")
         .contains("{name=\"demo\",namespace=\"data\",type=\"CircuitBreakerOpen\"} 1.0");
 
     pass(Clusters.specDocument(3), 2, open, Clusters.NOON.plusSeconds(90));

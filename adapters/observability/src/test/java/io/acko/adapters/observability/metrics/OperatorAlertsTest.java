@@ -52,7 +52,7 @@ class OperatorAlertsTest {
                               "jvm_memory_pool_collection_max_bytes\\{pool=\"[^\"]*(Tenured|Old)",
                               100)),
               Map.entry(
-                  "AerospikeOperatorPassesOverdue",
+                  "AerospikeOperatorQueueStalled",
                   r -> r.with("acko_queue_overdue_seconds", during(90, 0))),
               Map.entry(
                   "AerospikeOperatorSlowReconcile",
@@ -67,7 +67,7 @@ class OperatorAlertsTest {
                   "AerospikeOperatorReconcileErrors",
                   r -> r.with("acko_reconcile_failures_total", OperatorAlertsTest::growing)),
               Map.entry(
-                  "AerospikeOperatorWatchSilent",
+                  "AerospikeOperatorWatchStale",
                   r -> r.with("acko_watch_age_seconds\\{kind=\"Pod\"}", during(1000, 360))),
               Map.entry(
                   "AerospikeOperatorForbidden",
@@ -80,7 +80,7 @@ class OperatorAlertsTest {
                       r.with("acko_api_requests_total\\{code=\"500\"", OperatorAlertsTest::growing)
                           .with("acko_api_requests_total\\{code=\"200\"", Duration::toSeconds)),
               Map.entry(
-                  "AerospikeOperatorWebhookCertificateEnding",
+                  "AerospikeOperatorWebhookCertificateExpiring",
                   r ->
                       r.with(
                           "acko_webhook_certificate_expiry_timestamp_seconds",
@@ -92,13 +92,13 @@ class OperatorAlertsTest {
                   "AerospikeReconcileOverdue",
                   r ->
                       r.with(
-                          "acko_next_pass_timestamp_seconds" + DEMO,
+                          "acko_next_reconcile_timestamp_seconds" + DEMO,
                           at -> in(inside(at) ? BEGIN : at.plusSeconds(60)))),
               Map.entry(
                   "AerospikeClusterPodsMissing",
                   r -> r.with("acko_cluster_ready_pods" + DEMO, during(2, 3))),
               Map.entry(
-                  "AerospikeServersDisagree",
+                  "AerospikeClusterSplit",
                   r -> r.with("acko_cluster_as_size" + DEMO, during(0, 3))),
               Map.entry(
                   "AerospikeMigrationsStuck",
@@ -264,7 +264,7 @@ class OperatorAlertsTest {
     assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(8)))).isEmpty();
     assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(3))))
         .extracting(Told::alert)
-        .containsExactly("AerospikeOperatorWebhookCertificateEnding");
+        .containsExactly("AerospikeOperatorWebhookCertificateExpiring");
   }
 
   private static String aDaysCertificateEndingIn(Duration left) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class LastReplicaOracle implements Oracle {
   private static final String NAMESPACE = "test";
-  private static final String CONSENT = "acko.io/consent-to-data-loss";
+  private static final String CONSENT = "acko.io/allow-data-loss";
 
   private final ObjectStore store;
   private final SimulatedAerospike fabric;

@@ -62,7 +62,7 @@ public final class SimulatedUser {
   /** A cluster of one node cannot be restarted without being away, which its user knows. */
   private JsonObject consent() {
     return sheet.size() == 1
-        ? JsonObject.build().put("acko.io/consent-to-data-loss", "test").build()
+        ? JsonObject.build().put("acko.io/allow-data-loss", "test").build()
         : JsonObject.EMPTY;
   }
 

@@ -90,7 +90,9 @@ final class SwarmWorkload {
 
   private static JsonObject breaker(int threshold, int openMinutes) {
     JsonObjectBuilder breaker = JsonObject.build().put("failureThreshold", threshold);
-    return openMinutes > 0 ? breaker.put("openFor", openMinutes + "m").build() : breaker.build();
+    return openMinutes > 0
+        ? breaker.put("openDuration", openMinutes + "m").build()
+        : breaker.build();
   }
 
   private void lagAndMutes(RandomStream chance) {

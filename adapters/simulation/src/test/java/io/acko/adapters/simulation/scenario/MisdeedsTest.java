@@ -31,7 +31,7 @@ class MisdeedsTest {
     return Stream.of(
         inASlowRoll("gate skipped", Misdeeds::gateSkipped, "LastCopy"),
         inASlowRoll("gate skipped", Misdeeds::gateSkipped, "Availability"),
-        inUse("second look skipped", Misdeeds::secondLookSkipped, "SecondLook"),
+        inUse("second look skipped", Misdeeds::secondLookSkipped, "ConfirmingStability"),
         misdeed(
             "ledger forgotten",
             _ -> Scenario.basic().with(Misdeeds.ledgerForgotten()),

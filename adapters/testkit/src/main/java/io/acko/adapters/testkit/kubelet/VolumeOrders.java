@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * What a pod's init containers are told of its volumes, as the script in its ConfigMap takes it.
  */
 record VolumeOrders(KubernetesClient client) {
-  private static final String MARK = "acko.io/claim-mark";
-  private static final String ORDER = "acko.io/volume-order";
+  private static final String MARK = "acko.io/volume-init-id";
+  private static final String ORDER = "acko.io/volume-init-command";
 
   /** Whether the server may start as far as volumes go. */
   static boolean letStart(Pod pod) {

@@ -82,7 +82,7 @@ resources:
   limits:
     memory: 512Mi
 
-# For the first 5 the webhook goes on answering, until nobody is sent to it; then comes settings.drain-time.
+# For the first 5 the webhook goes on answering, until nobody is sent to it; then comes settings.shutdown-grace-period.
 terminationGracePeriodSeconds: 35
 priorityClassName: ""
 nodeSelector: {}

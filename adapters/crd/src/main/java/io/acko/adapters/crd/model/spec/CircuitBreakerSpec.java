@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
     message = "initialBackoff is longer than maxBackoff: lower the first or raise the second")
 @ValidationRule(
     value =
-        "!has(self.openFor) || !has(self.maxOpenFor) || duration(self.openFor) <= duration(self.maxOpenFor)",
+        "!has(self.openDuration) || !has(self.maxOpenDuration) || duration(self.openDuration) <= duration(self.maxOpenDuration)",
     messageExpression =
-        "'openFor ' + self.openFor + ' is longer than maxOpenFor ' + self.maxOpenFor + ': lower the first or raise the second'",
-    message = "openFor is longer than maxOpenFor: lower the first or raise the second")
+        "'openDuration ' + self.openDuration + ' is longer than maxOpenDuration ' + self.maxOpenDuration + ': lower the first or raise the second'",
+    message = "openDuration is longer than maxOpenDuration: lower the first or raise the second")
 record CircuitBreakerSpec(
     @JsonPropertyDescription(
             "Consecutive transient failures after which retries stop. A permanent failure "
@@ -45,8 +45,8 @@ record CircuitBreakerSpec(
                 + "the trial fails.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
-        @Nullable String openFor,
+        @Nullable String openDuration,
     @JsonPropertyDescription("Longest time between two trials, for example 4h.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
-        @Nullable String maxOpenFor) {}
+        @Nullable String maxOpenDuration) {}

@@ -13,12 +13,12 @@ record LifecycleSpec(
         @Nullable Boolean deletionProtection,
     @JsonPropertyDescription(
             "Whether a roll stops after its first pod until it is released by the annotation that"
-                + " the condition DisruptionHeld names. Broken pods are repaired all the same, and"
+                + " the condition DisruptionBlocked names. Broken pods are repaired all the same, and"
                 + " what running servers take without a restart is told to all. Default false.")
         @Nullable Boolean canary,
     @JsonPropertyDescription(
             "Whether the cluster sleeps: all pods stop together, claims and Services stay, and it"
                 + " wakes with its data, in the size it had, once this is false. Refused where a"
-                + " namespace would lose records, unless acko.io/consent-to-data-loss names it."
+                + " namespace would lose records, unless acko.io/allow-data-loss names it."
                 + " Default false.")
         @Nullable Boolean hibernated) {}

@@ -61,7 +61,7 @@ public enum InvalidEdit {
       case TEMPLATE_THAT_IS_NOT_THERE ->
           put(cluster, "spec.templateRef.name", JsonValue.of("nowhere"));
       case DURATION_WITHOUT_SENSE ->
-          put(cluster, "spec.circuitBreaker.openFor", JsonValue.of("soon"));
+          put(cluster, "spec.circuitBreaker.openDuration", JsonValue.of("soon"));
       case PARAMETER_WITHOUT_SENSE ->
           put(cluster, "spec.aerospikeConfig.service.proto-fd-max", JsonValue.of("many"));
     };

@@ -218,8 +218,8 @@ values:
   cluster.spec.circuitBreaker.failureThreshold: {to: [3]}
   cluster.spec.circuitBreaker.initialBackoff: {to: [4s]}
   cluster.spec.circuitBreaker.maxBackoff: {to: [8s]}
-  cluster.spec.circuitBreaker.maxOpenFor: {to: [35m]}
-  cluster.spec.circuitBreaker.openFor: {to: [3m]}
+  cluster.spec.circuitBreaker.maxOpenDuration: {to: [35m]}
+  cluster.spec.circuitBreaker.openDuration: {to: [3m]}
 
   cluster.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}

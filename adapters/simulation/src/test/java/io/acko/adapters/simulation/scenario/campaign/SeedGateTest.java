@@ -39,7 +39,7 @@ class SeedGateTest {
       List.of(
           "event: PermanentError",
           "event: CircuitBreakerActive",
-          "event: CircuitBreakerTrial",
+          "event: CircuitBreakerHalfOpen",
           "event: ReconcileRecovered",
           "event: RackScaled",
           "closed: InputChanged",
