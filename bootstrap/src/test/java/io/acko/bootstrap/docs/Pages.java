@@ -16,12 +16,12 @@ public final class Pages {
 
   /** Returns the shell blocks of the quick start, in order. */
   public static List<String> quickStart() {
-    return matches(SHELL_BLOCK, "quick-start.md");
+    return matches(SHELL_BLOCK, "guide/quick-start.md");
   }
 
   /** Returns the conditions, phases and reasons that the troubleshooting page names. */
   public static List<String> wordsOfTrouble() {
-    return matches(NAMED, "troubleshooting.md").stream().distinct().toList();
+    return matches(NAMED, "reference/troubleshooting.md").stream().distinct().toList();
   }
 
   private static List<String> matches(Pattern pattern, String page) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class RulesPageTest {
-  private static final Path PAGE = Path.of("src/main/java/io/acko/domain/admission/RULES.md");
+  private static final Path PAGE = Path.of("../bootstrap/docs/reference/validation-rules.md");
 
   @Test
   void thePageTellsTheRulesAsTheyAre() throws IOException {

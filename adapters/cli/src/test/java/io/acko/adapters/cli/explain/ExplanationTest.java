@@ -39,7 +39,7 @@ class ExplanationTest {
 
   @Test
   void theWordsOfThePageOnTroubleAreExplainedAndNoOthers() throws IOException {
-    String page = Files.readString(Path.of("../../bootstrap/docs/troubleshooting.md"));
+    String page = Files.readString(Path.of("../../bootstrap/docs/reference/troubleshooting.md"));
     List<String> words =
         Pattern.compile("`([A-Z][A-Za-z]{3,})`")
             .matcher(page)

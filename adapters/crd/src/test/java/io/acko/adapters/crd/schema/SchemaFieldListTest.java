@@ -74,7 +74,7 @@ class SchemaFieldListTest {
   /** Run with {@code -Dpages.write=true} to write it anew. */
   @Test
   void thePageOfAllFieldsIsUpToDate() throws IOException {
-    Path page = Path.of("FIELDS.md");
+    Path page = Path.of("../../bootstrap/docs/reference/fields.md");
     if (Boolean.getBoolean("pages.write")) {
       Files.writeString(page, FieldReferenceWriter.text());
     }

@@ -61,7 +61,7 @@ class DashboardTest {
 
   @Test
   void alertsAndPanelsNameOnlyWhatThePageTells() throws IOException {
-    String page = Files.readString(Path.of("METRICS.md"));
+    String page = Files.readString(Path.of("../../bootstrap/docs/reference/metrics.md"));
     Pattern metric =
         Pattern.compile("\\b(?:acko|jvm|process|workqueue|controller_runtime)_[a-z_]+");
     String asked =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** METRICS.md is what the code registers; run with {@code -Dpages.write=true} to write it anew. */
 class MetricsPageTest {
-  private static final Path PAGE = Path.of("METRICS.md");
+  private static final Path PAGE = Path.of("../../bootstrap/docs/reference/metrics.md");
 
   @Test
   void thePageTellsWhatIsRegistered() throws IOException {
