@@ -11,6 +11,16 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.acko.application.usecase.AdmitResource;
+import io.acko.application.usecase.EditCluster;
+import io.acko.application.usecase.EditResult;
+import io.acko.application.usecase.ForceRetry;
+import io.acko.application.usecase.PauseEdit;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.application.usecase.RestartEdit;
+import io.acko.application.usecase.ResumeEdit;
+import io.acko.application.usecase.SpecEdit;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,13 +35,29 @@ class AdaptersTest {
    */
   private static final Set<String> SHARED = Set.of("crd", "ui");
 
-  /** The application packages, besides the ports, whose use cases an adapter may call. */
-  private static final Map<String, Set<String>> ENTRANCES =
+  /** The application packages, besides the ports, that an adapter may use. */
+  private static final Map<String, Set<String>> ALLOWED_PACKAGES =
+      Map.of("cli", Set.of("plan"), "simulation", Set.of("observer", "queue", "reconcile"));
+
+  /** The use cases that an adapter may call. Only the simulator drives a reconcile itself. */
+  private static final Map<String, Set<Class<?>>> ALLOWED_USE_CASES =
       Map.of(
-          "cli", Set.of("plan", "request", "retry"),
-          "ui", Set.of("admission"),
-          "webhook", Set.of("admission"),
-          "simulation", Set.of("reconcile", "survey", "template"));
+          "cli",
+          Set.of(
+              EditCluster.class,
+              EditResult.class,
+              ForceRetry.class,
+              PauseEdit.class,
+              PlanCluster.class,
+              RestartEdit.class,
+              ResumeEdit.class,
+              SpecEdit.class),
+          "ui",
+          Set.of(AdmitResource.class),
+          "webhook",
+          Set.of(AdmitResource.class),
+          "simulation",
+          Set.of(ReconcileCluster.class));
 
   /** The types, besides its Guice module, that code outside an adapter may use. */
   private static final Map<String, Set<String>> ENTRY_TYPES =
@@ -89,8 +115,13 @@ class AdaptersTest {
           if (!layout.isIn(target, layout.application()) || layout.isIn(target, layout.ports())) {
             return true;
           }
-          return ENTRANCES.getOrDefault(layout.adapterOf(type), Set.of()).stream()
-              .anyMatch(use -> layout.isIn(target, layout.root() + ".application." + use));
+          String adapter = layout.adapterOf(type);
+          String prefix = layout.root() + ".application.";
+          return ALLOWED_PACKAGES.getOrDefault(adapter, Set.of()).stream()
+                  .anyMatch(name -> layout.isIn(target, prefix + name))
+              || ALLOWED_USE_CASES.getOrDefault(adapter, Set.of()).stream()
+                  .map(useCase -> prefix + "usecase." + useCase.getSimpleName())
+                  .anyMatch(Bytecode.outermost(target).getName()::equals);
         });
   }
 
@@ -189,7 +220,8 @@ class AdaptersTest {
   void adaptersReachTheCoreThroughPortsOnly() {
     Proof rule = Proof.of(AdaptersTest::adaptersReachTheCoreThroughPorts);
     rule.holds();
-    rule.isBrokenBy("adapters", "adapters.kubernetes.DrivesThePass");
+    rule.isBrokenBy(
+        "adapters", "adapters.kubernetes.DrivesThePass", "adapters.webhook.CallsReconcileCluster");
     rule.failsOnNothing();
   }
 

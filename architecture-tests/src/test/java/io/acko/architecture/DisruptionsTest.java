@@ -23,19 +23,13 @@ class DisruptionsTest {
         .that()
         .resideInAPackage(layout.domain())
         .and()
-        .areAssignableTo(Step.class)
+        .areAssignableTo(layout.root() + ".domain.plan." + Step.class.getSimpleName())
         .and()
         .areNotInterfaces()
         .and()
         .areNotAssignableTo(Step.Apply.class)
         .and()
         .areNotAssignableTo(Step.SendInfoCommands.class)
-        .or()
-        .resideInAPackage(layout.domain())
-        .and()
-        .haveSimpleNameStartingWith("Disrupt")
-        .and()
-        .areNotInterfaces()
         .should(
             new ArchCondition<JavaClass>("have a precondition that is always there") {
               @Override
@@ -58,7 +52,7 @@ class DisruptionsTest {
   void everyDisruptionNeedsAPrecondition() {
     Proof rule = Proof.of(DisruptionsTest::stepsButApplyHaveAPrecondition);
     rule.holds();
-    rule.isBrokenBy("disruptions", "domain.Disrupt", "domain.DisruptMaybe");
+    rule.isBrokenBy("disruptions", "Step$NoPrecondition", "Step$OptionalPrecondition");
     rule.failsOnNothing();
   }
 }

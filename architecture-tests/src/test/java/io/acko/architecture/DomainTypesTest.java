@@ -19,6 +19,10 @@ class DomainTypesTest {
   /** Sealing it would bring all concerns into one package; nobody switches over it. */
   private static final Set<String> OPEN_BY_DESIGN = Set.of("io.acko.domain.policy.ReconcilePolicy");
 
+  /** Builders that live only inside the call that uses them. Their instance fields may change. */
+  private static final Set<String> LOCAL_BUILDERS =
+      Set.of("PolicyResults", "ClusterStatus$Builder");
+
   static ArchRule domainTypesAreValues(Layout layout) {
     return classes()
         .that()
@@ -43,7 +47,9 @@ class DomainTypesTest {
       return Optional.empty();
     }
     for (JavaField field : type.getFields()) {
-      if (!field.getModifiers().contains(JavaModifier.FINAL)) {
+      boolean mayChange =
+          isLocalBuilder(type) && !field.getModifiers().contains(JavaModifier.STATIC);
+      if (!mayChange && !field.getModifiers().contains(JavaModifier.FINAL)) {
         return Optional.of(" has the field " + field.getName() + ", which is not final");
       }
     }
@@ -54,6 +60,17 @@ class DomainTypesTest {
     return type.isRecord() || type.isEnum() || type.getModifiers().contains(JavaModifier.FINAL)
         ? Optional.empty()
         : Optional.of(" is a class that is not final");
+  }
+
+  private static boolean isLocalBuilder(JavaClass type) {
+    return LOCAL_BUILDERS.contains(type.getName().replaceAll(".*\\.", ""));
+  }
+
+  @Test
+  void localBuildersExistAndAreNeverStoredInFields() {
+    assertThat(Bytecode.production().stream().filter(DomainTypesTest::isLocalBuilder))
+        .hasSameSizeAs(LOCAL_BUILDERS)
+        .allSatisfy(builder -> assertThat(builder.getFieldsWithTypeOfSelf()).isEmpty());
   }
 
   @Test

@@ -24,6 +24,9 @@ class NamesTest {
   private static final Pattern SEAM =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[^A-Za-z0-9]+");
 
+  /** The Kubernetes term for the owner of a field in server-side apply. */
+  private static final String KUBERNETES_TERM = "FieldManager";
+
   static ArchRule namesSaySomething(Layout layout) {
     return classes()
         .that()
@@ -43,7 +46,7 @@ class NamesTest {
 
   /** The words of a name in lower case, a plural as its singular. */
   private static Stream<String> words(String name) {
-    return SEAM.splitAsStream(name)
+    return SEAM.splitAsStream(name.replace(KUBERNETES_TERM, "Field"))
         .map(word -> word.toLowerCase(Locale.ROOT))
         .map(
             word ->
@@ -61,10 +64,18 @@ class NamesTest {
 
   @Test
   void aWordIsAWholeCamelCaseWord() {
-    for (String fine : List.of("Database", "Baseline", "Implied", "Utility")) {
+    for (String fine :
+        List.of("Database", "Baseline", "Implied", "Utility", "FieldManagerMigration")) {
       assertThat(words(fine)).as(fine).doesNotContainAnyElementsOf(EMPTY_WORDS);
     }
-    for (String bad : List.of("PodUtil", "CRDHelper", "HelperOfPods", "Outer$Base", "a.util.B")) {
+    for (String bad :
+        List.of(
+            "PodUtil",
+            "FieldManagerHelper",
+            "CRDHelper",
+            "HelperOfPods",
+            "Outer$Base",
+            "a.util.B")) {
       assertThat(words(bad)).as(bad).containsAnyElementsOf(EMPTY_WORDS);
     }
   }

@@ -9,7 +9,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;

@@ -1,5 +1,6 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;

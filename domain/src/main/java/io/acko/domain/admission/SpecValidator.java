@@ -1,6 +1,8 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Severity;

@@ -1,5 +1,7 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.admission.rules.ResourceKind;
+import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;

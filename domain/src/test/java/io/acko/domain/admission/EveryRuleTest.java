@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.Severity;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.aerospike.config.Placed;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonNull;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Surroundings;
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

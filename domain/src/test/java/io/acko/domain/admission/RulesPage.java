@@ -1,6 +1,7 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;

@@ -1,15 +1,11 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifEmptyList;
-import static io.acko.domain.admission.FieldCheck.ifMissing;
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifNotInRange;
-import static io.acko.domain.admission.FieldCheck.ifSet;
+import static io.acko.domain.admission.rules.FieldCheck.ifEmptyList;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissing;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rules.FieldCheck.ifSet;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

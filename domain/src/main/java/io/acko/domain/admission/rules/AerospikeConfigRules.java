@@ -1,8 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;

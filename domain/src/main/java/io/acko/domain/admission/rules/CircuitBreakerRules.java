@@ -1,12 +1,8 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifField;
-import static io.acko.domain.admission.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,8 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifNotAtLeast;
-import static io.acko.domain.admission.FieldCheck.ifSet;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rules.FieldCheck.ifSet;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;

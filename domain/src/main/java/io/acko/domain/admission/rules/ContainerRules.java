@@ -1,12 +1,9 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifMissing;
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissing;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.SpecField;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

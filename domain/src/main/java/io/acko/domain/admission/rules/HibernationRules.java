@@ -1,10 +1,7 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifTrue;
+import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;

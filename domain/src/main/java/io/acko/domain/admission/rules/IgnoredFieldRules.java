@@ -1,8 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,11 +1,7 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifEntry;
+import static io.acko.domain.admission.rules.FieldCheck.ifEntry;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Locale;

@@ -1,15 +1,11 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifNotInRange;
-import static io.acko.domain.admission.FieldCheck.ifNotOneOf;
-import static io.acko.domain.admission.FieldCheck.ifText;
-import static io.acko.domain.admission.FieldCheck.ifTrue;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.AccessAddressSource;

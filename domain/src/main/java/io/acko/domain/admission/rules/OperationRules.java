@@ -1,11 +1,8 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.OperationKind;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,7 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
 
-import io.acko.domain.admission.FieldCheck;
-import io.acko.domain.admission.SpecField;
 import io.acko.domain.json.JsonNumber;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;

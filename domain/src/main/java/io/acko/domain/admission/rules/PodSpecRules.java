@@ -1,12 +1,11 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifField;
-import static io.acko.domain.admission.FieldCheck.ifNotAtLeast;
-import static io.acko.domain.admission.FieldCheck.ifNotOneOf;
-import static io.acko.domain.admission.FieldCheck.ifText;
-import static io.acko.domain.admission.FieldCheck.ifTrue;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,9 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifNotAtLeast;
-import static io.acko.domain.admission.FieldCheck.ifNotOneOf;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;

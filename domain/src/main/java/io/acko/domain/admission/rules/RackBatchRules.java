@@ -1,11 +1,7 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifSet;
+import static io.acko.domain.admission.rules.FieldCheck.ifSet;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,8 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifField;
-import static io.acko.domain.admission.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.json.JsonArray;
 import java.util.List;

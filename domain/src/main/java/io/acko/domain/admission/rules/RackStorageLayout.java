@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.ValidationInput;
 import io.acko.domain.aerospike.validation.ConfigStanza;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.failure.Finding;

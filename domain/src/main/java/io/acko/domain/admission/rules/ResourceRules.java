@@ -1,9 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.util.List;

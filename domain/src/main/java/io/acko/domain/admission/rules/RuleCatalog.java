@@ -1,7 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,11 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifEmptyList;
-import static io.acko.domain.admission.FieldCheck.ifField;
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifText;
-import static io.acko.domain.admission.FieldCheck.ifTrue;
+import static io.acko.domain.admission.rules.FieldCheck.ifEmptyList;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifText;
+import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

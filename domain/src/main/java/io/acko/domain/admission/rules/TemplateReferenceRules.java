@@ -1,9 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import java.util.List;

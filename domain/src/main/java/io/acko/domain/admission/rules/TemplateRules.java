@@ -1,16 +1,12 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.FieldCheck.ifField;
-import static io.acko.domain.admission.FieldCheck.ifMissing;
-import static io.acko.domain.admission.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.FieldCheck.ifNotAtLeast;
-import static io.acko.domain.admission.FieldCheck.ifNotInRange;
-import static io.acko.domain.admission.FieldCheck.ifNotOneOf;
+import static io.acko.domain.admission.rules.FieldCheck.ifField;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissing;
+import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
+import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
-import io.acko.domain.admission.RuleMatch;
-import io.acko.domain.admission.SpecField;
-import io.acko.domain.admission.ValidationInput;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;

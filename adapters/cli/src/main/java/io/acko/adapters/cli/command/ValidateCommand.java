@@ -8,7 +8,7 @@ import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;

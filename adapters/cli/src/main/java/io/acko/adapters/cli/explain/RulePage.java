@@ -2,8 +2,8 @@ package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.Nearest;
 import io.acko.adapters.ui.text.TextWriter;
-import io.acko.domain.admission.ValidationRule;
 import io.acko.domain.admission.rules.RuleCatalog;
+import io.acko.domain.admission.rules.ValidationRule;
 import java.util.List;
 
 /** What is known of a rule of admission, by the id that a finding bears. */

@@ -10,7 +10,7 @@ import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.json.JsonObject;
 import java.io.InputStream;
 import java.nio.file.InvalidPathException;

@@ -1,7 +1,7 @@
 package io.acko.adapters.ui.file;
 
 import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;

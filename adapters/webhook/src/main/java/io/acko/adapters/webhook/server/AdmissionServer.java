@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.acko.adapters.webhook.certificate.CertificateReloader;
 import io.acko.adapters.webhook.certificate.ReloadableKeyStore;
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

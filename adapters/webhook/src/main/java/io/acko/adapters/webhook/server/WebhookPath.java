@@ -1,6 +1,6 @@
 package io.acko.adapters.webhook.server;
 
-import io.acko.domain.admission.ResourceKind;
+import io.acko.domain.admission.rules.ResourceKind;
 import java.util.Locale;
 
 /** What is asked at one path. The paths are the peer's, so its configurations lead here too. */

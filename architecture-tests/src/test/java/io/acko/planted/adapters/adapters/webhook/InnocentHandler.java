@@ -1,5 +1,5 @@
 package io.acko.planted.adapters.adapters.webhook;
 
-import io.acko.planted.adapters.application.admission.Review;
+import io.acko.planted.adapters.application.usecase.AdmitResource;
 
-record InnocentHandler(Review review) {}
+record InnocentHandler(AdmitResource useCase) {}

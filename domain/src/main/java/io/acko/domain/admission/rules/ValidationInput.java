@@ -1,4 +1,4 @@
-package io.acko.domain.admission;
+package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.Finding;
@@ -36,7 +36,7 @@ public record ValidationInput(
     Optional<ValidationInput> before) {
 
   /** The same as what replaces another state. */
-  ValidationInput since(ValidationInput other) {
+  public ValidationInput since(ValidationInput other) {
     return new ValidationInput(
         kind, object, effective, cluster, names, template, configuration, said, Optional.of(other));
   }

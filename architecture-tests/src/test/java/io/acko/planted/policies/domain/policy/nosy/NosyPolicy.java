@@ -1,13 +1,15 @@
-package io.acko.planted.concerns.domain.concern.quiet;
+package io.acko.planted.policies.domain.policy.nosy;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.planted.policies.domain.policy.quiet.QuietPolicy;
 
 /** Planted. */
-public final class QuietPolicy implements ReconcilePolicy {
+public final class NosyPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult examine(ReconcileContext situation) {
+    new QuietPolicy().examine(situation);
     return new PolicyResult.InSync();
   }
 }

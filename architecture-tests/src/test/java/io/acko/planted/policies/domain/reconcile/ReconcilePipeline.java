@@ -1,9 +1,9 @@
-package io.acko.planted.concerns.domain.reconciliation;
+package io.acko.planted.policies.domain.reconcile;
 
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.planted.concerns.domain.concern.nosy.NosyPolicy;
-import io.acko.planted.concerns.domain.concern.quiet.QuietPolicy;
-import io.acko.planted.concerns.domain.concern.twice.TwicePolicy;
+import io.acko.planted.policies.domain.policy.nosy.NosyPolicy;
+import io.acko.planted.policies.domain.policy.quiet.QuietPolicy;
+import io.acko.planted.policies.domain.policy.twice.TwicePolicy;
 import java.util.List;
 
 final class ReconcilePipeline {

@@ -1,15 +1,13 @@
-package io.acko.planted.concerns.domain.concern.nosy;
+package io.acko.planted.policies.domain.policy.twice;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.planted.concerns.domain.concern.quiet.QuietPolicy;
 
 /** Planted. */
-public final class NosyPolicy implements ReconcilePolicy {
+public final class TwicePolicy implements ReconcilePolicy {
   @Override
   public PolicyResult examine(ReconcileContext situation) {
-    new QuietPolicy().examine(situation);
     return new PolicyResult.InSync();
   }
 }

@@ -1,4 +1,4 @@
-package io.acko.domain.admission;
+package io.acko.domain.admission.rules;
 
 import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.RuleMessage;

@@ -1,11 +1,11 @@
-package io.acko.planted.concerns.domain.concern.twice;
+package io.acko.planted.policies.domain.policy.lost;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 
 /** Planted. */
-public final class TwicePolicy implements ReconcilePolicy {
+public final class LostPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult examine(ReconcileContext situation) {
     return new PolicyResult.InSync();

@@ -1,11 +1,11 @@
-package io.acko.planted.concerns.domain.concern.lost;
+package io.acko.planted.policies.domain.policy.quiet;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 
 /** Planted. */
-public final class LostPolicy implements ReconcilePolicy {
+public final class QuietPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult examine(ReconcileContext situation) {
     return new PolicyResult.InSync();

@@ -1,4 +1,4 @@
-package io.acko.domain.admission;
+package io.acko.domain.admission.rules;
 
 /** The kinds of resource that admission judges. */
 public enum ResourceKind {

@@ -1,3 +1,0 @@
-package io.acko.planted.adapters.application.admission;
-
-public record Review() {}

@@ -1,0 +1,3 @@
+package io.acko.planted.adapters.application.usecase;
+
+public record AdmitResource() {}

@@ -1,3 +1,0 @@
-package io.acko.planted.disruptions.domain;
-
-record Disrupt(String pod) {}
