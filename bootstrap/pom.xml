@@ -129,7 +129,7 @@
     <finalName>acko-bootstrap</finalName>
     <plugins>
       <plugin>
-        <!-- JMH writes the classes that measure the benchmarks of the core. -->
+        <!-- Generates the JMH benchmark classes. -->
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
@@ -148,7 +148,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The launcher's class path: every jar that runs, in one folder. -->
+        <!-- Copies the runtime jars for the launcher. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -177,7 +177,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What of others is handed out with it, in the form that scanners read. -->
+        <!-- Generates the SBOM. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <configuration>
@@ -217,7 +217,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What runs where neither Docker nor Maven is: the launcher, every jar, the samples. -->
+        <!-- The CLI archive: launcher, jars and samples. -->
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
@@ -243,7 +243,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What the image of the tests stands on: the Java that runs them, since nothing may be fetched. -->
+        <!-- The test image is based on the local JDK, so nothing is downloaded. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -271,7 +271,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What the tests of an earlier build asked for would hide a verb that none needs now. -->
+            <!-- Requests recorded by an earlier build would hide unused RBAC verbs. -->
             <id>forget-asked-verbs</id>
             <phase>process-test-resources</phase>
             <goals>
@@ -288,7 +288,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What was kept of the first build would make the second one equal whatever happens. -->
+            <!-- A cache from the first build would hide differences in the second. -->
             <id>forget-the-first-image</id>
             <phase>integration-test</phase>
             <goals>
@@ -320,7 +320,7 @@
           </to>
           <containerizingMode>packaged</containerizingMode>
           <container>
-            <!-- What every engine loads and every registry takes; for the other form, jib.container.format is OCI. -->
+            <!-- The Docker format is the most widely supported. Set jib.container.format to OCI to change it. -->
             <format>Docker</format>
             <appRoot>/opt/acko</appRoot>
             <mainClass>io.acko.bootstrap.Main</mainClass>
@@ -328,7 +328,7 @@
               <jvmFlag>@/opt/acko/jvm.options</jvmFlag>
             </jvmFlags>
             <user>65532:65532</user>
-            <!-- The only folder that can be written to. -->
+            <!-- The only writable directory. -->
             <workingDirectory>/tmp</workingDirectory>
             <creationTime>${project.build.outputTimestamp}</creationTime>
             <filesModificationTime>${project.build.outputTimestamp}</filesModificationTime>

@@ -1,4 +1,4 @@
-# Made from the chart: run its test with -Dpages.write=true.
+# Generated from the chart. To update it, run ChartTest with -Dpages.write=true.
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -6,7 +6,7 @@ metadata:
   name: aerospike-ce-kubernetes-operator
   namespace: "acko-system"
 ---
-# What belongs to clusters, in namespaces: bound everywhere or in those that are watched.
+# Namespaced resources. Bound cluster-wide or in each watched namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -33,28 +33,27 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, patch, delete]
-  # Where the API server has them.
+  # Used only if Cilium is installed.
   - apiGroups: [cilium.io]
     resources: [ciliumnetworkpolicies]
     verbs: [get, list, watch, create, patch, delete]
-  # Claims are made by StatefulSets; here they are labelled, told to be emptied, enlarged and, if
-  # asked for, deleted.
+  # StatefulSets create the PVCs. The operator labels, annotates, expands and deletes them.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
-  # A pod whose server does not run is deleted, one whose server took a setting is marked so, and
-  # one that waits for its volumes is told to go on.
+  # Deletes crashed pods, and annotates pods after a dynamic configuration change or when
+  # their volumes are ready.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # The readiness gate of a pod is a condition in its status.
+  # Sets the readiness gate condition.
   - apiGroups: [""]
     resources: [pods/status]
     verbs: [patch]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Looked up by name where the spec asks for them; their definitions need not be installed.
+  # Read by name when the spec enables them. Their CRDs are optional.
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
@@ -62,7 +61,7 @@ rules:
     resources: [events]
     verbs: [create]
 ---
-# What belongs to no namespace, templates among it.
+# Cluster-scoped resources.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -71,18 +70,18 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
     verbs: [list, watch]
-  # The address of a host for the outside, by the name of the host of a pod that waits for it.
+  # Reads the external address of a pod's Kubernetes node.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]
-  # Where else a pod could run that is to leave its node, and from where its volumes are reached.
+  # Checks whether a pod on a blocked Kubernetes node can be rescheduled.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get]
-  # To keep the bundles of the webhook's own configurations, and to change no other.
+  # Sets the caBundle of the operator's own webhook configurations.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [mutatingwebhookconfigurations]
     resourceNames: ["aerospike-ce-kubernetes-operator-mutating"]
@@ -114,7 +113,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # The webhook's keys; a Secret that is not there yet has no name to be limited to.
+  # The webhook certificate Secret. RBAC cannot restrict create by name.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: ["aerospike-ce-kubernetes-operator-webhook-keys"]
@@ -137,8 +136,8 @@ subjects:
     name: aerospike-ce-kubernetes-operator
     namespace: "acko-system"
 ---
-# For people, by Kubernetes' own roles: who has view, edit or admin has this too. Templates belong to no
-# namespace, so only who has such a role everywhere may change them.
+# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
+# changing them requires a ClusterRoleBinding.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -300,7 +299,7 @@ metadata:
   labels:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
 spec:
-  # Every replica answers, whoever leads.
+  # All replicas serve the webhook, not only the leader.
   selector:
     app.kubernetes.io/name: aerospike-ce-kubernetes-operator
   ports:
@@ -323,7 +322,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -339,7 +338,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclustertemplates]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -363,7 +362,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters, aerospikeclusters/scale]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -379,7 +378,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [DELETE]
         resources: [aerospikeclusters]
-    # Asked only where somebody asked for it, so that no other deletion ever waits for an answer.
+    # Called only for protected clusters, so other deletions do not depend on the webhook.
     matchConditions:
       - name: is-protected
         expression: >-
@@ -397,7 +396,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclustertemplates]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"

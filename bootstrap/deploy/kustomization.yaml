@@ -1,4 +1,4 @@
-# A base for kustomize. The definitions come first and from the program: acko crds | kubectl apply --server-side -f -
+# A kustomize base. Install the CRDs first: acko crds | kubectl apply --server-side -f -
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

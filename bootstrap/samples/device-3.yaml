@@ -1,5 +1,5 @@
-# Three servers that keep their data on a raw device each. A new device is zeroed once before a
-# server has it; one that an earlier pod left is emptied for the pod that a person gives it to.
+# Three Aerospike nodes with one raw block device each. A new device is zeroed before first use.
+# A reused device is wiped first.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,4 @@
-# Servers that only their like can join: the ports by which a node joins are shut to all others.
+# A cluster with a NetworkPolicy that restricts the heartbeat and fabric ports to its own pods.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,4 @@
-# Eight servers, the most that Community Edition allows, every record in the memory of two of them.
+# Eight Aerospike nodes (the Community Edition limit), in memory, with replication factor 2.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,4 @@
-# Four servers in two racks, one rack a zone. A zone that fails takes at most two of them.
+# Four Aerospike nodes in two racks, one per zone. A zone failure affects at most two nodes.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

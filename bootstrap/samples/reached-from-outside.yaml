@@ -1,4 +1,4 @@
-# Servers that clients outside the Kubernetes cluster reach at the hosts, each at a port of its own.
+# Access from outside Kubernetes, through the Kubernetes node addresses and one port per pod.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

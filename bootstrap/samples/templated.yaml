@@ -1,4 +1,4 @@
-# A template and a cluster that leaves to it what it does not say itself.
+# A template, and a cluster that inherits its unset fields from it.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeClusterTemplate
 metadata:

@@ -1,6 +1,6 @@
-# Three servers with exporters beside them, which Prometheus scrapes and warns of. The ServiceMonitor and the
-# PrometheusRule are made once the definitions of the Prometheus operator are installed. A pod is called ready only when
-# its server is one of the cluster, and none runs on a node that is to be given back.
+# Three Aerospike nodes with exporter sidecars, a readiness gate and a Kubernetes node block list.
+# The ServiceMonitor and the PrometheusRule are created once the Prometheus Operator
+# CRDs are installed.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

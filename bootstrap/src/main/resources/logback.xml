@@ -1,12 +1,12 @@
 <configuration>
-  <!-- For every command but run, which sets up its own: only what went wrong, apart from the answer. -->
+  <!-- Logs problems to stderr. The run command replaces this configuration. -->
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
       <pattern>%-5level %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- Warns that the kinds are v1alpha1, which they are. -->
+  <!-- Suppresses the warning about v1alpha1 API versions. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>

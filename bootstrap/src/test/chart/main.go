@@ -1,5 +1,5 @@
 // Command render prints what Helm would apply: the chart in a folder, for a release, a namespace and
-// the values on standard input. It judges the values by the chart's schema first, as Helm does.
+// the values on standard input. It validates the values against the chart's schema first, as Helm does.
 package main
 
 import (

@@ -19,21 +19,25 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 
-/** The command {@code acko}. */
+/**
+ * The entry point of the {@code acko} command.
+ */
 @CommandLine.Command(
     name = "acko",
-    description = "An operator for Aerospike Community Edition.",
+    description = "A Kubernetes operator for Aerospike Community Edition.",
     mixinStandardHelpOptions = true,
     version = "acko 0.1.0-SNAPSHOT",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:it went as asked",
-      "1:it was tried and failed",
-      "2:the command line or a setting is wrong",
-      "3:something it needs is missing on this machine"
+      "0:success",
+      "1:the command failed",
+      "2:invalid argument or setting",
+      "3:a required tool or component is missing"
     })
 public final class Main {
-  /** Reads class files to name lines in errors, cannot read this JDK's, and says so at length. */
+  /**
+   * Guice's class file reader does not support this JDK and logs long warnings about it.
+   */
   private static final Logger LINE_NUMBERS =
       Logger.getLogger("com.google.inject.internal.util.LineNumbers");
 
@@ -43,11 +47,13 @@ public final class Main {
     LINE_NUMBERS.setLevel(Level.OFF);
     System.setProperty("guice_bytecode_gen_option", "DISABLED");
     boolean runs = args.length > 0 && args[0].equals("run");
-    System.exit((runs ? ofTheOperator() : commandLine()).execute(args));
+    System.exit((runs ? operatorCommandLine() : commandLine()).execute(args));
   }
 
-  /** To read the options of all other commands would only hold its start up. */
-  private static CommandLine ofTheOperator() {
+  /**
+   * Registers only {@code run}, because building the other commands slows startup.
+   */
+  private static CommandLine operatorCommandLine() {
     return withCommands(List.of(new RunCommand()));
   }
 
@@ -65,7 +71,7 @@ public final class Main {
     CommandLine line = new CommandLine(new Main());
     commands.forEach(line::addSubcommand);
     line.setCaseInsensitiveEnumValuesAllowed(true);
-    // As a plugin it is typed otherwise, and its help has to say what to type.
+    // The help must show "kubectl acko" when running as a kubectl plugin.
     line.setCommandName(System.getProperty("acko.command", line.getCommandName()));
     line.getSubcommands()
         .values()
@@ -76,7 +82,7 @@ public final class Main {
               switch (thrown) {
                 case InvalidSettingException wrong -> List.of(String.valueOf(wrong.getMessage()));
                 case UsageException wrong -> List.of(String.valueOf(wrong.getMessage()));
-                case CreationException unwired -> causes(unwired);
+                case CreationException failure -> causes(failure);
                 case UncheckedIOException failed -> List.of(String.valueOf(failed.getMessage()));
                 default -> throw thrown;
               };
@@ -88,10 +94,12 @@ public final class Main {
     return line;
   }
 
-  /** Why it could not be wired, once each: the injector tells it for everything that needs it. */
-  private static SortedSet<String> causes(CreationException unwired) {
+  /**
+   * Returns the distinct causes. Guice repeats a cause for every dependent binding.
+   */
+  private static SortedSet<String> causes(CreationException failure) {
     SortedSet<String> causes = new TreeSet<>();
-    unwired
+    failure
         .getErrorMessages()
         .forEach(
             message ->

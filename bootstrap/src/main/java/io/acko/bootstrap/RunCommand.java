@@ -13,13 +13,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs the operator until it is told to end or loses the lead. */
+/**
+ * Runs the operator until the process is terminated or loses leadership.
+ */
 @Command(
     name = "run",
     description = {
-      "Run the operator against the cluster of --kubeconfig, of KUBECONFIG, of ~/.kube/config, or"
-          + " of the pod it runs in.",
-      "Every setting is an option and an environment variable; the option wins."
+      "Run the operator.",
+      "Every option can also be set with an environment variable. The option takes " + "precedence."
     },
     mixinStandardHelpOptions = true)
 public final class RunCommand implements Callable<Integer> {
@@ -37,7 +38,7 @@ public final class RunCommand implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "acko-shutdown"));
     operator.start(lost::countDown);
     lost.await();
-    spec.commandLine().getErr().println("acko: another process may lead now, so this one ends");
+    spec.commandLine().getErr().println("acko: leadership lost, exiting");
     return 1;
   }
 }

@@ -1,4 +1,6 @@
-/** Where everything is put together: the command line, the profiles, the life of the process. */
+/**
+ * The composition root: the entry point, the settings and the wiring of all adapters.
+ */
 @NullMarked
 package io.acko.bootstrap;
 

@@ -25,7 +25,7 @@ class CommandLineTest {
 
   @Test
   void printsWhatTheOperatorMayDo() {
-    assertThat(run("role", "--lease-namespace", "ops")).isZero();
+    assertThat(run("rbac", "--lease-namespace", "ops")).isZero();
     assertThat(out.toString())
         .contains(
             "kind: ClusterRole\n",

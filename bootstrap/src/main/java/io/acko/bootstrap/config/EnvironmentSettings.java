@@ -8,20 +8,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Picks the settings out of an environment; an unknown {@code ACKO_} variable is an error. */
+/**
+ * Reads settings from environment variables. An unknown {@code ACKO_} variable is an error.
+ */
 public final class EnvironmentSettings {
-  /** The variables of the test's control plane, which may be set where an operator starts too. */
+  /**
+   * The test control plane's variables, which an operator started by a test inherits.
+   */
   private static final String CONTROL_PLANE = Setting.PREFIX + "CONTROL_PLANE_";
 
   /**
-   * Kubernetes itself puts such variables into a pod for every service of its namespace, and a
-   * service may well be named {@code acko-webhook}.
+   * The variables that Kubernetes injects for each Service in the namespace, such as one named
+   * {@code acko-webhook}.
    */
   private static final Pattern SERVICE_LINK =
       Pattern.compile(
           ".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)");
 
-  /** Tells such a variable from a setting of the same name, as {@code ACKO_WEBHOOK_PORT}. */
+  /**
+   * Distinguishes a Service link from a setting with the same name, such as {@code
+   * ACKO_WEBHOOK_PORT}.
+   */
   private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
 
   private EnvironmentSettings() {}
@@ -30,14 +37,14 @@ public final class EnvironmentSettings {
     Map<Setting, String> settings = new EnumMap<>(Setting.class);
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
-      if (name.startsWith(Setting.PREFIX) && !isOthers(name, variable.getValue())) {
+      if (name.startsWith(Setting.PREFIX) && !isUnrelated(name, variable.getValue())) {
         settings.put(known(name), variable.getValue());
       }
     }
     return settings;
   }
 
-  private static boolean isOthers(String name, String value) {
+  private static boolean isUnrelated(String name, String value) {
     boolean ours =
         Arrays.stream(Setting.values()).anyMatch(setting -> setting.variable().equals(name));
     return name.startsWith(CONTROL_PLANE)

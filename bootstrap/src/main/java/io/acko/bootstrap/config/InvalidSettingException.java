@@ -1,6 +1,8 @@
 package io.acko.bootstrap.config;
 
-/** A setting that cannot be meant so; its message is for a person. */
+/**
+ * An invalid operator setting. The message is shown to the user.
+ */
 public final class InvalidSettingException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

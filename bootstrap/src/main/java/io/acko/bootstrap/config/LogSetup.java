@@ -15,7 +15,9 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
-/** Sends log lines to standard output, as text for a person and as JSON for everything else. */
+/**
+ * Configures logging to standard output, as text or JSON.
+ */
 public final class LogSetup {
   private LogSetup() {}
 

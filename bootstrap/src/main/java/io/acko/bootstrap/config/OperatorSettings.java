@@ -12,12 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the operator's owner chose.
- *
- * @param namespaces to be watched; empty for all
- * @param selector which clusters are its own
- * @param telemetryPort 0 for none
- * @param statusPagePort 0 for none
+ * The operator's validated settings.
+ * @param namespaces the namespaces to watch; empty for all
+ * @param selector selects the clusters to manage
+ * @param telemetryPort 0 disables the endpoint
+ * @param statusPagePort 0 disables the page
  */
 public record OperatorSettings(
     Optional<Path> kubeconfig,
@@ -38,16 +37,20 @@ public record OperatorSettings(
 
   private static final int HIGHEST_PORT = 65_535;
   private static final int HIGHEST_THRESHOLD = 1_000;
-  private static final int MOST_IN_FLIGHT = 10_000;
+  private static final int MAX_IN_FLIGHT = 10_000;
 
-  /** A Service has at most 63 letters, and {@code -webhook-service} comes behind it. */
+  /**
+   * A Service name has at most 63 characters, including the suffix {@code -webhook-service}.
+   */
   private static final int LONGEST_WEBHOOK_NAME = 63 - "-webhook-service".length();
 
   public OperatorSettings {
     namespaces = List.copyOf(namespaces);
   }
 
-  /** Where and how the lead is fought for. */
+  /**
+   * The leader election settings.
+   */
   public record LeaseChoice(
       String namespace,
       String name,
@@ -56,33 +59,44 @@ public record OperatorSettings(
       Duration retryPeriod) {}
 
   /**
-   * Whether and how there is a webhook.
-   *
-   * @param name what the names of its objects begin with
-   * @param certificates where they are mounted, if they are given
-   * @param url absent where a Service leads to it
+   * The webhook settings.
+   * @param name the name prefix of the webhook's objects
+   * @param certificates the directory of external certificates
+   * @param url empty if the API server uses the Service
    */
   public record WebhookChoice(
       WebhookMode mode, int port, String name, Path certificates, Optional<URI> url) {}
 
-  /** Who makes the webhook's certificates. */
+  /**
+   * The source of the webhook's certificates.
+   */
   public enum WebhookMode {
-    /** There is no webhook. */
+    /**
+     * The webhook is disabled.
+     */
     OFF,
-    /** The operator. */
+    /**
+     * The operator creates and rotates them.
+     */
     SELF_MANAGED,
-    /** Somebody else. */
-    GIVEN
+    /**
+     * They are mounted, for example from a cert-manager Secret.
+     */
+    EXTERNAL
   }
 
-  /** How log lines look. */
+  /**
+   * The log format. {@code AUTO} is text on a terminal and JSON otherwise.
+   */
   public enum LogFormat {
     AUTO,
     JSON,
     TEXT
   }
 
-  /** Which log lines there are. */
+  /**
+   * The minimum level that is logged.
+   */
   public enum LogLevel {
     DEBUG,
     INFO,
@@ -90,7 +104,10 @@ public record OperatorSettings(
     ERROR
   }
 
-  /** Reads what was given; whatever was not is as usual. */
+  /**
+   * Parses settings and applies defaults.
+   * @throws InvalidSettingException if a value is invalid
+   */
   public static OperatorSettings read(Map<Setting, String> given) {
     SettingReader reader = new SettingReader(given);
     return new OperatorSettings(
@@ -99,7 +116,7 @@ public record OperatorSettings(
         reader.selector(Setting.SELECTOR),
         lease(reader),
         reader.duration(Setting.REQUEST_TIMEOUT),
-        reader.number(Setting.REQUESTS_IN_FLIGHT, 1, MOST_IN_FLIGHT),
+        reader.number(Setting.REQUESTS_IN_FLIGHT, 1, MAX_IN_FLIGHT),
         webhook(reader),
         reader.number(Setting.TELEMETRY_PORT, 0, HIGHEST_PORT),
         reader.number(Setting.STATUS_PAGE_PORT, 0, HIGHEST_PORT),
@@ -119,16 +136,16 @@ public record OperatorSettings(
             reader.duration(Setting.LEASE_DURATION),
             reader.duration(Setting.LEASE_RENEW_DEADLINE),
             reader.duration(Setting.LEASE_RETRY_PERIOD));
-    below(reader, Setting.LEASE_RENEW_DEADLINE, Setting.LEASE_DURATION);
-    below(reader, Setting.LEASE_RETRY_PERIOD, Setting.LEASE_RENEW_DEADLINE);
+    requireLess(reader, Setting.LEASE_RENEW_DEADLINE, Setting.LEASE_DURATION);
+    requireLess(reader, Setting.LEASE_RETRY_PERIOD, Setting.LEASE_RENEW_DEADLINE);
     if (reader.text(Setting.SELECTOR).isPresent()
         && lease.name().equals(Setting.LEASE_NAME.standard())) {
       throw SettingReader.wrong(
           Setting.LEASE_NAME,
           lease.name(),
-          "a name of this operator's own, such as acko-west, since "
+          "a name unique to this operator, such as acko-west, because with "
               + Setting.SELECTOR.option()
-              + " gives it a part of the clusters and others lead theirs");
+              + " each shard elects its own leader");
     }
     return lease;
   }
@@ -146,8 +163,8 @@ public record OperatorSettings(
   }
 
   private static CircuitBreakerConfig breaker(SettingReader reader) {
-    below(reader, Setting.INITIAL_BACKOFF, Setting.MAX_BACKOFF);
-    below(reader, Setting.OPEN_DURATION, Setting.MAX_OPEN_DURATION);
+    requireLess(reader, Setting.INITIAL_BACKOFF, Setting.MAX_BACKOFF);
+    requireLess(reader, Setting.OPEN_DURATION, Setting.MAX_OPEN_DURATION);
     return new CircuitBreakerConfig(
         reader.number(Setting.FAILURE_THRESHOLD, 1, HIGHEST_THRESHOLD),
         new Backoff(reader.duration(Setting.INITIAL_BACKOFF), reader.duration(Setting.MAX_BACKOFF)),
@@ -157,17 +174,17 @@ public record OperatorSettings(
 
   private static ReconcileDelays delays(SettingReader reader) {
     // The scale-down delay replaces the stability window for a removal, so it must cover it.
-    below(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
+    requireLess(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
     return new ReconcileDelays(
         reader.duration(Setting.STABILITY_WINDOW),
         reader.duration(Setting.SCALE_DOWN_DELAY),
         reader.duration(Setting.POLL_INTERVAL));
   }
 
-  private static void below(SettingReader reader, Setting lower, Setting upper) {
+  private static void requireLess(SettingReader reader, Setting lower, Setting upper) {
     if (reader.duration(lower).compareTo(reader.duration(upper)) >= 0) {
       throw SettingReader.wrong(
-          lower, reader.text(lower).orElse(""), "below that of " + upper.option());
+          lower, reader.text(lower).orElse(""), "less than " + upper.option());
     }
   }
 }

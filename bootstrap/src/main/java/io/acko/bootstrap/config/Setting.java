@@ -3,52 +3,51 @@ package io.acko.bootstrap.config;
 import java.util.Locale;
 
 /**
- * Everything that can be set, once: each is an option of {@code acko run} and an environment
- * variable, and the option wins.
+ * The operator's settings. Each is both an option of {@code acko run} and an environment variable.
+ * The option takes precedence.
  */
 public enum Setting {
   KUBECONFIG(
       "",
       "FILE",
-      "credentials; without it KUBECONFIG, else ~/.kube/config, else the pod's own account"),
-  NAMESPACE("", "NAME[,NAME…]", "namespaces to watch; without it all"),
-  SELECTOR("", "LABELS", "clusters to look after, as kubectl -l has it; without it all"),
-  LEASE_NAMESPACE("acko-system", "NAME", "the operator's own: its lease and the webhook's keys"),
+      "kubeconfig file (default: KUBECONFIG, ~/.kube/config, then the pod's service" + " account)"),
+  NAMESPACE("", "NAME[,NAME…]", "namespaces to watch (default: all)"),
+  SELECTOR("", "LABELS", "label selector for the clusters to manage (default: all)"),
+  LEASE_NAMESPACE("acko-system", "NAME", "namespace of the leader election Lease and the webhook certificate Secret"),
   LEASE_NAME(
       "ed3f4371.aerospike.com",
       "NAME",
-      "the lease that one of several replicas holds; the peer uses this one too"),
-  LEASE_DURATION("15s", "DURATION", "how long others wait for a silent leader"),
-  LEASE_RENEW_DEADLINE("10s", "DURATION", "how long after a renewal a leader still writes"),
+      "name of the leader election Lease; ACKO uses the same default"),
+  LEASE_DURATION("15s", "DURATION", "how long other replicas wait before they take over an unrenewed Lease"),
+  LEASE_RENEW_DEADLINE("10s", "DURATION", "how long the leader keeps writing after its last Lease renewal"),
   LEASE_RETRY_PERIOD(
       "2s",
       "DURATION",
-      "the time between tries for the lease; a leader tries once a third of its renew deadline has passed"),
-  REQUEST_TIMEOUT("10s", "DURATION", "how long the API server has for an answer"),
+      "interval between attempts to acquire the Lease; the leader renews it after a" + " third of the renew deadline"),
+  REQUEST_TIMEOUT("10s", "DURATION", "timeout of API server requests"),
   REQUESTS_IN_FLIGHT(
-      "64", "NUMBER", "requests to the API server at once, besides the lease and watches"),
-  WEBHOOK("off", "off|self-managed|given", "admission webhook, by who makes its certificates"),
-  WEBHOOK_PORT("9443", "PORT", "where the webhook listens"),
+      "64", "NUMBER", "maximum concurrent API server requests, excluding the Lease and watches"),
+  WEBHOOK("off", "off|self-managed|external", "admission webhook mode, by certificate source"),
+  WEBHOOK_PORT("9443", "PORT", "port that the webhook listens on"),
   WEBHOOK_NAME(
       "aerospike-ce-kubernetes-operator",
       "NAME",
-      "what the names of the webhook's objects begin with; the peer's chart has this one"),
+      "name prefix of the webhook's objects; ACKO's chart uses the same default"),
   WEBHOOK_CERTIFICATES(
       "/tmp/k8s-webhook-server/serving-certs",
       "DIRECTORY",
-      "where given certificates are mounted: tls.crt, tls.key and, if it is to be trusted, ca.crt"),
-  WEBHOOK_URL("", "https://HOST:PORT", "how the API server reaches it without its Service"),
-  TELEMETRY_PORT("8080", "PORT", "metrics and health over HTTP; 0 for none"),
+      "directory of the external certificates: tls.crt, tls.key and optionally " + "ca.crt for the caBundle"),
+  WEBHOOK_URL("", "https://HOST:PORT", "webhook URL for the API server to use instead of the Service"),
+  TELEMETRY_PORT("8080", "PORT", "HTTP port for metrics and health probes; 0 disables it"),
   STATUS_PAGE_PORT(
       "0",
       "PORT",
-      "a page on how all clusters stand, for this machine alone: kubectl port-forward leads there;"
-          + " 0 for none"),
-  FAILURE_THRESHOLD("10", "NUMBER", "transient failures in a row that open a breaker"),
-  INITIAL_BACKOFF("1s", "DURATION", "wait after the first failure; it doubles"),
-  MAX_BACKOFF("5m", "DURATION", "longest wait between failures while closed"),
-  OPEN_DURATION("30m", "DURATION", "wait of an open breaker before its first trial"),
-  MAX_OPEN_DURATION("4h", "DURATION", "longest wait between trials"),
+      "loopback port of the status page, for kubectl port-forward; 0 disables it"),
+  FAILURE_THRESHOLD("10", "NUMBER", "consecutive transient failures that open the circuit breaker"),
+  INITIAL_BACKOFF("1s", "DURATION", "retry delay after the first failure; doubles with each failure"),
+  MAX_BACKOFF("5m", "DURATION", "maximum retry delay while the circuit breaker is closed"),
+  OPEN_DURATION("30m", "DURATION", "how long the circuit breaker stays open before the first trial reconcile"),
+  MAX_OPEN_DURATION("4h", "DURATION", "maximum time between trial reconciles"),
   STABILITY_WINDOW(
       "5s",
       "DURATION",
@@ -60,13 +59,15 @@ public enum Setting {
       "how long a smaller size must stay in the spec, with a stable cluster, before a pod is removed;"
           + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
   POLL_INTERVAL("1s", "DURATION", "shortest time between reconciles of a cluster that is changing"),
-  RECONCILE_TIMEOUT("5m", "DURATION", "how long a pass may take before it is interrupted"),
+  RECONCILE_TIMEOUT("5m", "DURATION", "time after which a reconcile is interrupted"),
   SHUTDOWN_GRACE_PERIOD(
-      "20s", "DURATION", "how long passes may go on once the process is told to end"),
-  LOG_FORMAT("auto", "auto|json|text", "auto: text on a terminal, else one JSON object a line"),
-  LOG_LEVEL("info", "debug|info|warn|error", "debug tells quiet passes too");
+      "20s", "DURATION", "how long running reconciles may continue at shutdown"),
+  LOG_FORMAT("auto", "auto|json|text", "log format; auto is text on a terminal and JSON otherwise"),
+  LOG_LEVEL("info", "debug|info|warn|error", "log level; debug also logs reconciles that change nothing");
 
-  /** What every variable's name begins with. */
+  /**
+   * The prefix of every environment variable.
+   */
   public static final String PREFIX = "ACKO_";
 
   private final String standard;
@@ -89,12 +90,16 @@ public enum Setting {
     return PREFIX + name();
   }
 
-  /** The value when nothing is set; empty for none. */
+  /**
+   * The default value, or an empty string if there is none.
+   */
   public String standard() {
     return standard;
   }
 
-  /** How a value looks. */
+  /**
+   * The value's placeholder in the help, such as {@code DURATION}.
+   */
   public String form() {
     return form;
   }

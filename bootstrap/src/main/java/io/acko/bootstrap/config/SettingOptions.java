@@ -8,14 +8,16 @@ import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Settings as options of a command; the environment is asked where an option is not given. */
+/**
+ * Exposes settings as command options, with environment variables as the fallback.
+ */
 public final class SettingOptions {
   private SettingOptions() {}
 
   private static Set<Setting> settingsOf(String command) {
     return switch (command) {
       case "run" -> EnumSet.allOf(Setting.class);
-      case "role" -> EnumSet.of(Setting.NAMESPACE, Setting.LEASE_NAMESPACE, Setting.WEBHOOK_NAME);
+      case "rbac" -> EnumSet.of(Setting.NAMESPACE, Setting.LEASE_NAMESPACE, Setting.WEBHOOK_NAME);
       case "alerts" -> EnumSet.of(Setting.LEASE_NAMESPACE, Setting.WEBHOOK_NAME);
       case "webhook" ->
           EnumSet.of(
@@ -45,7 +47,9 @@ public final class SettingOptions {
     }
   }
 
-  /** What was given, by option or by environment. */
+  /**
+   * Returns the settings specified by options or environment variables.
+   */
   public static Map<Setting, String> given(CommandSpec command) {
     Map<Setting, String> given = new EnumMap<>(Setting.class);
     given.putAll(EnvironmentSettings.read(System.getenv()));

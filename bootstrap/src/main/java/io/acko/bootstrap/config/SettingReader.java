@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Turns texts into typed values, and says what is wrong with those that are none. */
+/**
+ * Parses setting values. Throws {@link InvalidSettingException} for an invalid one.
+ */
 final class SettingReader {
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,5})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?(?:(\\d{1,9})ms)?");
@@ -48,7 +50,7 @@ final class SettingReader {
     if (Files.isRegularFile(file) && Files.isReadable(file)) {
       return file;
     }
-    throw wrong(setting, value, "a file that is there and may be read");
+    throw wrong(setting, value, "an existing, readable file");
   }
 
   List<String> namespaces(Setting setting) {
@@ -60,7 +62,9 @@ final class SettingReader {
         .toList();
   }
 
-  /** The usual one where it is set to nothing. */
+  /**
+   * An empty value means the default.
+   */
   String namespace(Setting setting) {
     return namespace(setting, text(setting).orElse(setting.standard()));
   }
@@ -69,7 +73,7 @@ final class SettingReader {
     if (NAMESPACE.matcher(value).matches()) {
       return value;
     }
-    throw wrong(setting, value, "a namespace: at most 63 small letters, digits and dashes");
+    throw wrong(setting, value, "a namespace name of at most 63 lowercase letters, digits and dashes");
   }
 
   int number(Setting setting, int least, int most) {
@@ -80,7 +84,7 @@ final class SettingReader {
         return number;
       }
     } catch (NumberFormatException notANumber) {
-      // told below
+      // Reported below.
     }
     throw wrong(setting, value, "a number from " + least + " to " + most);
   }
@@ -115,7 +119,9 @@ final class SettingReader {
     return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** A name that objects of Kubernetes may begin with. */
+  /**
+   * Reads a prefix for Kubernetes object names.
+   */
   String name(Setting setting, int longest) {
     String value = required(setting);
     if (value.length() <= longest && NAME.matcher(value).matches()) {
@@ -124,16 +130,18 @@ final class SettingReader {
     throw wrong(
         setting,
         value,
-        "at most " + longest + " small letters, digits and dashes that begin with a letter");
+        "at most " + longest + " lowercase letters, digits and dashes, starting with a letter");
   }
 
-  /** The whole name of an object, which may have dots. */
+  /**
+   * Reads a Kubernetes object name, which may contain dots.
+   */
   String object(Setting setting) {
     String value = required(setting);
     if (value.length() <= LONGEST_OBJECT && OBJECT.matcher(value).matches()) {
       return value;
     }
-    throw wrong(setting, value, "a name of small letters, digits, dashes and dots");
+    throw wrong(setting, value, "a name of lowercase letters, digits, dashes and dots");
   }
 
   ClusterSelector selector(Setting setting) {
@@ -141,10 +149,12 @@ final class SettingReader {
     return ClusterSelector.parse(value)
         .orElseThrow(
             () ->
-                wrong(setting, value, "labels such as shard=west or shard in (west,north),!test"));
+                wrong(setting, value, "a label selector such as shard=west or shard in (west,north),!test"));
   }
 
-  /** An address of HTTPS with a host and no path. */
+  /**
+   * Reads an HTTPS URL with a host and no path.
+   */
   Optional<URI> url(Setting setting) {
     return text(setting).map(value -> address(setting, value));
   }
@@ -157,24 +167,24 @@ final class SettingReader {
         return url;
       }
     } catch (URISyntaxException noUrl) {
-      // told below
+      // Reported below.
     }
-    throw wrong(setting, value, "an address such as https://host:9443");
+    throw wrong(setting, value, "a URL such as https://host:9443");
   }
 
   private String required(Setting setting) {
     return text(setting).orElseThrow(() -> wrong(setting, "", setting.form()));
   }
 
-  static InvalidSettingException wrong(Setting setting, String value, String wanted) {
+  static InvalidSettingException wrong(Setting setting, String value, String expected) {
     return new InvalidSettingException(
         setting.option()
             + " (or "
             + setting.variable()
             + ") is '"
             + value
-            + "'; it has to be "
-            + wanted);
+            + "'; it must be "
+            + expected);
   }
 
   private static long part(Matcher form, int group) {

@@ -1,6 +1,5 @@
 /**
- * What the operator's owner chooses, from the environment and from options, typed and checked at
- * the start.
+ * Reads and validates the operator's settings from options and environment variables.
  */
 @NullMarked
 package io.acko.bootstrap.config;

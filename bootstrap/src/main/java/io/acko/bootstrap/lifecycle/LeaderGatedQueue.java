@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Passes changes on to the loop while this process leads, and remembers the clusters until then.
+ * Forwards change notifications to the reconcile loop while this process is the leader.
  *
- * <p>A follower's caches are as warm as the leader's, so it can take over at once; but what it
- * heard of before must be looked at when it does, since no event will repeat it.
+ * <p>A follower only remembers the cluster keys. It enqueues them all when it becomes the leader,
+ * because the informers do not repeat earlier events.
  */
 public final class LeaderGatedQueue implements ChangeListener {
   private final ReconcileLoop loop;
@@ -21,7 +21,7 @@ public final class LeaderGatedQueue implements ChangeListener {
   private final AtomicBoolean leading = new AtomicBoolean();
 
   /**
-   * @param shard whether a cluster is there and ours; what happens to others is not passed on
+   * @param shard whether a cluster exists and belongs to this operator's shard
    */
   public LeaderGatedQueue(ReconcileLoop loop, Predicate<ClusterKey> shard) {
     this.loop = loop;
@@ -30,16 +30,16 @@ public final class LeaderGatedQueue implements ChangeListener {
 
   @Override
   public void changed(ClusterKey key) {
-    if (isConcern(key) && leading.get()) {
+    if (shouldForward(key) && leading.get()) {
       loop.changed(key);
     }
   }
 
   /**
-   * One that is gone or was given away is a concern once more, so that it is forgotten. One
-   * informer at a time, or an older answer could put it back.
+   * A cluster that was deleted or left the shard is forwarded once more, to release its state.
+   * Synchronized so that a stale result from another informer cannot add it back.
    */
-  private synchronized boolean isConcern(ClusterKey key) {
+  private synchronized boolean shouldForward(ClusterKey key) {
     if (shard.test(key)) {
       known.add(key);
       return true;
@@ -47,7 +47,9 @@ public final class LeaderGatedQueue implements ChangeListener {
     return known.remove(key);
   }
 
-  /** This process leads from now on: every cluster heard of is looked at. */
+  /**
+   * Starts forwarding and enqueues every known cluster.
+   */
   public void lead() {
     leading.set(true);
     known.forEach(loop::takeUp);

@@ -13,16 +13,18 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/** The life of the process: follow, lead, reconcile, and leave without a trace. */
+/**
+ * Starts and stops the components of the operator process in the required order.
+ */
 public final class Operator implements AutoCloseable {
-  private static final Duration LISTING = Duration.ofSeconds(1);
-  private static final Duration GLANCE = Duration.ofMillis(20);
+  private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(20);
 
   private final ReconcileLoop loop;
-  private final VirtualThreadReconcileExecutor execution;
-  private final LeaderGatedQueue intake;
+  private final VirtualThreadReconcileExecutor executor;
+  private final LeaderGatedQueue queue;
   private final ClusterWatch watch;
-  private final LeaderElection campaign;
+  private final LeaderElection election;
   private final TelemetryEndpoint endpoint;
   private final StatusPageServer statusPage;
   private final WebhookServer webhook;
@@ -30,19 +32,19 @@ public final class Operator implements AutoCloseable {
 
   public Operator(
       ReconcileLoop loop,
-      VirtualThreadReconcileExecutor execution,
-      LeaderGatedQueue intake,
+      VirtualThreadReconcileExecutor executor,
+      LeaderGatedQueue queue,
       ClusterWatch watch,
-      LeaderElection campaign,
+      LeaderElection election,
       TelemetryEndpoint endpoint,
       StatusPageServer statusPage,
       WebhookServer webhook,
       KubernetesSession session) {
     this.loop = loop;
-    this.execution = execution;
-    this.intake = intake;
+    this.executor = executor;
+    this.queue = queue;
     this.watch = watch;
-    this.campaign = campaign;
+    this.election = election;
     this.endpoint = endpoint;
     this.statusPage = statusPage;
     this.webhook = webhook;
@@ -59,39 +61,42 @@ public final class Operator implements AutoCloseable {
   }
 
   /**
-   * Starts everything and returns at once.
-   *
-   * @param lost called when another process may lead after this one did; the process must end then
+   * Starts all components without blocking.
+   * @param lost called when leadership is lost; the process must then exit
    */
   public void start(Runnable lost) {
     endpoint.start();
     statusPage.start();
-    watch.start(intake);
+    watch.start(queue);
     webhook.start();
-    campaign.begin(() -> Thread.ofVirtual().name("lead").start(this::leadOnceListed), lost);
+    election.begin(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
   }
 
-  /** A pass before that is only put off; if lists do not come, it is the passes that say so. */
-  private void leadOnceListed() {
-    long end = System.nanoTime() + LISTING.toNanos();
+  /**
+   * Waits briefly for the caches to sync. If they do not, the reconciles report it.
+   */
+  private void leadAfterSync() {
+    long end = System.nanoTime() + SYNC_TIMEOUT.toNanos();
     try {
       while (!watch.synced() && System.nanoTime() - end < 0) {
-        LockSupport.parkNanos(GLANCE.toNanos());
+        LockSupport.parkNanos(SYNC_POLL_INTERVAL.toNanos());
       }
     } finally {
-      intake.lead();
+      queue.lead();
     }
   }
 
-  /** Lets passes end, gives the lease up, and closes what is open. */
+  /**
+   * Waits for running reconciles, releases the Lease and closes all components.
+   */
   @Override
   public void close() {
     loop.stop();
-    execution.close();
-    // After the passes: what they write may be judged here. Before the caches, which it asks.
+    executor.close();
+    // After the reconciles, whose writes may call the webhook. Before the caches, which it reads.
     webhook.close();
     watch.close();
-    campaign.close();
+    election.close();
     endpoint.close();
     statusPage.close();
     session.close();

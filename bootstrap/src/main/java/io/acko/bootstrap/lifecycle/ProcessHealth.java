@@ -6,40 +6,41 @@ import io.acko.adapters.webhook.server.WebhookServer;
 import java.util.Optional;
 
 /**
- * Sick when nothing wakes the queue any more, or when a watch has died without a word, since a new
- * process lists everything. An API server that is down makes nobody sick: a new process would find
- * it as it is. Not ready until the caches have been filled and the webhook, if there is one, has a
- * certificate. A follower is as ready as the leader.
+ * The liveness and readiness checks.
+ *
+ * <p>Liveness fails if the timer thread has died or a watch is stale, because a restart fixes
+ * both. An unreachable API server does not fail it. Readiness requires synced caches and, if the
+ * webhook is enabled, a certificate. It does not depend on leadership.
  */
 public final class ProcessHealth implements HealthCheck {
   private final ClusterWatch watch;
-  private final VirtualThreadReconcileExecutor execution;
+  private final VirtualThreadReconcileExecutor executor;
   private final WebhookServer webhook;
 
   public ProcessHealth(
-      ClusterWatch watch, VirtualThreadReconcileExecutor execution, WebhookServer webhook) {
+      ClusterWatch watch, VirtualThreadReconcileExecutor executor, WebhookServer webhook) {
     this.watch = watch;
-    this.execution = execution;
+    this.executor = executor;
     this.webhook = webhook;
   }
 
   @Override
   public Optional<String> illness() {
-    return execution.ticking()
+    return executor.ticking()
         ? watch
             .behind()
             .map(
                 what ->
-                    "a watch is dead: the API server lists a newer version of "
+                    "a watch is stale: the API server has a newer version of "
                         + what
-                        + " that never arrived")
-        : Optional.of("the thread that starts passes has ended");
+                        + " that was never delivered")
+        : Optional.of("the reconcile timer thread has stopped");
   }
 
   @Override
   public Optional<String> unreadiness() {
     return watch.synced()
         ? webhook.unreadiness()
-        : Optional.of("the caches have not caught up with the API server yet");
+        : Optional.of("the caches have not synced yet");
   }
 }

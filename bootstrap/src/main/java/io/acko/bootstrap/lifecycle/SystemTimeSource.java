@@ -3,7 +3,9 @@ package io.acko.bootstrap.lifecycle;
 import io.acko.application.port.runtime.TimeSource;
 import java.time.Instant;
 
-/** The machine's clock. */
+/**
+ * The system clock.
+ */
 public final class SystemTimeSource implements TimeSource {
   @Override
   public Instant now() {

@@ -15,50 +15,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One virtual thread a pass, and one thread that wakes the queue.
+ * Runs each reconcile on a virtual thread, and scheduled wake-ups on one timer thread.
  *
- * <p>The clock is looked at every second instead of being trusted with a long wait: it may be set,
- * and a machine may have slept.
+ * <p>The timer polls the clock every second, because the clock can be adjusted and the machine
+ * suspended.
  */
 public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadReconcileExecutor.class);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
-  /** Once interrupted, a pass still has to write its status. */
+  /**
+   * An interrupted reconcile needs time to write its status.
+   */
   private static final Duration INTERRUPT_AGAIN = Duration.ofSeconds(30);
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
   private final TimeSource time;
-  private final Duration passTimeout;
-  private final Duration drainTime;
+  private final Duration reconcileTimeout;
+  private final Duration gracePeriod;
   private final AtomicReference<Optional<Alarm>> alarm = new AtomicReference<>(Optional.empty());
-  private final Set<Pass> passes = ConcurrentHashMap.newKeySet();
+  private final Set<Task> tasks = ConcurrentHashMap.newKeySet();
   private final Thread clock;
-  private Instant looked = Instant.MIN;
+  private Instant lastTick = Instant.MIN;
 
-  /** What is to be done when. */
   private record Alarm(Instant at, Runnable wake) {}
 
-  /** A pass under way; the end of its time is monotonic. */
-  private record Pass(ClusterKey key, Thread thread, AtomicLong deadline) {}
+  /**
+   * A running reconcile. The deadline is in {@link System#nanoTime} units.
+   */
+  private record Task(ClusterKey key, Thread thread, AtomicLong deadline) {}
 
   /**
-   * @param passTimeout how long a pass may take before its thread is interrupted
-   * @param drainTime how long {@link #close} lets passes go on
+   * @param reconcileTimeout the time after which a reconcile's thread is interrupted
+   * @param gracePeriod how long {@link #close} waits for running reconciles
    */
-  public VirtualThreadReconcileExecutor(TimeSource time, Duration passTimeout, Duration drainTime) {
+  public VirtualThreadReconcileExecutor(TimeSource time, Duration reconcileTimeout, Duration gracePeriod) {
     this.time = time;
-    this.passTimeout = passTimeout;
-    this.drainTime = drainTime;
-    clock = Thread.ofPlatform().daemon().name("acko-clock").unstarted(this::keepLooking);
+    this.reconcileTimeout = reconcileTimeout;
+    this.gracePeriod = gracePeriod;
+    clock = Thread.ofPlatform().daemon().name("acko-clock").unstarted(this::runTimer);
     clock.start();
   }
 
   @Override
   public void start(ClusterKey key, Runnable work) {
-    Thread thread = Thread.ofVirtual().name("pass-" + key).unstarted(() -> run(key, work));
-    passes.add(new Pass(key, thread, new AtomicLong(System.nanoTime() + passTimeout.toNanos())));
+    Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
+    tasks.add(new Task(key, thread, new AtomicLong(System.nanoTime() + reconcileTimeout.toNanos())));
     thread.start();
   }
 
@@ -70,12 +73,16 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     }
   }
 
-  /** How many passes are under way. */
+  /**
+   * Returns the number of running reconciles.
+   */
   public int underWay() {
-    return passes.size();
+    return tasks.size();
   }
 
-  /** Whether the queue is still woken: an {@link Error} ends that for good. */
+  /**
+   * Returns whether the timer thread is alive. An {@link Error} stops it permanently.
+   */
   public boolean ticking() {
     return clock.isAlive() && !clock.isInterrupted();
   }
@@ -83,78 +90,80 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private void run(ClusterKey key, Runnable work) {
     try {
       work.run();
-    } catch (RuntimeException mistake) {
-      LOG.error("The pass of {} ended by a mistake", key, mistake);
+    } catch (RuntimeException e) {
+      LOG.error("Reconcile of {} failed unexpectedly", key, e);
     } finally {
-      passes.removeIf(pass -> pass.thread().equals(Thread.currentThread()));
+      tasks.removeIf(task -> task.thread().equals(Thread.currentThread()));
     }
   }
 
-  private void keepLooking() {
+  private void runTimer() {
     while (!clock.isInterrupted()) {
-      look();
-      LockSupport.parkNanos(untilNextLook().toNanos());
+      tick();
+      LockSupport.parkNanos(untilNextTick().toNanos());
     }
   }
 
-  private Duration untilNextLook() {
+  private Duration untilNextTick() {
     return alarm
         .get()
         .map(next -> Duration.between(time.now(), next.at()))
-        .filter(left -> left.compareTo(LOOK_EVERY) < 0)
+        .filter(left -> left.compareTo(TICK_INTERVAL) < 0)
         .map(left -> left.isNegative() ? Duration.ZERO : left)
-        .orElse(LOOK_EVERY);
+        .orElse(TICK_INTERVAL);
   }
 
-  private void look() {
+  private void tick() {
     try {
       interruptOverdue();
       Optional<Alarm> set = alarm.get();
       Instant now = time.now();
-      // A clock that was set back makes the alarm mean another time: whoever set it looks again.
-      boolean setBack = now.isBefore(looked);
-      looked = now;
+      // If the clock went backwards, fire early so that the queue reschedules.
+      boolean setBack = now.isBefore(lastTick);
+      lastTick = now;
       boolean due = set.filter(next -> setBack || !next.at().isAfter(now)).isPresent();
       if (due && alarm.compareAndSet(set, Optional.empty())) {
         set.get().wake().run();
       }
-    } catch (RuntimeException mistake) {
-      LOG.error("The queue could not be woken", mistake);
+    } catch (RuntimeException e) {
+      LOG.error("Failed to wake the reconcile queue", e);
     }
   }
 
   private void interruptOverdue() {
     long now = System.nanoTime();
-    for (Pass pass : passes) {
-      if (now - pass.deadline().get() > 0) {
-        LOG.warn("The pass of {} took more than {} and is interrupted", pass.key(), passTimeout);
-        pass.deadline().set(now + INTERRUPT_AGAIN.toNanos());
-        pass.thread().interrupt();
+    for (Task task : tasks) {
+      if (now - task.deadline().get() > 0) {
+        LOG.warn("Interrupting the reconcile of {} after {}", task.key(), reconcileTimeout);
+        task.deadline().set(now + INTERRUPT_AGAIN.toNanos());
+        task.thread().interrupt();
       }
     }
   }
 
-  /** Lets the passes under way come to their end, and interrupts those that do not in time. */
+  /**
+   * Waits for running reconciles, and interrupts those that exceed the grace period.
+   */
   @Override
   public void close() {
     clock.interrupt();
-    await(drainTime);
-    passes.forEach(pass -> pass.thread().interrupt());
+    await(gracePeriod);
+    tasks.forEach(task -> task.thread().interrupt());
     await(AFTER_INTERRUPT);
-    if (!passes.isEmpty()) {
-      LOG.warn("{} passes did not end in time and are left behind", passes.size());
+    if (!tasks.isEmpty()) {
+      LOG.warn("{} reconciles did not stop in time and were abandoned", tasks.size());
     }
   }
 
   private void await(Duration atMost) {
     long deadline = System.nanoTime() + atMost.toNanos();
-    for (Pass pass : passes) {
+    for (Task task : tasks) {
       long left = deadline - System.nanoTime();
       try {
-        if (left <= 0 || !pass.thread().join(Duration.ofNanos(left))) {
+        if (left <= 0 || !task.thread().join(Duration.ofNanos(left))) {
           return;
         }
-      } catch (InterruptedException hurry) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
       }

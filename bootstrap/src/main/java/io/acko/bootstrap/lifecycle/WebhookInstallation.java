@@ -7,7 +7,9 @@ import io.acko.adapters.webhook.WebhookKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts the webhook in place: its objects, its keys, and the API server's trust in them. */
+/**
+ * Installs the webhook: its objects, its certificates and the {@code caBundle}.
+ */
 public final class WebhookInstallation implements AutoCloseable {
   private final WebhookInstaller installer;
   private final WebhookKeys keys;
@@ -15,7 +17,7 @@ public final class WebhookInstallation implements AutoCloseable {
   private final boolean selfManaged;
 
   /**
-   * @param selfManaged whether the bundles are the operator's to set
+   * @param selfManaged whether the operator manages the certificates and the {@code caBundle}
    */
   public WebhookInstallation(
       WebhookInstaller installer,
@@ -29,27 +31,26 @@ public final class WebhookInstallation implements AutoCloseable {
   }
 
   public Installer.Result run(String manifests) {
-    List<String> troubles = new ArrayList<>(installer.apply(manifests));
+    List<String> errors = new ArrayList<>(installer.apply(manifests));
     List<String> notes = new ArrayList<>();
-    if (troubles.isEmpty() && selfManaged) {
-      troubles.addAll(installer.takeBundlesOver());
-      keys.look().ifPresent(troubles::add);
-    } else if (troubles.isEmpty()) {
-      // Given keys may be mounted where the operator runs, and not here.
+    if (errors.isEmpty() && selfManaged) {
+      errors.addAll(installer.takeBundlesOver());
+      keys.look().ifPresent(errors::add);
+    } else if (errors.isEmpty()) {
+      // Not an error: external certificates may be mounted only in the operator's pod.
       keys.look().ifPresent(notes::add);
     }
-    if (troubles.isEmpty()) {
-      notes.add("the webhook is installed; changes are refused until an operator answers");
+    if (errors.isEmpty()) {
+      notes.add("the webhook is installed; changes are rejected until the operator is running");
     }
     installer
         .rivals()
         .forEach(
             rival ->
                 notes.add(
-                    "another configuration judges the same resources; when nobody answers it any "
-                        + "more: kubectl delete "
+                    "another webhook configuration covers the same resources; once its operator " + "is gone, run: kubectl delete "
                         + rival));
-    return new Installer.Result(troubles, notes);
+    return new Installer.Result(errors, notes);
   }
 
   @Override

@@ -1,6 +1,5 @@
 /**
- * What keeps a process alive: threads for passes, the clock, the order in which things start and
- * end.
+ * Startup, shutdown, health checks and threads of the operator process.
  */
 @NullMarked
 package io.acko.bootstrap.lifecycle;

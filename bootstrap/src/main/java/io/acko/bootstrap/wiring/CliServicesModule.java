@@ -27,7 +27,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A person's command against a real API server: it looks once, and never fights for the lead. */
+/**
+ * Wires the CLI's use cases to an API server, with uncached reads and no leader election.
+ */
 public final class CliServicesModule extends AbstractModule {
   private final Optional<Path> kubeconfig;
   private final Duration requestTimeout;
@@ -35,7 +37,7 @@ public final class CliServicesModule extends AbstractModule {
   private final TimeSource time;
 
   /**
-   * @param identity names this process and no other
+   * @param identity a name that is unique to this process
    */
   public CliServicesModule(
       Optional<Path> kubeconfig, Duration requestTimeout, String identity, TimeSource time) {

@@ -13,9 +13,8 @@ import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.lifecycle.WebhookInstallation;
 
 /**
- * The operator's parts in the hands of a person who installs its webhook: they may write without a
- * lease. An operator that leads meanwhile is not overridden, since each write is refused if what it
- * was decided on has changed.
+ * Wires the webhook installer, which writes without holding the Lease. Every write has a
+ * precondition, so it cannot overwrite a running operator's changes.
  */
 public final class InstallerModule extends AbstractModule {
   private final OperatorSettings settings;

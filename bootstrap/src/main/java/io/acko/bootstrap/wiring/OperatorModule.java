@@ -42,9 +42,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The operator against a real API server and real database servers. */
+/**
+ * Wires the operator to a real API server and real Aerospike nodes.
+ */
 public final class OperatorModule extends AbstractModule {
-  /** The operator's version, part of what a breaker takes for its input. */
+  /**
+   * The operator version. It is part of the circuit breaker's input hash.
+   */
   public static final String VERSION = "0.1.0";
 
   private final OperatorSettings settings;
@@ -52,8 +56,7 @@ public final class OperatorModule extends AbstractModule {
   private final TimeSource time;
 
   /**
-   * @param identity names this process and no other
-   * @param time the clock; tests move it
+   * @param identity the leader election identity, unique to this process
    */
   public OperatorModule(OperatorSettings settings, String identity, TimeSource time) {
     this.settings = settings;
@@ -99,7 +102,7 @@ public final class OperatorModule extends AbstractModule {
         switch (choice.mode()) {
           case OFF -> new WebhookSettings.Off();
           case SELF_MANAGED -> new WebhookSettings.SelfManaged();
-          case GIVEN -> new WebhookSettings.External(choice.certificates());
+          case EXTERNAL -> new WebhookSettings.External(choice.certificates());
         },
         choice.port(),
         choice.name() + "-webhook",

@@ -15,32 +15,34 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
 
-/** A simulated cluster that has had one spec for a while and is to get another. */
+/**
+ * The simulated cluster behind {@code acko plan}.
+ */
 final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   private static final long SEED = 1;
 
   private final ClusterKey key;
-  private final PlanSimulation rehearsal;
+  private final PlanSimulation simulation;
   private final Optional<ClusterSpec> before;
   private final Optional<String> trouble;
 
   /**
-   * @param templates the values of those there are, by name
-   * @param before what it has; absent for a cluster that is to be created
+   * @param templates the template specs by name
+   * @param before the current spec; empty for a new cluster
    */
   SimulatedPlanCluster(
       ClusterKey key, Map<String, JsonObject> templates, Optional<ClusterSpec> before) {
     this.key = key;
     this.before = before;
-    rehearsal = new PlanSimulation(key, SEED, SimulatorModule::wire);
-    templates.forEach(rehearsal::template);
-    before.ifPresent(spec -> rehearsal.create(document(spec)));
+    simulation = new PlanSimulation(key, SEED, SimulatorModule::wire);
+    templates.forEach(simulation::template);
+    before.ifPresent(spec -> simulation.create(document(spec)));
     trouble =
-        before.isEmpty() || rehearsal.isComplete()
+        before.isEmpty() || simulation.isComplete()
             ? Optional.empty()
             : Optional.of(
-                "the spec it has now does not become ready in a simulation: "
-                    + rehearsal.status().phaseReason());
+                "the current spec does not become ready in the simulation: "
+                    + simulation.status().phaseReason());
   }
 
   @Override
@@ -49,27 +51,27 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public PreviewResult plan(ClusterSpec wanted) {
+  public PreviewResult plan(ClusterSpec desired) {
     if (trouble.isPresent()) {
       return new PreviewResult.Unavailable(trouble.get());
     }
-    OperatorProcess looking = rehearsal.onlooker();
+    OperatorProcess ports = simulation.onlooker();
     return new PlanCluster(
             new Reconciler(OperatorModule.VERSION, CircuitBreakerConfig.DEFAULT),
-            looking.observer(),
-            looking.templates(),
-            looking.probe(),
-            looking.control(),
-            looking.time())
-        .plan(key, wanted);
+            ports.observer(),
+            ports.templates(),
+            ports.probe(),
+            ports.control(),
+            ports.time())
+        .plan(key, desired);
   }
 
   @Override
   public SimulatedChange apply(ClusterSpec desired) {
     EventLog timeline =
         before.isPresent()
-            ? rehearsal.change(desired.document())
-            : rehearsal.create(desired.document());
+            ? simulation.change(desired.document())
+            : simulation.create(desired.document());
     return new SimulatedChange(
         timeline.entries().stream()
             .map(
@@ -77,11 +79,13 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
                     new SimulatedChange.Event(
                         entry.at(), entry.actor() == EventLog.Actor.OPERATOR, entry.text()))
             .toList(),
-        rehearsal.status(),
-        rehearsal.isComplete());
+        simulation.status(),
+        simulation.isComplete());
   }
 
-  /** A cluster that is paused now was not when it became what it is. */
+  /**
+   * Removes {@code paused}, because a paused cluster could not be created.
+   */
   private static JsonObject document(ClusterSpec spec) {
     return spec.document().without("paused");
   }

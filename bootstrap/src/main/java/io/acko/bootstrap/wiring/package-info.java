@@ -1,4 +1,6 @@
-/** Which adapters sit in the ports: one module per profile, and no condition in any. */
+/**
+ * The Guice modules that bind ports to adapters.
+ */
 @NullMarked
 package io.acko.bootstrap.wiring;
 

@@ -44,7 +44,7 @@ class GrantedVerbsIT {
   private static Set<String> granted() {
     KubernetesSerialization yaml = new KubernetesSerialization();
     return Rights.of(
-        Arrays.stream(Wiring.run("role").split("(?m)^---$"))
+        Arrays.stream(Wiring.run("rbac").split("(?m)^---$"))
             .<HasMetadata>map(yaml::unmarshal)
             .toList());
   }

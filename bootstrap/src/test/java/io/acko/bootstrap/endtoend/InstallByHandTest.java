@@ -52,7 +52,7 @@ class InstallByHandTest {
       assertThat(client.namespaces().withName("acko-system").get()).isNull();
 
       shell.paste("kubectl create namespace acko-system");
-      shell.paste("acko role | kubectl apply -f -");
+      shell.paste("acko rbac | kubectl apply -f -");
       shell.paste("acko webhook --install");
       runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");

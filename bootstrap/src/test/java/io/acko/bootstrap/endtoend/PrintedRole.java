@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An account that has what {@code acko role} prints, and nothing else. */
+/** An account that has what {@code acko rbac} prints, and nothing else. */
 final class PrintedRole implements AutoCloseable {
   private final KubernetesClient client;
   private final List<HasMetadata> objects;
@@ -22,7 +22,7 @@ final class PrintedRole implements AutoCloseable {
   PrintedRole(ControlPlane controlPlane, KubernetesClient client, String namespace) {
     this.client = client;
     String name = namespace + "-operator";
-    String role = Wiring.run("role", "--lease-namespace", namespace, "--webhook-name", name);
+    String role = Wiring.run("rbac", "--lease-namespace", namespace, "--webhook-name", name);
     objects = client.load(new ByteArrayInputStream(role.getBytes(StandardCharsets.UTF_8))).items();
     objects.forEach(object -> client.resource(object).serverSideApply());
     kubeconfig = controlPlane.kubeconfigForAccount(namespace, name);

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The role that {@code acko role} prints is enough; every {@link Rig} runs under it. */
+/** The role that {@code acko rbac} prints is enough; every {@link Rig} runs under it. */
 @WithControlPlane
 class PrintedRoleTest {
   private static final int FORBIDDEN = 403;

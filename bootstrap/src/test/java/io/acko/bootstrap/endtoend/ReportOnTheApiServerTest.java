@@ -36,7 +36,7 @@ class ReportOnTheApiServerTest {
           new Acko()
               .at(Instant::now)
               .run(
-                  "report",
+                  "support-bundle",
                   NAME,
                   "-n",
                   rig.namespace.name(),

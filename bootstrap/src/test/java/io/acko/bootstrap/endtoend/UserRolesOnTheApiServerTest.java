@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What people may do once {@code acko role} is applied, by the roles that Kubernetes has. */
+/** What people may do once {@code acko rbac} is applied, by the roles that Kubernetes has. */
 @WithControlPlane
 class UserRolesOnTheApiServerTest {
 
@@ -25,7 +25,7 @@ class UserRolesOnTheApiServerTest {
   void whoEditsANamespaceEditsItsClustersAndNobodysTemplates(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       String name = rig.namespace.name();
-      String role = Wiring.run("role", "--lease-namespace", name, "--webhook-name", name);
+      String role = Wiring.run("rbac", "--lease-namespace", name, "--webhook-name", name);
       List<HasMetadata> objects =
           rig.client.load(new ByteArrayInputStream(role.getBytes(StandardCharsets.UTF_8))).items();
       objects.forEach(one -> rig.client.resource(one).serverSideApply());

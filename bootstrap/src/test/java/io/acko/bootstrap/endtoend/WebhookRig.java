@@ -40,7 +40,7 @@ import org.awaitility.core.ConditionFactory;
 
 /**
  * A real API server that asks the operator's webhook, which runs with the rights of the role that
- * {@code acko role} prints and no others. No pods: nothing here needs any.
+ * {@code acko rbac} prints and no others. No pods: nothing here needs any.
  */
 final class WebhookRig implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -63,7 +63,7 @@ final class WebhookRig implements AutoCloseable {
     }
     namespace = ScratchNamespace.create(client, "webhook");
     clock.forward(ahead);
-    String role = Wiring.run("role", "--lease-namespace", name(), "--webhook-name", name());
+    String role = Wiring.run("rbac", "--lease-namespace", name(), "--webhook-name", name());
     for (HasMetadata object : client.load(stream(role)).items()) {
       client.resource(object).serverSideApply();
     }

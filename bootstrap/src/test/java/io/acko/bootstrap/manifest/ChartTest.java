@@ -121,7 +121,7 @@ class ChartTest {
   @Tag("F160")
   void rightsWebhookAndDefinitionsAreThoseThatTheCommandsPrint() {
     assertThat(objects("{}"))
-        .containsAll(parsed(Wiring.run("role", "--lease-namespace", "ops", "--webhook-name", NAME)))
+        .containsAll(parsed(Wiring.run("rbac", "--lease-namespace", "ops", "--webhook-name", NAME)))
         .containsAll(
             parsed(Wiring.run("webhook", "--lease-namespace", "ops", "--webhook-name", NAME)))
         .containsAll(parsed(Wiring.run("crds")));
@@ -191,7 +191,7 @@ class ChartTest {
         .containsAll(
             parsed(
                 Wiring.run(
-                    "role",
+                    "rbac",
                     "--namespace",
                     "one,two",
                     "--lease-namespace",
@@ -343,7 +343,7 @@ class ChartTest {
         .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
         .extracting(one -> one.getMetadata().getLabels())
         .containsExactly(Map.of("shard", "west", "tier", "1"));
-    assertThat(chart.refusal(cluster + "selector: shard!=west")).contains("taken from selector");
+    assertThat(chart.refusal(cluster + "selector: shard!=west")).contains("come from selector");
     assertThat(chart.refusal(cluster + "namespaces: [one]")).contains("add ops to namespaces");
   }
 
@@ -354,7 +354,7 @@ class ChartTest {
     var pod = DeployedSettings.deployment(objects).getSpec().getTemplate().getSpec();
     var mount = DeployedSettings.container(objects).getVolumeMounts().getLast();
 
-    assertThat(webhook.mode()).isEqualTo(OperatorSettings.WebhookMode.GIVEN);
+    assertThat(webhook.mode()).isEqualTo(OperatorSettings.WebhookMode.EXTERNAL);
     assertThat(webhook.certificates()).hasToString(mount.getMountPath());
     assertThat(pod.getVolumes())
         .filteredOn(one -> one.getName().equals(mount.getName()))
@@ -442,7 +442,7 @@ class ChartTest {
   @Test
   void thePlainManifestsAreWhatTheChartMakes() throws IOException {
     String made =
-        "# Made from the chart: run its test with -Dpages.write=true.\n"
+        "# Generated from the chart. To update it, run ChartTest with " + "-Dpages.write=true.\n"
             + chart.text(
                 "aerospike-ce-kubernetes-operator", "acko-system", "crds: {install: false}");
     if (Boolean.getBoolean("pages.write")) {

@@ -1,4 +1,4 @@
-# Everything that a tired person gets wrong.
+# A cluster with many common errors.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,4 @@
-# Three servers that keep their data in a file on a claim each.
+# Three Aerospike nodes with file storage on one PVC each.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

@@ -1,4 +1,4 @@
-# The first definition of clusters that there was, without its descriptions; what pods may say is left open.
+# The first version of the CRD, without descriptions and with an open pod spec.
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata: {"annotations": {"helm.sh/resource-policy": "keep"}, "name": "aerospikeclusters.acko.io"}

@@ -1,4 +1,4 @@
-# Three servers that keep their data in memory, every record on two of them.
+# Three Aerospike nodes with in-memory storage and replication factor 2.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:

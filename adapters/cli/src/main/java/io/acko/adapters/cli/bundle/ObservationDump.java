@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What was observed as a document, whatever it is made of, so that nothing is forgotten here. */
+/**
+ * Converts observed state to JSON by reflection, so that new fields are included automatically.
+ */
 final class ObservationDump {
   private ObservationDump() {}
 
@@ -37,7 +39,9 @@ final class ObservationDump {
     return JsonObject.of(entries);
   }
 
-  /** A record of one part, such as an id, is that part. */
+  /**
+   * A record with one component, such as an ID, is written as that component.
+   */
   private static JsonValue parts(Record group) {
     RecordComponent[] components = group.getClass().getRecordComponents();
     if (components.length == 1) {

@@ -31,11 +31,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * All that is known of a cluster, as files.
- *
- * @param version of the program that wrote it
- * @param object as it is stored
- * @param outlook what the next pass would do
+ * The diagnostic files of one cluster, with secrets redacted.
+ * @param version the CLI version
+ * @param object the stored AerospikeCluster
+ * @param preview what the next reconcile would do
  */
 public record SupportBundle(
     String version,
@@ -43,10 +42,12 @@ public record SupportBundle(
     Instant at,
     JsonObject object,
     Reading<List<Event>> events,
-    PreviewResult outlook) {
+    PreviewResult preview) {
   private static final int WIDTH = 100;
 
-  /** The archive; the same bundle is the same archive. */
+  /**
+   * Writes a zip archive. Equal bundles produce identical bytes.
+   */
   public void write(OutputStream to) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(to, StandardCharsets.UTF_8)) {
       for (Map.Entry<String, String> file : files().entrySet()) {
@@ -59,26 +60,28 @@ public record SupportBundle(
     }
   }
 
-  /** The files by their names, without what may be a secret. */
+  /**
+   * Returns the redacted file contents by file name.
+   */
   public Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());
     files.put("resource.json", json(object));
-    files.put("status.txt", page(paper -> new StatusPrinter(object, events, at).print(paper)));
+    files.put("status.txt", page(out -> new StatusPrinter(object, events, at).print(out)));
     files.put("status.json", json(StatusDocument.of(object, events)));
     files.put("breaker.json", json(object.map("status").map("circuitBreaker")));
-    switch (outlook) {
+    switch (preview) {
       case PreviewResult.Unavailable(String why) ->
-          files.put("plan.txt", "cannot be seen: " + why + "\n");
-      case PreviewResult.Available(ChangePreview preview) -> seen(preview, files);
+          files.put("plan.txt", "cannot read the cluster: " + why + "\n");
+      case PreviewResult.Available(ChangePreview change) -> addPreview(change, files);
     }
-    // Documents were gone through value by value; as a text they would lose quotes.
+    // JSON is already redacted value by value. Redacting it as text would remove quotes.
     files.replaceAll((name, text) -> name.endsWith(".json") ? text : Redaction.of(text));
     return files;
   }
 
-  private static void seen(ChangePreview preview, Map<String, String> files) {
-    files.put("plan.txt", page(paper -> new PlanPrinter(preview, "as it is now").print(paper)));
+  private static void addPreview(ChangePreview preview, Map<String, String> files) {
+    files.put("plan.txt", page(out -> new PlanPrinter(preview, "(live cluster)").print(out)));
     Optional<ObservedCluster> seen = preview.seen();
     files.put("pods.json", json(document(seen.map(view -> ObservationDump.document(view.pods())))));
     files.put(
@@ -95,7 +98,7 @@ public record SupportBundle(
   }
 
   private static JsonValue document(Optional<? extends JsonValue> found) {
-    return found.<JsonValue>map(value -> value).orElseGet(() -> JsonValue.of("not seen"));
+    return found.<JsonValue>map(value -> value).orElseGet(() -> JsonValue.of("not observed"));
   }
 
   private static String json(JsonValue value) {
@@ -104,27 +107,27 @@ public record SupportBundle(
 
   private static String page(Consumer<TextWriter> printing) {
     StringWriter text = new StringWriter();
-    TextWriter paper = new TextWriter(new PrintWriter(text), WIDTH, Redaction::of);
-    printing.accept(paper);
-    paper.flush();
+    TextWriter out = new TextWriter(new PrintWriter(text), WIDTH, Redaction::of);
+    printing.accept(out);
+    out.flush();
     return text.toString();
   }
 
   private String about() {
     return """
-    Report of the AerospikeCluster %s at %s, written by acko %s.
-    The operator that wrote its status: %s.
+    Support bundle of AerospikeCluster %s at %s, written by acko %s.
+    Operator version in the status: %s.
 
-    status.txt     how it stands: read this first
-    plan.txt       what the next pass of the operator would do, and what it waits for
-    resource.json  the resource as it is stored; status.json its status with the events
+    status.txt     status summary (start here)
+    plan.txt       what the next reconcile would do or wait for
+    resource.json  the stored resource (status.json has its status and events)
     breaker.json   the circuit breaker
-    pods.json      the pods as the operator sees them; objects.json what else belongs to the cluster
-    servers.json   what each database server answered
+    pods.json      the observed pods (objects.json lists the other owned objects)
+    servers.json   the info responses of each Aerospike node
 
     No Secret was read. Passwords, tokens, keys and the values of environment variables are replaced by %s,
-    by their names and by their looks: read it all the same before you give it away.
-    The operator's log is not in it: kubectl logs -n NAMESPACE deployment/OPERATOR --since=2h
+    based on name and format. Review the files before you share them.
+    The operator log is not included. Get it with: kubectl logs -n NAMESPACE deployment/OPERATOR --since=2h
     """
         .formatted(
             key,

@@ -1,9 +1,6 @@
 /**
- * What goes to others when help is needed: all that is known of a cluster in one archive, and no
- * secret.
- *
- * <p>Nothing is left to whoever writes a file of it: every text passes {@link
- * io.acko.adapters.ui.text.Redaction} on its way into the archive.
+ * Builds the support bundle. Every file passes through {@link io.acko.adapters.ui.text.Redaction}
+ * before it is written.
  */
 @NullMarked
 package io.acko.adapters.cli.bundle;

@@ -20,15 +20,17 @@ public record CliEnvironment(
     String version,
     ClusterConnector connector,
     Optional<PlanSimulator> simulator) {
-  private static final int USUAL_WIDTH = 100;
+  private static final int DEFAULT_WIDTH = 100;
 
   public CliEnvironment {
     environment = Map.copyOf(environment);
   }
 
-  /** How wide the terminal is. */
+  /**
+   * Returns the terminal width in characters.
+   */
   int columns() {
     String width = environment.getOrDefault("COLUMNS", "");
-    return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : USUAL_WIDTH;
+    return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : DEFAULT_WIDTH;
   }
 }

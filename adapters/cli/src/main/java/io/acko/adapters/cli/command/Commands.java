@@ -23,7 +23,7 @@ public record Commands(List<Callable<Integer>> all) {
    * @param simulate the simulation adapter's command; empty if this distribution has none
    */
   public static Commands create(
-      CliEnvironment around, Installer installer, Optional<Callable<Integer>> simulate) {
+      CliEnvironment env, Installer installer, Optional<Callable<Integer>> simulate) {
     return new Commands(
         List.of(
             new CrdsCommand(),
@@ -33,16 +33,16 @@ public record Commands(List<Callable<Integer>> all) {
             new ChartCommand(installer),
             new WebhookCommand(installer),
             simulate.orElseGet(MissingSimulatorCommand::new),
-            new ValidateCommand(around),
-            new RenderCommand(around),
-            new PlanCommand(around),
-            new ExplainCommand(around),
-            new StatusCommand(around),
-            new SupportBundleCommand(around),
-            new PauseCommand(around),
-            new ResumeCommand(around),
-            new RestartCommand(around),
-            new ForceReconcileCommand(around),
+            new ValidateCommand(env),
+            new RenderCommand(env),
+            new PlanCommand(env),
+            new ExplainCommand(env),
+            new StatusCommand(env),
+            new SupportBundleCommand(env),
+            new PauseCommand(env),
+            new ResumeCommand(env),
+            new RestartCommand(env),
+            new ForceReconcileCommand(env),
             new CompletionCommand(),
             new CompleteCommand()));
   }

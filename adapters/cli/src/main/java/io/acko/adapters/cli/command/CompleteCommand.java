@@ -11,25 +11,26 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Completes a word for kubectl, which calls {@code kubectl_complete-acko} with what was typed so
- * far and expects candidates and a last line that says how to go on. Options are offered to whoever
- * has typed a dash.
+ * Implements completion for kubectl, which calls {@code kubectl_complete-acko} with the arguments
+ * typed so far. It expects one candidate per line, followed by a Cobra directive.
  */
 @Command(
     name = CompleteCommand.NAME,
     hidden = true,
-    description = "Complete the last of the words, in the form that kubectl reads.")
+    description = "Complete the last argument, in the format that kubectl expects.")
 public final class CompleteCommand implements Callable<Integer> {
   static final String NAME = "__complete";
 
-  /** Of cobra's directives: the shell offers files where there is nothing else to offer. */
+  /**
+   * The Cobra directive that lets the shell complete file names.
+   */
   private static final String FILES = ":0";
 
   private static final String NO_FILES = ":4";
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "WORD", description = "What was typed so far.")
+  @Parameters(paramLabel = "WORD", description = "The arguments typed so far.")
   private List<String> words = new ArrayList<>();
 
   @Override

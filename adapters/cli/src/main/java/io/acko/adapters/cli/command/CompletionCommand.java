@@ -8,7 +8,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints a script by which a shell completes this command's words. */
+/**
+ * Prints a shell completion script.
+ */
 @Command(
     name = "completion",
     description = {
@@ -22,7 +24,6 @@ public final class CompletionCommand implements Callable<Integer> {
   @Parameters(paramLabel = "bash|zsh", description = "The shell.")
   private Shell shell = Shell.BASH;
 
-  /** The shells there are, typed in small letters. */
   enum Shell {
     BASH,
     ZSH

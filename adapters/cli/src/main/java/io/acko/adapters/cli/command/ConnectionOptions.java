@@ -4,44 +4,47 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Which API server and namespace a command means, by the same settings as the operator. */
+/**
+ * The options that select the API server and the namespace.
+ */
 final class ConnectionOptions {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "The cluster's namespace (default: that of the kubeconfig's context).")
+      description = "Namespace of the cluster (default: from the kubeconfig context).")
   private String namespace = "";
 
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
       description =
-          "Credentials; else ACKO_KUBECONFIG, else KUBECONFIG, else ~/.kube/config, else the pod's"
-              + " own account.")
+          "Kubeconfig file (default: ACKO_KUBECONFIG, KUBECONFIG, ~/.kube/config, then " + "the pod's service account).")
   private String kubeconfig = "";
 
-  /** Connects; close what comes back. */
-  CliServices open(CliEnvironment around) {
-    return around.connector().connect(kubeconfig());
+  /**
+   * Opens a connection, which the caller must close.
+   */
+  CliServices open(CliEnvironment env) {
+    return env.connector().connect(kubeconfig());
   }
 
-  /** Whether anything says which API server is meant, be it wrong. */
-  boolean leadSomewhere(CliEnvironment around) {
-    return around.connector().isConfigured(kubeconfig());
+  /**
+   * Returns whether any API server is configured, reachable or not.
+   */
+  boolean leadSomewhere(CliEnvironment env) {
+    return env.connector().isConfigured(kubeconfig());
   }
 
-  /** The cluster of this name in the namespace that is meant. */
-  ClusterKey key(CliServices tool, String name) {
-    return new ClusterKey(namespace(tool), name);
+  ClusterKey key(CliServices services, String name) {
+    return new ClusterKey(namespace(services), name);
   }
 
-  String namespace(CliServices tool) {
-    return namespace.isEmpty() ? tool.namespace() : namespace;
+  String namespace(CliServices services) {
+    return namespace.isEmpty() ? services.namespace() : namespace;
   }
 
-  /** The namespace that is named, else another. */
-  String namespaceOr(String otherwise) {
-    return namespace.isEmpty() ? otherwise : namespace;
+  String namespaceOr(String fallback) {
+    return namespace.isEmpty() ? fallback : namespace;
   }
 
   private Optional<String> kubeconfig() {

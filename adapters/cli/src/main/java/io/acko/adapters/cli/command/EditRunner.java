@@ -6,40 +6,44 @@ import io.acko.application.usecase.SpecEdit;
 import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
-/** Puts a wish into a cluster's resource and tells what came of it. */
+/**
+ * Applies an edit to a cluster's spec and prints the result.
+ */
 final class EditRunner {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
   private final ConnectionOptions connection;
   private final CommandLine line;
 
-  EditRunner(CliEnvironment around, ConnectionOptions connection, CommandLine line) {
-    this.around = around;
+  EditRunner(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
+    this.env = env;
     this.connection = connection;
     this.line = line;
   }
 
-  /** The exit code. */
-  int ask(String name, SpecEdit wish) {
-    try (CliServices tool = connection.open(around)) {
-      ClusterKey key = connection.key(tool, name);
-      return switch (tool.ask().ask(key, wish)) {
-        case EditResult.Done(String told) -> say(key, told);
-        case EditResult.Already(String why) -> say(key, why);
+  /**
+   * Returns the exit code.
+   */
+  int ask(String name, SpecEdit edit) {
+    try (CliServices services = connection.open(env)) {
+      ClusterKey key = connection.key(services, name);
+      return switch (services.ask().ask(key, edit)) {
+        case EditResult.Done(String message) -> print(key, message);
+        case EditResult.Already(String why) -> print(key, why);
         case EditResult.Refused(String why, String fix) -> {
-          TextWriter paper = new TextWriter(line.getErr(), around.columns());
-          paper.text("", key + " " + why);
-          paper.text("  ", "→ " + fix);
-          paper.flush();
+          TextWriter writer = new TextWriter(line.getErr(), env.columns());
+          writer.text("", key + " " + why);
+          writer.text("  ", "→ " + fix);
+          writer.flush();
           yield 1;
         }
       };
     }
   }
 
-  private int say(ClusterKey key, String what) {
-    TextWriter paper = new TextWriter(line.getOut(), around.columns());
-    paper.text("", key + " " + what);
-    paper.flush();
+  private int print(ClusterKey key, String what) {
+    TextWriter writer = new TextWriter(line.getOut(), env.columns());
+    writer.text("", key + " " + what);
+    writer.flush();
     return 0;
   }
 }

@@ -10,41 +10,42 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tells what is known of a field, parameter or rule. */
+/**
+ * Describes a field, an Aerospike parameter, a validation rule, a condition or a reason.
+ */
 @Command(
     name = "explain",
     description = {
-      "Tell what a field or a server parameter is, its limits, and what a change of it does; or "
-          + "what a rule judges, by the id that a finding bears.",
+      "Describe a field, Aerospike parameter, validation rule, condition or reason.",
       "Examples: spec.rackConfig.racks.id, namespaces.default-ttl, proto-fd-max."
     },
     mixinStandardHelpOptions = true)
 public final class ExplainCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FIELD", description = "A path, the end of one, or the id of a rule.")
+  @Parameters(paramLabel = "FIELD", description = "A field path or its last segments, a rule ID, a condition type or a reason.")
   private String field = "";
 
-  public ExplainCommand(CliEnvironment around) {
-    this.around = around;
+  public ExplainCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
     Explanation explanation = new Explanation(field);
-    TextWriter paper = new TextWriter(spec.commandLine().getOut(), around.columns());
-    if (explanation.print(paper)) {
-      paper.flush();
+    TextWriter writer = new TextWriter(spec.commandLine().getOut(), env.columns());
+    if (explanation.print(writer)) {
+      writer.flush();
       return 0;
     }
     List<String> similar = explanation.similar();
     throw new UsageException(
-        "nothing is called "
+        "unknown name "
             + field
             + (similar.isEmpty()
-                ? "; begin at spec, or name a parameter such as proto-fd-max"
+                ? "; try spec, or a parameter such as proto-fd-max"
                 : "; did you mean " + String.join(", ", similar) + "?"));
   }
 }

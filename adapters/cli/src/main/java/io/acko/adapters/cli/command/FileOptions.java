@@ -5,22 +5,24 @@ import io.acko.adapters.ui.file.InputFiles;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Which files a command reads. */
+/**
+ * The option that names the input files.
+ */
 final class FileOptions {
   @Option(
       names = {"-f", "--filename"},
       paramLabel = "FILE",
       required = true,
       arity = "1..*",
-      description = "Files of one or more YAML or JSON documents; - is the standard input.")
+      description = "YAML or JSON files with one or more documents. Use - for standard input.")
   private List<String> names = List.of();
 
-  List<ParsedResource> read(CliEnvironment around) {
-    return InputFiles.read(names, around.input());
+  List<ParsedResource> read(CliEnvironment env) {
+    return InputFiles.read(names, env.input());
   }
 
-  InputFiles look(CliEnvironment around) {
-    return InputFiles.look(names, around.input());
+  InputFiles look(CliEnvironment env) {
+    return InputFiles.look(names, env.input());
   }
 
   String text() {

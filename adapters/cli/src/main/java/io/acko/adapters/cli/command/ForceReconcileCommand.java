@@ -9,37 +9,39 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks whichever operator leads for one trial now, by an annotation on the cluster. */
+/**
+ * Sets the force-reconcile annotation on a cluster.
+ */
 @Command(
     name = "force-reconcile",
-    description = "Try a cluster now; closes its circuit breaker if that is open.",
+    description = "Reconcile a cluster now, even if its circuit breaker is open.",
     mixinStandardHelpOptions = true)
 public final class ForceReconcileCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public ForceReconcileCommand(CliEnvironment around) {
-    this.around = around;
+  public ForceReconcileCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    try (CliServices tool = connection.open(around)) {
-      ClusterKey key = connection.key(tool, name);
-      return report(key, tool.force().force(key));
+    try (CliServices services = connection.open(env)) {
+      ClusterKey key = connection.key(services, name);
+      return report(key, services.force().force(key));
     }
   }
 
   private int report(ClusterKey key, StepOutcome outcome) {
     return switch (outcome) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> {
-        spec.commandLine().getOut().println(key + " will be tried once now");
+        spec.commandLine().getOut().println(key + ": reconcile requested");
         yield 0;
       }
       case StepOutcome.Conflict(String why) -> failed(key, why);
@@ -49,7 +51,7 @@ public final class ForceReconcileCommand implements Callable<Integer> {
   }
 
   private int failed(ClusterKey key, String why) {
-    spec.commandLine().getErr().println("Cannot ask for a trial of " + key + ": " + why);
+    spec.commandLine().getErr().println("Cannot request a reconcile of " + key + ": " + why);
     return 1;
   }
 }

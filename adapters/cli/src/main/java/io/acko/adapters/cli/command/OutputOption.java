@@ -2,20 +2,21 @@ package io.acko.adapters.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** For whom a command prints. */
+/**
+ * The option that selects the output format.
+ */
 final class OutputOption {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "text|json",
-      description = "text for a person, json for a program (default: text).")
-  private Form form = Form.TEXT;
+      description = "Output format (default: text).")
+  private Format format = Format.TEXT;
 
   boolean isJson() {
-    return form == Form.JSON;
+    return format == Format.JSON;
   }
 
-  /** The forms there are, typed in small letters. */
-  enum Form {
+  enum Format {
     TEXT,
     JSON
   }

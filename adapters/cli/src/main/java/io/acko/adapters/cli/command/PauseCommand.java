@@ -8,28 +8,30 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks the operator to keep its hands off a cluster. */
+/**
+ * Sets {@code spec.paused}.
+ */
 @Command(
     name = "pause",
     description =
-        "Change nothing of a cluster until it is resumed; pods and data stay as they are.",
+        "Pause reconciliation of a cluster. Its pods keep running.",
     mixinStandardHelpOptions = true)
 public final class PauseCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public PauseCommand(CliEnvironment around) {
-    this.around = around;
+  public PauseCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    return new EditRunner(around, connection, spec.commandLine()).ask(name, new PauseEdit());
+    return new EditRunner(env, connection, spec.commandLine()).ask(name, new PauseEdit());
   }
 }

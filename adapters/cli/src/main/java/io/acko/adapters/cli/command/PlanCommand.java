@@ -24,83 +24,84 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Tells what a file would do to a cluster, and does nothing. */
+/**
+ * Previews a spec change without applying it.
+ */
 @Command(
     name = "plan",
     description = {
-      "Tell what a file would do to a cluster; nothing is written.",
-      "It looks at the running cluster, or, with --simulate or where no kubeconfig is, at a"
-          + " simulated one that has the spec of --from (or of the first of two in -f)."
+      "Preview what applying a file would do to a cluster.",
+      "Reads the live cluster and changes nothing. With --simulate, or without a " + "kubeconfig, it uses a simulated cluster whose current spec is --from (or the" + " first of two specs in -f)."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:told",
-      "1:it would be refused, or the cluster cannot be seen",
-      "2:a file or option cannot be used"
+      "0:success",
+      "1:the spec would be rejected, or the cluster cannot be read",
+      "2:invalid file or option"
     })
 public final class PlanCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--simulate", description = "Look at no cluster, but at a simulated one.")
+  @Option(names = "--simulate", description = "Use a simulated cluster instead of the live one.")
   private boolean simulate;
 
   @Option(
       names = "--from",
       paramLabel = "FILE",
-      description = "What the simulated cluster has before; without it, it is created.")
+      description = "Current spec of the simulated cluster (default: the cluster is new).")
   private Optional<String> from = Optional.empty();
 
   @Option(
       names = "--no-simulation",
-      description = "Leave out what happens to a simulated copy after the next passes.")
-  private boolean noRehearsal;
+      description = "Show only the plan, and do not simulate the rollout.")
+  private boolean noSimulation;
 
-  public PlanCommand(CliEnvironment around) {
-    this.around = around;
+  public PlanCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
     if (simulate || from.isPresent()) {
-      return simulated("as simulated");
+      return simulated("(simulated cluster)");
     }
-    return connection.leadSomewhere(around)
-        ? running()
-        : simulated("as simulated, since no kubeconfig leads to a cluster");
+    return connection.leadSomewhere(env)
+        ? planLive()
+        : simulated("(simulated cluster, no kubeconfig found)");
   }
 
-  private int running() {
+  private int planLive() {
     boolean all = true;
-    try (CliServices tool = connection.open(around)) {
+    try (CliServices services = connection.open(env)) {
       List<InputCluster> clusters =
-          InputCluster.all(files.read(around), connection.namespace(tool), files.text());
+          InputCluster.all(files.read(env), connection.namespace(services), files.text());
       for (InputCluster cluster : clusters) {
         all &=
-            switch (tool.records().stored(cluster.key())) {
-              case ReadResult.Unknown<JsonObject>(String why) -> unseen(cluster.key(), why);
-              case ReadResult.NotFound<JsonObject> _ -> running(tool, cluster, Optional.empty());
+            switch (services.records().stored(cluster.key())) {
+              case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
+              case ReadResult.NotFound<JsonObject> _ -> planLive(services, cluster, Optional.empty());
               case ReadResult.Found(JsonObject stored) ->
-                  running(tool, cluster, Optional.of(stored));
+                  planLive(services, cluster, Optional.of(stored));
             };
       }
     }
     return all ? 0 : 1;
   }
 
-  private boolean running(CliServices tool, InputCluster cluster, Optional<JsonObject> stored) {
-    ClusterSpec wanted = cluster.spec(stored);
+  private boolean planLive(CliServices services, InputCluster cluster, Optional<JsonObject> stored) {
+    ClusterSpec desired = cluster.spec(stored);
     return isAllowed(cluster, stored)
-        && tell(
-            tool.plan().plan(cluster.key(), wanted),
-            "as it is now",
+        && printPlan(
+            services.plan().plan(cluster.key(), desired),
+            "(live cluster)",
             cluster.key(),
             () ->
-                around
+                env
                     .simulator()
                     .map(
                         simulator ->
@@ -108,112 +109,112 @@ public final class PlanCommand implements Callable<Integer> {
                                 cluster.key(),
                                 cluster.judging().templateValues(),
                                 stored.map(PlanCommand::spec))),
-            wanted);
+            desired);
   }
 
   private int simulated(String how) {
-    if (around.simulator().isEmpty()) {
+    if (env.simulator().isEmpty()) {
       spec.commandLine().getErr().println(MissingSimulatorCommand.MESSAGE);
       return MissingSimulatorCommand.EXIT_CODE;
     }
     String namespace = connection.namespaceOr("default");
-    List<InputCluster> given = InputCluster.all(files.read(around), namespace, files.text());
+    List<InputCluster> given = InputCluster.all(files.read(env), namespace, files.text());
     PlannedSpecs versions =
         from.map(
                 name ->
                     PlannedSpecs.from(
                         InputCluster.all(
-                            InputFiles.read(List.of(name), around.input()), namespace, name),
+                            InputFiles.read(List.of(name), env.input()), namespace, name),
                         given))
             .orElseGet(() -> PlannedSpecs.among(given));
     boolean all = true;
     for (PlannedSpecs.Version version : versions.all()) {
-      all &= simulated(around.simulator().get(), version, how);
+      all &= simulated(env.simulator().get(), version, how);
     }
     return all ? 0 : 1;
   }
 
   private boolean simulated(PlanSimulator simulator, PlannedSpecs.Version version, String how) {
     Optional<JsonObject> before = version.before().map(old -> old.completed(Optional.empty()));
-    ClusterSpec wanted = version.after().spec(before);
+    ClusterSpec desired = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
       return false;
     }
     ClusterKey key = version.after().key();
-    SimulatedCluster stage =
+    SimulatedCluster simulation =
         simulator.start(
             key, version.after().judging().templateValues(), before.map(PlanCommand::spec));
-    return tell(stage.plan(wanted), how, key, () -> Optional.of(stage), wanted);
+    return printPlan(simulation.plan(desired), how, key, () -> Optional.of(simulation), desired);
   }
 
   private static ClusterSpec spec(JsonObject object) {
     return ClusterSpec.read(object.map("spec"));
   }
 
-  private boolean tell(
-      PreviewResult outlook,
+  private boolean printPlan(
+      PreviewResult result,
       String how,
       ClusterKey key,
-      Supplier<Optional<SimulatedCluster>> stage,
-      ClusterSpec wanted) {
-    return switch (outlook) {
-      case PreviewResult.Unavailable(String why) -> unseen(key, why);
+      Supplier<Optional<SimulatedCluster>> simulation,
+      ClusterSpec desired) {
+    return switch (result) {
+      case PreviewResult.Unavailable(String why) -> unreadable(key, why);
       case PreviewResult.Available(ChangePreview preview) -> {
-        TextWriter paper = paper();
-        new PlanPrinter(preview, how).print(paper);
-        paper.flush();
-        if (!noRehearsal) {
-          stage
+        TextWriter writer = writer();
+        new PlanPrinter(preview, how).print(writer);
+        writer.flush();
+        if (!noSimulation) {
+          simulation
               .get()
               .ifPresentOrElse(
-                  cluster -> rehearse(cluster, wanted),
-                  () -> skipRehearsal(MissingSimulatorCommand.MESSAGE));
+                  cluster -> simulateRollout(cluster, desired),
+                  () -> skipSimulation(MissingSimulatorCommand.MESSAGE));
         }
         yield preview.rejection().isEmpty();
       }
     };
   }
 
-  private boolean unseen(ClusterKey key, String why) {
-    spec.commandLine().getErr().println(key + " cannot be seen: " + why);
+  private boolean unreadable(ClusterKey key, String why) {
+    spec.commandLine().getErr().println(key + " cannot be read: " + why);
     return false;
   }
 
-  private void rehearse(SimulatedCluster cluster, ClusterSpec wanted) {
+  private void simulateRollout(SimulatedCluster cluster, ClusterSpec desired) {
     cluster
         .problem()
         .ifPresentOrElse(
-            this::skipRehearsal,
-            () -> new SimulatedChangePrinter(cluster.apply(wanted)).print(paper()));
+            this::skipSimulation,
+            () -> new SimulatedChangePrinter(cluster.apply(desired)).print(writer()));
   }
 
-  private void skipRehearsal(String reason) {
-    TextWriter paper = paper();
-    paper.blank();
-    paper.text("", "no rehearsal: " + reason);
-    paper.flush();
+  private void skipSimulation(String reason) {
+    TextWriter writer = writer();
+    writer.blank();
+    writer.text("", "simulation skipped: " + reason);
+    writer.flush();
   }
 
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
     ValidationResult judged = cluster.judged(before);
-    boolean refused = judged.errors() > 0;
+    boolean rejected = judged.errors() > 0;
     if (!judged.remarks().isEmpty()) {
-      TextWriter paper = refused ? errors() : paper();
-      if (refused) {
-        paper.line(cluster.key() + " would be refused:");
+      TextWriter writer = rejected ? errors() : writer();
+      if (rejected) {
+        writer.line(cluster.key() + " would be rejected:");
       }
-      new ValidationPrinter(List.of(judged), List.of()).print(paper);
-      paper.blank();
-      paper.flush();
+      new ValidationPrinter(List.of(judged), List.of()).print(writer);
+      writer.blank();
+      writer.flush();
     }
-    return !refused;
+    return !rejected;
   }
 
-  private TextWriter paper() {
-    return new TextWriter(spec.commandLine().getOut(), around.columns());
+  private TextWriter writer() {
+    return new TextWriter(spec.commandLine().getOut(), env.columns());
   }
 
   private TextWriter errors() {
-    return new TextWriter(spec.commandLine().getErr(), around.columns());
+    return new TextWriter(spec.commandLine().getErr(), env.columns());
   }
 }

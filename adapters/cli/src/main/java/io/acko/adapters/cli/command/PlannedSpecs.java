@@ -9,20 +9,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is planned, cluster by cluster: what it has before, and what it is to have. */
+/**
+ * The spec changes to preview.
+ */
 record PlannedSpecs(List<Version> all) {
 
-  /** One change, or the creation of a cluster that has nothing before. */
+  /**
+   * One spec change. {@code before} is empty for a new cluster.
+   */
   record Version(Optional<InputCluster> before, InputCluster after) {}
 
-  /** Clusters of one list before, of the other after. */
+  /**
+   * Pairs old and new clusters by namespace and name.
+   */
   static PlannedSpecs from(List<InputCluster> olds, List<InputCluster> news) {
     List<ClusterKey> known = olds.stream().map(InputCluster::key).toList();
     if (news.stream().noneMatch(after -> known.contains(after.key()))) {
       throw new UsageException(
-          "--from has none of the clusters of -f, only "
+          "--from contains none of the clusters in -f, only "
               + known
-              + "; leave it out to plan a creation, or give both the same name and namespace");
+              + "; use the same name and namespace in both, or omit --from to plan a new cluster");
     }
     return new PlannedSpecs(
         news.stream()
@@ -34,7 +40,9 @@ record PlannedSpecs(List<Version> all) {
             .toList());
   }
 
-  /** A cluster that comes several times goes from each to the next. */
+  /**
+   * Pairs consecutive occurrences of the same cluster.
+   */
   static PlannedSpecs among(List<InputCluster> given) {
     Map<Object, List<InputCluster>> byKey = new LinkedHashMap<>();
     given.forEach(one -> byKey.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one));

@@ -22,16 +22,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints what the first pass over a cluster would apply, by deciding on an empty view. */
+/**
+ * Prints the manifests that the first reconcile of a cluster would apply.
+ */
 @Command(
     name = "render",
     description = {
-      "Print every object of a cluster as the first reconcile would apply it, as YAML.",
-      "aerospike.conf of each rack is in its ConfigMap; --conf prints nothing but that."
+      "Print the manifests that the operator would create for a cluster.",
+      "Each rack's aerospike.conf is in its ConfigMap. Use --conf to print only those."
     },
     mixinStandardHelpOptions = true)
 public final class RenderCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
@@ -42,18 +44,18 @@ public final class RenderCommand implements Callable<Integer> {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "Of clusters that name none (default: ${DEFAULT-VALUE}).",
+      description = "Namespace for clusters that specify none (default: ${DEFAULT-VALUE}).",
       defaultValue = "default")
   private String namespace = "default";
 
-  public RenderCommand(CliEnvironment around) {
-    this.around = around;
+  public RenderCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
     boolean all = true;
-    for (InputCluster cluster : InputCluster.all(files.read(around), namespace, files.text())) {
+    for (InputCluster cluster : InputCluster.all(files.read(env), namespace, files.text())) {
       all &= render(cluster);
     }
     spec.commandLine().getOut().flush();
@@ -62,30 +64,30 @@ public final class RenderCommand implements Callable<Integer> {
 
   private boolean render(InputCluster cluster) {
     PrintWriter out = spec.commandLine().getOut();
-    ClusterSpec wanted = cluster.spec(Optional.empty());
-    RenderedManifests blueprint =
+    ClusterSpec desired = cluster.spec(Optional.empty());
+    RenderedManifests rendered =
         RenderedManifests.of(
-            new Reconciler(around.version(), CircuitBreakerConfig.DEFAULT),
+            new Reconciler(env.version(), CircuitBreakerConfig.DEFAULT),
             cluster.key(),
-            wanted,
+            desired,
             cluster.judging()::template,
-            around.time().now());
-    Optional<Failure> rejection = blueprint.rejection();
+            env.time().now());
+    Optional<Failure> rejection = rendered.rejection();
     if (rejection.isPresent()) {
-      return refused(cluster, rejection.get());
+      return rejected(cluster, rejection.get());
     }
-    if (blueprint.objects().isEmpty()) {
-      return waits(cluster, blueprint);
+    if (rendered.objects().isEmpty()) {
+      return waits(cluster, rendered);
     }
-    out.println("# " + cluster.key() + ": what the first reconcile applies, in this order.");
-    blueprint.awaited().forEach(one -> out.println("# Then it waits: " + one.message() + "."));
-    if (wanted.paused()) {
-      out.println("# spec.paused is true: nothing of it is applied before that is taken away.");
+    out.println("# " + cluster.key() + ": objects applied by the first reconcile, in order.");
+    rendered.awaited().forEach(one -> out.println("# Then waits: " + one.message() + "."));
+    if (desired.paused()) {
+      out.println("# spec.paused is true: nothing is applied until the cluster is resumed.");
     }
     if (!confOnly) {
-      out.println("# Owner references get the cluster's UID once the API server has given it.");
+      out.println("# Owner references get the cluster's UID after the API server assigns it.");
     }
-    for (Manifest manifest : blueprint.objects()) {
+    for (Manifest manifest : rendered.objects()) {
       if (!confOnly) {
         out.print(YamlCodec.write(manifest.body()));
       } else if (manifest.ref().kind() == ObjectKind.CONFIG_MAP) {
@@ -96,24 +98,24 @@ public final class RenderCommand implements Callable<Integer> {
     return true;
   }
 
-  private boolean waits(InputCluster cluster, RenderedManifests blueprint) {
-    TextWriter paper = new TextWriter(spec.commandLine().getErr(), around.columns());
-    paper.line(cluster.key() + ": nothing is applied yet");
-    blueprint.awaited().forEach(one -> paper.text("  ", "waits: " + one.message()));
-    paper.flush();
+  private boolean waits(InputCluster cluster, RenderedManifests rendered) {
+    TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
+    writer.line(cluster.key() + ": nothing is applied yet");
+    rendered.awaited().forEach(one -> writer.text("  ", "waits: " + one.message()));
+    writer.flush();
     return false;
   }
 
-  private boolean refused(InputCluster cluster, Failure rejection) {
-    TextWriter paper = new TextWriter(spec.commandLine().getErr(), around.columns());
-    paper.line(cluster.key() + ": nothing would be applied");
+  private boolean rejected(InputCluster cluster, Failure rejection) {
+    TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
+    writer.line(cluster.key() + ": nothing would be applied");
     ValidationResult judged = cluster.judged(Optional.empty());
     if (judged.errors() > 0) {
-      new ValidationPrinter(List.of(judged), List.of()).print(paper);
+      new ValidationPrinter(List.of(judged), List.of()).print(writer);
     } else {
-      paper.text("  ", rejection.message());
+      writer.text("  ", rejection.message());
     }
-    paper.flush();
+    writer.flush();
     return false;
   }
 }

@@ -12,42 +12,46 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks for pods to be made again, through the operation field of the resource. */
+/**
+ * Requests a rolling restart by adding an operation to the spec.
+ */
 @Command(
     name = "restart",
     description = {
-      "Restart pods of a cluster one at a time, each once the safety checks allow it.",
-      "The status shows how far it is. It is refused while another operation is not done."
+      "Restart a cluster's pods one at a time, with safety checks.",
+      "Use acko status to follow the progress. Fails if another operation is in " + "progress."
     },
     mixinStandardHelpOptions = true)
 public final class RestartCommand implements Callable<Integer> {
-  /** With its prefix 19 of the 20 characters that an id may have. */
+  /**
+   * With its prefix, an ID uses 19 of the 20 allowed characters.
+   */
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Option(
       names = "--pod",
       paramLabel = "POD",
-      description = "A pod to restart; several may be named. Without it all pods.")
+      description = "Pod to restart. Repeatable (default: all pods).")
   private List<String> pods = List.of();
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public RestartCommand(CliEnvironment around) {
-    this.around = around;
+  public RestartCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    String id = "cli-" + ID.format(around.time().now());
-    return new EditRunner(around, connection, spec.commandLine())
+    String id = "cli-" + ID.format(env.time().now());
+    return new EditRunner(env, connection, spec.commandLine())
         .ask(name, new RestartEdit(id, pods));
   }
 }

@@ -8,27 +8,29 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a pause away. */
+/**
+ * Clears {@code spec.paused}.
+ */
 @Command(
     name = "resume",
-    description = "Work on a paused cluster again.",
+    description = "Resume reconciliation of a paused cluster.",
     mixinStandardHelpOptions = true)
 public final class ResumeCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  public ResumeCommand(CliEnvironment around) {
-    this.around = around;
+  public ResumeCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    return new EditRunner(around, connection, spec.commandLine()).ask(name, new ResumeEdit());
+    return new EditRunner(env, connection, spec.commandLine()).ask(name, new ResumeEdit());
   }
 }

@@ -16,30 +16,32 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows one page about a cluster. */
+/**
+ * Prints the status and recent events of a cluster.
+ */
 @Command(
     name = "status",
-    description = "Show on one page how a cluster stands: only what its status says.",
+    description = "Show the status and recent events of a cluster.",
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOption output = new OutputOption();
 
-  public StatusCommand(CliEnvironment around) {
-    this.around = around;
+  public StatusCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    return new StoredCluster(around, connection, spec.commandLine())
-        .read(name, (tool, key, object) -> print(object, tool.records().events(key)));
+    return new StoredCluster(env, connection, spec.commandLine())
+        .read(name, (services, key, object) -> print(object, services.records().events(key)));
   }
 
   private int print(JsonObject object, Reading<List<Event>> events) {
@@ -48,8 +50,8 @@ public final class StatusCommand implements Callable<Integer> {
       out.println(PrettyJson.write(StatusDocument.of(object, events)));
       out.flush();
     } else {
-      new StatusPrinter(object, events, around.time().now())
-          .print(new TextWriter(out, around.columns()));
+      new StatusPrinter(object, events, env.time().now())
+          .print(new TextWriter(out, env.columns()));
     }
     return 0;
   }

@@ -5,32 +5,38 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
-/** Reads the resource that a command is about, and tells if there is none. */
+/**
+ * Reads the AerospikeCluster that a command names, and prints an error if that fails.
+ */
 final class StoredCluster {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
   private final ConnectionOptions connection;
   private final CommandLine line;
 
-  StoredCluster(CliEnvironment around, ConnectionOptions connection, CommandLine line) {
-    this.around = around;
+  StoredCluster(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
+    this.env = env;
     this.connection = connection;
     this.line = line;
   }
 
-  /** What is done with a resource that is there; gives the exit code. */
-  interface Use {
-    int of(CliServices tool, ClusterKey key, JsonObject object);
+  /**
+   * Processes the resource and returns the exit code.
+   */
+  interface Action {
+    int of(CliServices services, ClusterKey key, JsonObject object);
   }
 
-  /** The exit code: that of its use, or 1 where nothing could be read. */
-  int read(String name, Use use) {
-    try (CliServices tool = connection.open(around)) {
-      ClusterKey key = connection.key(tool, name);
-      return switch (tool.records().stored(key)) {
+  /**
+   * Returns the action's exit code, or 1 if the resource cannot be read.
+   */
+  int read(String name, Action action) {
+    try (CliServices services = connection.open(env)) {
+      ClusterKey key = connection.key(services, name);
+      return switch (services.records().stored(key)) {
         case ReadResult.Unknown<JsonObject>(String why) -> failed(key + " cannot be read: " + why);
         case ReadResult.NotFound<JsonObject> _ ->
-            failed(key + " does not exist; look for it with: kubectl get asc --all-namespaces");
-        case ReadResult.Found(JsonObject object) -> use.of(tool, key, object);
+            failed(key + " does not exist; list clusters with: kubectl get asc --all-namespaces");
+        case ReadResult.Found(JsonObject object) -> action.of(services, key, object);
       };
     }
   }

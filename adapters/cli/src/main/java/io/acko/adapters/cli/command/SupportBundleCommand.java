@@ -18,20 +18,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes all that is known of a cluster into an archive. */
+/**
+ * Writes a {@link SupportBundle} to a file.
+ */
 @Command(
-    name = "report",
+    name = "support-bundle",
     description = {
-      "Write all that is known of a cluster into a zip file, to be sent to whoever helps.",
-      "It only reads, asks for no Secret, and leaves passwords, tokens and keys out."
+      "Write diagnostic information about a cluster to a zip file.",
+      "Read-only. Secrets are not read, and passwords, tokens and keys are redacted."
     },
     mixinStandardHelpOptions = true)
 public final class SupportBundleCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "The cluster's name.")
+  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String name = "";
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
@@ -39,31 +41,31 @@ public final class SupportBundleCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "FILE",
-      description = "Where to write it; NAME-report.zip by default.")
+      description = "Output file (default: NAME-support-bundle.zip).")
   private Optional<Path> to = Optional.empty();
 
-  public SupportBundleCommand(CliEnvironment around) {
-    this.around = around;
+  public SupportBundleCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    return new StoredCluster(around, connection, spec.commandLine())
-        .read(name, (tool, key, object) -> write(bundle(tool, key, object)));
+    return new StoredCluster(env, connection, spec.commandLine())
+        .read(name, (services, key, object) -> write(bundle(services, key, object)));
   }
 
-  private SupportBundle bundle(CliServices tool, ClusterKey key, JsonObject object) {
+  private SupportBundle bundle(CliServices services, ClusterKey key, JsonObject object) {
     return new SupportBundle(
-        around.version(),
+        env.version(),
         key,
-        around.time().now(),
+        env.time().now(),
         object,
-        tool.records().events(key),
-        tool.plan().plan(key, ClusterSpec.read(object.map("spec"))));
+        services.records().events(key),
+        services.plan().plan(key, ClusterSpec.read(object.map("spec"))));
   }
 
   private int write(SupportBundle bundle) {
-    Path file = to.orElseGet(() -> Path.of(name + "-report.zip"));
+    Path file = to.orElseGet(() -> Path.of(name + "-support-bundle.zip"));
     try {
       OutputFile.ARCHIVE.requireRoom(file);
       try (OutputStream out = Files.newOutputStream(file)) {
@@ -73,7 +75,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(file + " cannot be written: " + unwritable);
       return 1;
     }
-    spec.commandLine().getOut().println(file + " tells all that is known of " + bundle.key());
+    spec.commandLine().getOut().println(file + " contains the support bundle of " + bundle.key());
     spec.commandLine().getOut().flush();
     return 0;
   }

@@ -21,73 +21,75 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Judges files as the API server and the webhook would, without either. */
+/**
+ * Validates files offline, with the checks of the API server and the webhook.
+ */
 @Command(
     name = "validate",
     description = {
-      "Check clusters and templates in files, without a cluster.",
-      "The rules are those of the admission webhook. Templates in the same files are used."
+      "Validate AerospikeCluster and template files offline.",
+      "Applies the CRD schema and the admission webhook's rules. Templates are " + "resolved from the same files."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:fine", "1:there are findings", "2:a file or option cannot be used"})
+    exitCodeList = {"0:valid", "1:validation failed", "2:invalid file or option"})
 public final class ValidateCommand implements Callable<Integer> {
-  private final CliEnvironment around;
+  private final CliEnvironment env;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
   @Mixin private OutputOption output = new OutputOption();
 
-  @Option(names = "--strict", description = "Warnings count as errors.")
+  @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
 
   @Option(
       names = "--from",
       paramLabel = "FILE",
-      description = "What is stored now; objects that are in it too are judged as updates of it.")
+      description = "The current objects. Matching objects in -f are validated as updates.")
   private Optional<String> from = Optional.empty();
 
-  public ValidateCommand(CliEnvironment around) {
-    this.around = around;
+  public ValidateCommand(CliEnvironment env) {
+    this.env = env;
   }
 
   @Override
   public Integer call() {
-    InputFiles all = files.look(around);
+    InputFiles all = files.look(env);
     List<ParsedResource> given = all.objects();
-    OfflineValidator judging = new OfflineValidator(given);
+    OfflineValidator validator = new OfflineValidator(given);
     List<ParsedResource> stored =
-        from.map(name -> InputFiles.read(List.of(name), around.input())).orElse(List.of());
+        from.map(name -> InputFiles.read(List.of(name), env.input())).orElse(List.of());
     if (all.unusable().isEmpty()) {
       requireOneOf(given, stored);
     }
-    List<ValidationResult> judged = new ArrayList<>();
+    List<ValidationResult> results = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (ParsedResource one : given) {
       Optional<ResourceKind> kind = OfflineValidator.kind(one);
       kind.ifPresentOrElse(
-          ours -> judged.add(judging.judge(one, ours, before(judging, stored, one, ours))),
+          ours -> results.add(validator.judge(one, ours, before(validator, stored, one, ours))),
           () -> others.add(one.kind() + "/" + one.name()));
     }
-    if (judged.isEmpty()) {
+    if (results.isEmpty()) {
       all.requireUsable();
       throw new UsageException(
-          "no AerospikeCluster or AerospikeClusterTemplate of acko.io in "
+          "no AerospikeCluster or AerospikeClusterTemplate in "
               + files.text()
               + "; "
               + InputFiles.told(given));
     }
-    print(new ValidationPrinter(judged, others));
+    print(new ValidationPrinter(results, others));
     all.requireUsable();
     boolean bad =
-        judged.stream().anyMatch(one -> strict ? !one.remarks().isEmpty() : one.errors() > 0);
+        results.stream().anyMatch(one -> strict ? !one.remarks().isEmpty() : one.errors() > 0);
     return bad ? 1 : 0;
   }
 
   private void requireOneOf(List<ParsedResource> given, List<ParsedResource> stored) {
     if (from.isPresent() && given.stream().noneMatch(one -> stored(one, stored).isPresent())) {
       throw new UsageException(
-          "--from has none of the objects of -f by kind, name and namespace; "
+          "--from contains none of the objects in -f (matched by kind, name and namespace); "
               + InputFiles.told(stored));
     }
   }
@@ -102,13 +104,13 @@ public final class ValidateCommand implements Callable<Integer> {
   }
 
   private static Optional<JsonObject> before(
-      OfflineValidator judging,
+      OfflineValidator validator,
       List<ParsedResource> stored,
       ParsedResource after,
       ResourceKind kind) {
     return stored(after, stored)
         .filter(old -> OfflineValidator.kind(old).equals(Optional.of(kind)))
-        .map(old -> judging.completed(old, kind, Optional.empty()));
+        .map(old -> validator.completed(old, kind, Optional.empty()));
   }
 
   private void print(ValidationPrinter page) {
@@ -117,7 +119,7 @@ public final class ValidateCommand implements Callable<Integer> {
       out.println(PrettyJson.write(page.document()));
       out.flush();
     } else {
-      page.print(new TextWriter(out, around.columns()));
+      page.print(new TextWriter(out, env.columns()));
     }
   }
 }

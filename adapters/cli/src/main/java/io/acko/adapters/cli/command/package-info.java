@@ -1,6 +1,5 @@
 /**
- * The commands for people: each one small class that reads its words, asks one use case and prints
- * one page.
+ * The user commands. Each parses its arguments, calls one use case and prints the result.
  */
 @NullMarked
 package io.acko.adapters.cli.command;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Everything known under a name: fields of the resources first, then parameters of the server, then
- * rules of admission, then words of a cluster's status.
+ * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
+ * validation rules, and status conditions and reasons.
  */
 public final class Explanation {
   private static final String CONFIG = "aerospikeConfig.";
@@ -24,36 +24,40 @@ public final class Explanation {
   private final String name;
 
   /**
-   * @param name a path such as {@code spec.size} or {@code namespaces.default-ttl}, its end, or a
-   *     path in the spec without its beginning
+   * @param name a path such as {@code spec.size} or {@code namespaces.default-ttl}, or its last
+   * segments
    */
   public Explanation(String name) {
     this.name = name.strip();
   }
 
-  /** Prints what is known, and says whether anything is. */
-  public boolean print(TextWriter paper) {
-    return printFields(paper, name)
-        || printParameters(paper)
-        || RulePage.print(name, paper)
-        || StatusPage.print(name, paper)
-        || printFields(paper, "spec." + name);
+  /**
+   * Prints the description. Returns false if the name is unknown.
+   */
+  public boolean print(TextWriter writer) {
+    return printFields(writer, name)
+        || printParameters(writer)
+        || RulePage.print(name, writer)
+        || StatusPage.print(name, writer)
+        || printFields(writer, "spec." + name);
   }
 
-  private boolean printFields(TextWriter paper, String path) {
+  private boolean printFields(TextWriter writer, String path) {
     Optional<Field> ofCluster = clusters.find(path);
     Optional<Field> ofTemplate = templates.find(path);
-    ofCluster.ifPresent(field -> new FieldPage("AerospikeCluster", clusters, field).print(paper));
+    ofCluster.ifPresent(field -> new FieldPage("AerospikeCluster", clusters, field).print(writer));
     if (ofTemplate.isPresent() && !sameAs(ofCluster, ofTemplate.get())) {
       if (ofCluster.isPresent()) {
-        paper.blank();
+        writer.blank();
       }
-      new FieldPage("AerospikeClusterTemplate", templates, ofTemplate.get()).print(paper);
+      new FieldPage("AerospikeClusterTemplate", templates, ofTemplate.get()).print(writer);
     }
     return ofCluster.isPresent() || ofTemplate.isPresent();
   }
 
-  /** What may have been meant instead. */
+  /**
+   * Returns similar names to suggest.
+   */
   public List<String> similar() {
     List<String> similar = new ArrayList<>(clusters.similar(name));
     similar.addAll(names.similar(name.substring(name.lastIndexOf('.') + 1)));
@@ -69,31 +73,33 @@ public final class Explanation {
     return one.filter(field -> field.description().equals(other.description())).isPresent();
   }
 
-  private boolean printParameters(TextWriter paper) {
+  private boolean printParameters(TextWriter writer) {
     List<String> written = written();
     SortedSet<String> places = names.matching(written);
     List<ConfigSection> sections = names.sections(written);
     List<RemovedParameter> removed = places.isEmpty() ? names.removed(written) : List.of();
     List<Runnable> pages = new ArrayList<>();
-    sections.forEach(one -> pages.add(() -> new SectionPage(names, one).print(paper)));
-    places.forEach(place -> pages.add(() -> new ParameterPage(names, place).print(paper)));
-    removed.forEach(one -> pages.add(() -> printRemoved(paper, one)));
+    sections.forEach(one -> pages.add(() -> new SectionPage(names, one).print(writer)));
+    places.forEach(place -> pages.add(() -> new ParameterPage(names, place).print(writer)));
+    removed.forEach(one -> pages.add(() -> printRemoved(writer, one)));
     for (int i = 0; i < pages.size(); i++) {
       if (i > 0) {
-        paper.blank();
+        writer.blank();
       }
       pages.get(i).run();
     }
     return !pages.isEmpty();
   }
 
-  private void printRemoved(TextWriter paper, RemovedParameter one) {
-    paper.line(String.join(".", names.written(one.context(), one.name())));
-    paper.text("  ", "servers refuse it: it is gone");
-    paper.text("  ", "→ " + one.hint());
+  private void printRemoved(TextWriter writer, RemovedParameter one) {
+    writer.line(String.join(".", names.written(one.context(), one.name())));
+    writer.text("  ", "removed: Aerospike rejects this parameter");
+    writer.text("  ", "→ " + one.hint());
   }
 
-  /** The steps below the configuration, without marks of lists. */
+  /**
+   * Returns the path segments below {@code aerospikeConfig}, without list indexes.
+   */
   private List<String> written() {
     String path = name.replaceAll("\\[[^]]*]", "").replaceFirst("^\\.", "");
     int config = path.indexOf(CONFIG);

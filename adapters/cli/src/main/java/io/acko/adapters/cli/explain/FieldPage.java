@@ -5,7 +5,9 @@ import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
-/** What is known of one field of a resource. */
+/**
+ * Prints the description of a CRD field.
+ */
 final class FieldPage {
   private static final int COLUMN = 9;
 
@@ -19,28 +21,28 @@ final class FieldPage {
     this.field = field;
   }
 
-  void print(TextWriter paper) {
-    paper.line(field.path());
-    paper.line("  a field of " + kind);
-    paper.blank();
-    paper.text("  ", field.description());
-    paper.blank();
-    paper.entry("  ", "type", COLUMN, field.type() + (field.required() ? ", must be there" : ""));
-    field.fallback().ifPresent(value -> paper.entry("  ", "default", COLUMN, value));
+  void print(TextWriter writer) {
+    writer.line(field.path());
+    writer.line("  a field of " + kind);
+    writer.blank();
+    writer.text("  ", field.description());
+    writer.blank();
+    writer.entry("  ", "type", COLUMN, field.type() + (field.required() ? ", required" : ""));
+    field.fallback().ifPresent(value -> writer.entry("  ", "default", COLUMN, value));
     if (!field.choices().isEmpty()) {
-      paper.entry("  ", "one of", COLUMN, String.join(", ", field.choices()));
+      writer.entry("  ", "one of", COLUMN, String.join(", ", field.choices()));
     }
-    field.limits().ifPresent(limits -> paper.entry("  ", "limits", COLUMN, limits));
+    field.limits().ifPresent(limits -> writer.entry("  ", "limits", COLUMN, limits));
     boolean mixed = fields.effects(field).size() > 1;
-    paper.entry(
+    writer.entry(
         "  ",
-        "a change",
+        "on change",
         COLUMN,
-        mixed ? "differs by field, see below" : field.effect().sentence());
+        mixed ? "depends on the field, see below" : field.effect().sentence());
     List<Field> inside = fields.inside(field);
     if (!inside.isEmpty()) {
-      paper.blank();
-      paper.table("  ", inside.stream().map(this::row).toList());
+      writer.blank();
+      writer.table("  ", inside.stream().map(this::row).toList());
     }
   }
 
@@ -49,7 +51,7 @@ final class FieldPage {
     return List.of(
         name(one) + (one.required() ? " *" : ""),
         one.type(),
-        mixed ? "by field" : one.effect().words());
+        mixed ? "varies" : one.effect().words());
   }
 
   private static String name(Field field) {

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is known of one parameter, told once for all versions that agree. */
+/**
+ * Prints the description of an Aerospike parameter, grouping server versions that agree.
+ */
 final class ParameterPage {
   private static final int COLUMN = 9;
 
@@ -32,17 +34,17 @@ final class ParameterPage {
     this.name = place.substring(slash + 1);
   }
 
-  void print(TextWriter paper) {
-    paper.line(String.join(".", names.written(context, name)));
-    paper.line("  a parameter of the server, in " + (context.isEmpty() ? "no section" : context));
+  void print(TextWriter writer) {
+    writer.line(String.join(".", names.written(context, name)));
+    writer.line("  an Aerospike parameter in " + (context.isEmpty() ? "the top level" : context));
     byFacts()
         .forEach(
             (facts, versions) -> {
-              paper.blank();
-              paper.entry("  ", "servers", COLUMN, versions(versions));
+              writer.blank();
+              writer.entry("  ", "versions", COLUMN, versions(versions));
               facts.ifPresentOrElse(
-                  parameter -> print(paper, parameter),
-                  () -> paper.entry("  ", "", COLUMN, "do not know it and refuse to start"));
+                  parameter -> print(writer, parameter),
+                  () -> writer.entry("  ", "", COLUMN, "not supported; the server does not start with it"));
             });
   }
 
@@ -63,25 +65,25 @@ final class ParameterPage {
     return String.join(", ", texts) + (newest ? " and later" : "");
   }
 
-  private static void print(TextWriter paper, ConfigParameter parameter) {
-    String value = parameter.form().advice().replaceFirst("^write ", "");
+  private static void print(TextWriter writer, ConfigParameter parameter) {
+    String value = parameter.form().advice().replaceFirst("^(?i:write|use|specify) ", "");
     String unit = parameter.form() instanceof ValueType.Seconds ? "" : unit(parameter.unit());
-    paper.entry("  ", "value", COLUMN, value + unit);
-    paper.entry("  ", "default", COLUMN, fallback(parameter));
-    paper.entry("  ", "a change", COLUMN, change(parameter));
-    parameter.since().ifPresent(since -> paper.entry("  ", "since", COLUMN, since.text()));
+    writer.entry("  ", "value", COLUMN, value + unit);
+    writer.entry("  ", "default", COLUMN, fallback(parameter));
+    writer.entry("  ", "on change", COLUMN, change(parameter));
+    parameter.since().ifPresent(since -> writer.entry("  ", "since", COLUMN, since.text()));
     for (String remark : remarks(parameter)) {
-      paper.entry("  ", "note", COLUMN, remark);
+      writer.entry("  ", "note", COLUMN, remark);
     }
   }
 
   private static String unit(String unit) {
     return switch (unit) {
       case "" -> "";
-      case "us" -> "; a bare number counts microseconds";
-      case "s" -> "; a bare number counts seconds";
-      case "ms" -> "; a bare number counts milliseconds";
-      default -> "; a bare number counts " + unit;
+      case "us" -> "; the default unit is microseconds";
+      case "s" -> "; the default unit is seconds";
+      case "ms" -> "; the default unit is milliseconds";
+      default -> "; the default unit is " + unit;
     };
   }
 
@@ -96,45 +98,45 @@ final class ParameterPage {
 
   static String change(ConfigParameter parameter) {
     return switch (ChangeImpact.of(parameter, true)) {
-      case NONE -> "means nothing to a server that runs";
+      case NONE -> "no effect on a running server";
       case LIVE -> live(parameter);
-      case RESTART -> "restart: servers read it at start only, so the pods restart one by one";
-      case NEW_VOLUME_OR_WIPE -> "data stays behind: servers start without what they had";
-      case FORBIDDEN -> "forbidden: nodes with different values form two clusters";
+      case RESTART -> "static: requires a rolling restart";
+      case NEW_VOLUME_OR_WIPE -> "data loss: servers restart without their existing data";
+      case FORBIDDEN -> "forbidden: nodes with different values form separate clusters";
     };
   }
 
   private static String live(ConfigParameter parameter) {
     String how =
         parameter.setConfig() == ParameterMutability.LIVE_WITH_BACKING
-            ? "live where the namespace is backed by files or devices, else restart"
-            : "live: running servers take it by set-config";
+            ? "dynamic if the namespace is backed by files or devices, otherwise static"
+            : "dynamic: applied to running servers with set-config";
     return how
         + (parameter.is(ParameterFlag.TOGETHER)
-            ? ", all of them before any other step, since unequal values freeze the cluster"
+            ? ", on all nodes before any other step, because different values stall migrations"
             : "")
-        + "; needs spec.enableDynamicConfigUpdate: true, else the pods restart one by one";
+        + "; without spec.enableDynamicConfigUpdate: true it causes a rolling restart";
   }
 
   private static List<String> remarks(ConfigParameter parameter) {
     List<String> remarks = new ArrayList<>();
     if (parameter.isEnterpriseOnly()) {
-      remarks.add("Enterprise-only: a Community server with it refuses to start");
+      remarks.add("Enterprise-only: Community Edition does not start with it");
     }
     if (parameter.is(ParameterFlag.REQUIRED)) {
-      remarks.add("a server does not start without it");
+      remarks.add("required");
     }
     if (parameter.is(ParameterFlag.DEPRECATED)) {
-      remarks.add("the server advises against it");
+      remarks.add("deprecated");
     }
     if (parameter.is(ParameterFlag.NOT_ANY)) {
-      remarks.add("'any' is no value of it");
+      remarks.add("'any' is not a valid value");
     }
     if (parameter.setConfig() == ParameterMutability.LIVE_UNCHECKED) {
-      remarks.add("a running server does not check the range; the operator does");
+      remarks.add("set-config does not check the range, so the operator does");
     }
     if (parameter.isRepeatable()) {
-      remarks.add("may be listed several times");
+      remarks.add("repeatable");
     }
     return remarks;
   }

@@ -6,21 +6,25 @@ import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidationRule;
 import java.util.List;
 
-/** What is known of a rule of admission, by the id that a finding bears. */
+/**
+ * Prints the description of a validation rule.
+ */
 final class RulePage {
   private static final int COLUMN = 9;
 
   private RulePage() {}
 
-  /** Prints the rule of that id, and says whether there is one; an id may be of several rules. */
-  static boolean print(String id, TextWriter paper) {
+  /**
+   * Prints every rule with this ID. Returns false if there is none.
+   */
+  static boolean print(String id, TextWriter writer) {
     List<ValidationRule> found =
         RuleCatalog.ALL.stream().filter(rule -> rule.id().equals(id)).toList();
     for (int i = 0; i < found.size(); i++) {
       if (i > 0) {
-        paper.blank();
+        writer.blank();
       }
-      print(found.get(i), paper);
+      print(found.get(i), writer);
     }
     return !found.isEmpty();
   }
@@ -30,25 +34,27 @@ final class RulePage {
         .toList();
   }
 
-  private static void print(ValidationRule rule, TextWriter paper) {
-    paper.line(rule.id());
-    paper.line("  a rule of admission");
-    paper.blank();
-    paper.entry("  ", "judges", COLUMN, rule.path());
-    paper.entry("  ", "says", COLUMN, readable(rule.text().message()));
-    paper.entry("  ", "fix", COLUMN, readable(rule.text().fix()));
-    paper.entry(
+  private static void print(ValidationRule rule, TextWriter writer) {
+    writer.line(rule.id());
+    writer.line("  a validation rule");
+    writer.blank();
+    writer.entry("  ", "field", COLUMN, rule.path());
+    writer.entry("  ", "message", COLUMN, readable(rule.text().message()));
+    writer.entry("  ", "fix", COLUMN, readable(rule.text().fix()));
+    writer.entry(
         "  ",
-        "follows",
+        "severity",
         COLUMN,
         switch (rule.severity()) {
-          case REFUSE -> "the change is refused; past the webhook, a permanent failure";
-          case REFUSE_NEW -> "the same for a new cluster; one that runs is told";
-          case WARN -> "the change is taken, and its author told";
+          case REFUSE -> "error: the webhook rejects the change; without the webhook, reconciliation stops";
+          case REFUSE_NEW -> "error for a new cluster, warning for a running one";
+          case WARN -> "warning: the change is accepted";
         });
   }
 
-  /** A sentence without the marks of what a finding puts in. */
+  /**
+   * Replaces the placeholders of a message with an ellipsis.
+   */
   private static String readable(String sentence) {
     return sentence.replaceAll("(\\{})+", "…");
   }

@@ -4,7 +4,9 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import java.util.List;
 
-/** What is in one section of the server's configuration. */
+/**
+ * Prints the contents of a section of {@code aerospike.conf}.
+ */
 final class SectionPage {
   private final ServerNames names;
   private final ConfigSection section;
@@ -14,20 +16,20 @@ final class SectionPage {
     this.section = section;
   }
 
-  void print(TextWriter paper) {
-    paper.line(
+  void print(TextWriter writer) {
+    writer.line(
         String.join(".", names.written(section.context(), section.name()))
             + section.plural().map(plural -> " (listed as " + plural + ")").orElse(""));
-    paper.text("  ", "a section of the server's configuration" + kind());
+    writer.text("  ", "an Aerospike configuration section" + kind());
     if (section.isEnterpriseOnly()) {
-      paper.text("  ", "Enterprise-only: a Community server with it refuses to start");
+      writer.text("  ", "Enterprise-only: Community Edition does not start with it");
       return;
     }
     switch (section.kind()) {
       case ConfigSection.Typed(List<String> types) ->
-          types.forEach(type -> inside(paper, type, section.inside(type)));
+          types.forEach(type -> inside(writer, type, section.inside(type)));
       case ConfigSection.Plain _, ConfigSection.Named _, ConfigSection.Ignored _ ->
-          inside(paper, "inside", section.inside());
+          inside(writer, "inside", section.inside());
     }
   }
 
@@ -36,17 +38,17 @@ final class SectionPage {
       case ConfigSection.Plain _ -> "";
       case ConfigSection.Named(int shortest, int longest) ->
           ", with a name of " + shortest + " to " + longest + " characters";
-      case ConfigSection.Typed(List<String> types) -> ", of a type: " + String.join(", ", types);
-      case ConfigSection.Ignored _ -> ", which servers read over";
+      case ConfigSection.Typed(List<String> types) -> ", with one of the types " + String.join(", ", types);
+      case ConfigSection.Ignored _ -> ", ignored by the server";
     };
   }
 
-  private void inside(TextWriter paper, String title, String context) {
+  private void inside(TextWriter writer, String title, String context) {
     List<String> inside = names.inside(context);
     if (!inside.isEmpty()) {
-      paper.blank();
-      paper.line("  " + title);
-      paper.text("    ", String.join(", ", inside).replace(" {}", "\u00a0{}"));
+      writer.blank();
+      writer.line("  " + title);
+      writer.text("    ", String.join(", ", inside).replace(" {}", "\u00a0{}"));
     }
   }
 }

@@ -13,7 +13,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds parameters in the tables of all known server versions by the end of their path. */
+/**
+ * Finds Aerospike parameters by path suffix, across all known server versions.
+ */
 final class ServerNames {
   private static final String TYPED = "-";
 
@@ -25,23 +27,26 @@ final class ServerNames {
     }
   }
 
-  /** The versions whose tables there are, oldest first. */
+  /**
+   * Returns the known server versions, oldest first.
+   */
   List<ServerVersion> versions() {
     return List.copyOf(tables.keySet());
   }
 
-  /** What a version's table has at a place. */
   Optional<ConfigParameter> at(ServerVersion version, String context, String name) {
     return Optional.ofNullable(tables.get(version))
         .flatMap(table -> table.parameter(context, name));
   }
 
-  /** Every parameter whose path ends as written, as {@code context/name}, in any version. */
+  /**
+   * Returns the parameters of any version whose path has this suffix, as {@code context/name}.
+   */
   SortedSet<String> matching(List<String> written) {
     SortedSet<String> found = new TreeSet<>();
     for (ParameterTable table : tables.values()) {
       for (ConfigParameter one : table.parameters()) {
-        if (endsAs(path(one.context(), one.name()), written, table)) {
+        if (hasSuffix(path(one.context(), one.name()), written, table)) {
           found.add(one.context() + "/" + one.name());
         }
       }
@@ -49,23 +54,27 @@ final class ServerNames {
     return found;
   }
 
-  /** Sections of the newest servers whose path ends as written, also by their plural. */
+  /**
+   * Returns the newest version's sections whose path has this suffix. Plural names match too.
+   */
   List<ConfigSection> sections(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     String last = written.getLast();
     return newest.sections().stream()
         .filter(
             one ->
-                endsAs(path(one.context(), one.name()), written, newest)
+                hasSuffix(path(one.context(), one.name()), written, newest)
                     || (one.plural().equals(Optional.of(last))
-                        && endsAs(
+                        && hasSuffix(
                             path(one.context(), one.name()),
                             withLast(written, one.name()),
                             newest)))
         .toList();
   }
 
-  /** What the newest servers know directly in a context: parameters, then sections. */
+  /**
+   * Returns the newest version's parameters and then sections directly inside a context.
+   */
   List<String> inside(String context) {
     ParameterTable newest = tables.lastEntry().getValue();
     List<String> names = new ArrayList<>();
@@ -85,22 +94,28 @@ final class ServerNames {
     return copy;
   }
 
-  /** Removed names that end as written. */
+  /**
+   * Returns the removed parameters whose path has this suffix.
+   */
   List<RemovedParameter> removed(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     return newest.obsolete().stream()
-        .filter(one -> endsAs(path(one.context(), one.name()), written, newest))
+        .filter(one -> hasSuffix(path(one.context(), one.name()), written, newest))
         .toList();
   }
 
-  /** Names that may have been meant. */
+  /**
+   * Returns similar names to suggest.
+   */
   List<String> similar(String name) {
     SortedSet<String> names = new TreeSet<>();
     tables.values().forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
     return NameSuggestions.nearest(name, names);
   }
 
-  /** The path in a configuration, with the plural under which a section is listed. */
+  /**
+   * Returns the path in the spec, where repeated sections use their plural name.
+   */
   List<String> written(String context, String name) {
     ParameterTable newest = tables.lastEntry().getValue();
     List<String> steps = new ArrayList<>(List.of("spec", "aerospikeConfig"));
@@ -126,7 +141,7 @@ final class ServerNames {
     return steps;
   }
 
-  private static boolean endsAs(List<String> path, List<String> written, ParameterTable table) {
+  private static boolean hasSuffix(List<String> path, List<String> written, ParameterTable table) {
     int offset = path.size() - written.size();
     if (offset < 0) {
       return false;
@@ -134,14 +149,14 @@ final class ServerNames {
     for (int i = 0; i < written.size(); i++) {
       String above = String.join("/", path.subList(0, offset + i));
       boolean last = i == written.size() - 1;
-      if (!isMeant(path.get(offset + i), written.get(i), above, last, table)) {
+      if (!matchesSegment(path.get(offset + i), written.get(i), above, last, table)) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean isMeant(
+  private static boolean matchesSegment(
       String step, String written, String above, boolean last, ParameterTable table) {
     return step.equals(written)
         || (!last

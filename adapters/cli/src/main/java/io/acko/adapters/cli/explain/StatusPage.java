@@ -4,24 +4,28 @@ import io.acko.adapters.ui.text.Nearest;
 import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
-/** What a word of a cluster's status means: a condition, or the reason of one. */
+/**
+ * Prints the description of a condition type, phase or reason.
+ */
 final class StatusPage {
   private static final int COLUMN = 9;
 
   private StatusPage() {}
 
-  /** Prints what a word means, and says whether it is one. */
-  static boolean print(String word, TextWriter paper) {
+  /**
+   * Prints the description. Returns false if the term is unknown.
+   */
+  static boolean print(String word, TextWriter writer) {
     StatusWords words = new StatusWords();
     String kind = words.kinds().getOrDefault(word, "");
     if (kind.isEmpty()) {
       return false;
     }
-    paper.line(word);
-    paper.line("  " + kind);
-    paper.blank();
-    paper.entry("  ", "says", COLUMN, words.says(word));
-    paper.entry("  ", "fix", COLUMN, words.fix(word));
+    writer.line(word);
+    writer.line("  " + kind);
+    writer.blank();
+    writer.entry("  ", "meaning", COLUMN, words.says(word));
+    writer.entry("  ", "fix", COLUMN, words.fix(word));
     return true;
   }
 

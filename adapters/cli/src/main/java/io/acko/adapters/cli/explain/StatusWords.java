@@ -14,24 +14,28 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The words of a cluster's status: conditions, phases, and reasons of every kind. */
+/**
+ * The descriptions of condition types, phases and reasons, loaded from properties files.
+ */
 final class StatusWords {
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
   StatusWords() {
-    read("words.properties", "why a change waits");
-    read("reasons.properties", "why a condition is as it is");
-    read("failures.properties", "why a pass failed");
+    read("words.properties", "a reason why a change is waiting");
+    read("reasons.properties", "a condition reason");
+    read("failures.properties", "a reason why a reconcile failed");
     read("phases.properties", "a phase");
     Arrays.stream(SafetyCheck.values())
-        .forEach(rule -> kinds.put(rule.reason(), "why a pod is not taken"));
+        .forEach(rule -> kinds.put(rule.reason(), "a reason why a disruption is blocked"));
     Arrays.stream(OpenCause.values())
-        .forEach(cause -> kinds.put(cause.text(), "why the operator stopped trying"));
+        .forEach(cause -> kinds.put(cause.text(), "a reason why the circuit breaker is open"));
     Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
   }
 
-  /** Its words are of this kind, unless an enumeration knows better. */
+  /**
+   * Loads a file. {@code kind} applies to the terms that no enum defines.
+   */
   private void read(String name, String kind) {
     try (InputStream file = Objects.requireNonNull(StatusWords.class.getResourceAsStream(name))) {
       meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
@@ -43,17 +47,23 @@ final class StatusWords {
         .forEach(key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), kind));
   }
 
-  /** All words, with what kind of word each is; the kind of an unknown word is missing. */
+  /**
+   * Returns the category of every term.
+   */
   SortedMap<String, String> kinds() {
     return kinds;
   }
 
-  /** What is the case where it stands; empty if nobody has written that down. */
+  /**
+   * Returns the meaning of a term, or an empty string if it has no entry.
+   */
   String says(String word) {
     return meanings.getProperty(word + ".says", "");
   }
 
-  /** What whoever reads it can do. */
+  /**
+   * Returns the recommended action for a term.
+   */
   String fix(String word) {
     return meanings.getProperty(word + ".fix", "");
   }

@@ -1,6 +1,5 @@
 /**
- * What is known of a field or of a server's parameter, found by however much of its name a person
- * remembers.
+ * The lookup and the output of {@code acko explain}.
  */
 @NullMarked
 package io.acko.adapters.cli.explain;

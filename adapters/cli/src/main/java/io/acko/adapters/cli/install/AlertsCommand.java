@@ -5,11 +5,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints what Prometheus is to warn of. */
+/**
+ * Prints the operator's Prometheus alerts.
+ */
 @Command(
     name = "alerts",
     description =
-        "Print what Prometheus is to warn of, as a PrometheusRule for kubectl apply -f -.",
+        "Print the operator's alerts as a PrometheusRule.",
     mixinStandardHelpOptions = true)
 public final class AlertsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

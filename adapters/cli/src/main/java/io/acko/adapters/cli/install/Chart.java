@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Helm chart of the operator, as a folder.
+ * The operator's Helm chart.
  *
- * <p>Rights, webhook, definitions, alerts and the dashboard are the very files that {@code acko
- * role} and its like print: there is one of each, which the chart fills for its release.
+ * <p>It includes the same RBAC, webhook, CRD, alert and dashboard files that {@code acko rbac} and
+ * the other commands print, so each has a single source.
  */
 public final class Chart {
   private static final String PLACE = "chart/";
@@ -44,7 +44,9 @@ public final class Chart {
     this.installer = installer;
   }
 
-  /** Every file by its path in the chart. */
+  /**
+   * Returns the file contents by path in the chart.
+   */
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
     OWN.forEach(file -> files.put(file, InstallManifest.text(PLACE + file)));
@@ -57,7 +59,9 @@ public final class Chart {
     return files;
   }
 
-  /** Files that are in a folder already and say something else: somebody may have edited them. */
+  /**
+   * Returns the existing files whose contents differ from this version's.
+   */
   public List<String> edited(Path folder) throws IOException {
     List<String> edited = new ArrayList<>();
     for (Map.Entry<String, String> file : files().entrySet()) {
@@ -71,7 +75,9 @@ public final class Chart {
     return edited;
   }
 
-  /** Writes all of them below a folder, over whatever is there. */
+  /**
+   * Writes the chart, overwriting existing files.
+   */
   public void write(Path folder) throws IOException {
     for (Map.Entry<String, String> file : files().entrySet()) {
       Path target = folder.resolve(file.getKey());

@@ -14,19 +14,19 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "chart",
     description = {
-      "Write the Helm chart of this version into a folder, for helm install acko FOLDER.",
-      "Its values, each with what it is about, are in the folder's values.yaml."
+      "Write this version's Helm chart to a directory.",
+      "Install it with helm install acko DIRECTORY. Its values.yaml documents all " + "values."
     },
     mixinStandardHelpOptions = true)
 public final class ChartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FOLDER", description = "Where the chart goes; it is made if need be.")
+  @Parameters(paramLabel = "DIRECTORY", description = "Output directory. Created if missing.")
   private Path folder = Path.of("acko-chart");
 
   @Option(
       names = "--overwrite",
-      description = "Write over files that were edited, or that another version wrote.")
+      description = "Overwrite files that were edited or written by another version.")
   private boolean overwrite;
 
   private final Installer installer;
@@ -41,7 +41,7 @@ public final class ChartCommand implements Callable<Integer> {
     try {
       List<String> edited = overwrite ? List.of() : chart.edited(folder);
       if (!edited.isEmpty()) {
-        spec.commandLine().getErr().println(refusal(edited));
+        spec.commandLine().getErr().println(conflictMessage(edited));
         return 1;
       }
       chart.write(folder);
@@ -56,14 +56,14 @@ public final class ChartCommand implements Callable<Integer> {
         .println(
             "wrote the chart to "
                 + folder
-                + "; its values.yaml tells what can be chosen for helm install");
+                + "; see its values.yaml for the available values");
     return 0;
   }
 
-  private String refusal(List<String> edited) {
+  private String conflictMessage(List<String> edited) {
     return folder
-        + " has other contents than this version writes, so nothing is written: "
+        + " has files that differ from this version's chart, so nothing was written: "
         + String.join(", ", edited)
-        + "; put values of your own into another file, for helm install -f, and add --overwrite";
+        + "; move your values to a separate file for helm install -f, then use --overwrite";
   }
 }

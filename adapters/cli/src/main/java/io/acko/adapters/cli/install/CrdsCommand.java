@@ -6,10 +6,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints the definitions of both kinds, ready for {@code kubectl apply -f -}. */
+/**
+ * Prints both CRDs.
+ */
 @Command(
     name = "crds",
-    description = "Print the custom resource definitions, for kubectl apply -f -.",
+    description = "Print the CustomResourceDefinitions.",
     mixinStandardHelpOptions = true)
 public final class CrdsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Prints the dashboard. */
 @Command(
     name = "dashboard",
-    description = "Print the dashboard, as JSON that Grafana imports.",
+    description = "Print the Grafana dashboard as JSON.",
     mixinStandardHelpOptions = true)
 public final class DashboardCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -9,9 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Fills the files with what the operator's owner chose. */
+/**
+ * Renders the installation manifests by replacing their placeholders with settings.
+ */
 public final class InstallManifest {
-  /** A place to be filled: a word, and for some what it is about. */
+  /**
+   * A placeholder: a name and an optional argument.
+   */
   private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
 
   private static final String SEPARATOR = "---\n";
@@ -23,8 +27,7 @@ public final class InstallManifest {
   }
 
   /**
-   * The account that the operator runs under, with all it may do and no more: everywhere, or in the
-   * namespaces that it watches.
+   * Returns the ServiceAccount, roles and bindings, cluster-wide or for the watched namespaces.
    */
   public String role() {
     String account = filled("role.yaml") + SEPARATOR;
@@ -36,7 +39,9 @@ public final class InstallManifest {
                 .collect(Collectors.joining(SEPARATOR));
   }
 
-  /** What makes the API server ask the webhook; its bundles are set later, by whoever has keys. */
+  /**
+   * Returns the webhook Service and configurations. Their {@code caBundle} is injected later.
+   */
   public String webhook() {
     return settings.webhookUrl().isPresent()
         ? filled("webhook.yaml")
@@ -58,11 +63,13 @@ public final class InstallManifest {
       case "namespaces" -> namespaces(settings.watchedNamespaces());
       case "port" -> String.valueOf(settings.webhookPort());
       case "client" -> client(place.group(2));
-      default -> throw new IllegalStateException("a manifest has a place named " + place.group());
+      default -> throw new IllegalStateException("unknown placeholder " + place.group());
     };
   }
 
-  /** Where another operator watches, another webhook judges. */
+  /**
+   * Limits the webhook to the watched namespaces, because other operators may manage the rest.
+   */
   private static String namespaces(List<String> watched) {
     String names = watched.stream().map(InstallManifest::quoted).collect(Collectors.joining(", "));
     return watched.isEmpty()
@@ -91,11 +98,13 @@ public final class InstallManifest {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  /** A file of the class path, seen from here, with its places. */
+  /**
+   * Reads a class path resource relative to this package.
+   */
   static String text(String file) {
     try (InputStream stream = InstallManifest.class.getResourceAsStream(file)) {
       if (stream == null) {
-        throw new IllegalStateException(file + " is not on the class path: build it");
+        throw new IllegalStateException(file + " is not on the class path");
       }
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {

@@ -5,10 +5,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints the account that the operator runs under, with its rights. */
+/**
+ * Prints the operator's RBAC manifests.
+ */
 @Command(
-    name = "role",
-    description = "Print the operator's account and all it may do, for kubectl apply -f -.",
+    name = "rbac",
+    description = "Print the operator's ServiceAccount, roles and role bindings.",
     mixinStandardHelpOptions = true)
 public final class RbacCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -7,19 +7,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints what makes the API server ask the webhook, or installs it together with its keys. */
+/**
+ * Prints or installs the admission webhook's manifests.
+ */
 @Command(
     name = "webhook",
     description = {
-      "Print the Service and the configurations of the admission webhook.",
-      "With --install they are applied, keys are made where there are none, and the API server is "
-          + "made to trust them; to do it again changes nothing that is in use."
+      "Print the admission webhook's Service and configurations.",
+      "With --install, apply them, create missing certificates and set the " + "caBundle. It is safe to run again."
     },
     mixinStandardHelpOptions = true)
 public final class WebhookCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--install", description = "Apply them, and make the keys.")
+  @Option(names = "--install", description = "Apply the manifests and create the certificates.")
   private boolean install = false;
 
   private final Installer installer;

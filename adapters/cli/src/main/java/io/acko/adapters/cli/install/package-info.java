@@ -1,6 +1,5 @@
 /**
- * The objects that have to be in a cluster before the operator can work there, as YAML for {@code
- * kubectl apply}. They are kept as files, so that whoever installs them can read what they are.
+ * The commands that print the operator's installation manifests and Helm chart.
  */
 @NullMarked
 package io.acko.adapters.cli.install;

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What becomes of the pods in the end, and of the configuration of those that run. */
+/**
+ * Prints the effect of a change on each pod and on the Aerospike configuration.
+ */
 final class PlanPods {
   private final ChangePreview preview;
 
@@ -21,12 +23,12 @@ final class PlanPods {
     this.preview = preview;
   }
 
-  void print(TextWriter paper) {
-    paper.blank();
-    paper.line("the pods in the end");
+  void print(TextWriter writer) {
+    writer.blank();
+    writer.line("effect on pods");
     Map<List<String>, List<String>> groups = new LinkedHashMap<>();
     for (PodImpact pod : preview.pods()) {
-      List<String> what = new ArrayList<>(List.of(word(pod.fate())));
+      List<String> what = new ArrayList<>(List.of(label(pod.fate())));
       what.addAll(pod.why());
       groups.computeIfAbsent(what, _ -> new ArrayList<>()).add(pod.pod());
     }
@@ -38,49 +40,48 @@ final class PlanPods {
                     what.getFirst(),
                     String.join(" ", pods),
                     String.join("; ", what.subList(1, what.size())))));
-    paper.table("  ", rows);
-    preview.configuration().forEach(one -> configuration(paper, one));
+    writer.table("  ", rows);
+    preview.configuration().forEach(one -> configuration(writer, one));
   }
 
-  private void configuration(TextWriter paper, ConfigChangeImpact outlook) {
-    paper.blank();
-    paper.line(
-        "the configuration of rack "
-            + outlook.rack()
+  private void configuration(TextWriter writer, ConfigChangeImpact impact) {
+    writer.blank();
+    writer.line(
+        "configuration of rack "
+            + impact.rack()
             + " ("
-            + String.join(" ", outlook.pods())
+            + String.join(" ", impact.pods())
             + ")");
-    outlook
+    impact
         .change()
         .ifPresentOrElse(
-            change -> change(paper, change),
+            change -> change(writer, change),
             () ->
-                paper.text(
+                writer.text(
                     "  ",
-                    "what these pods run is neither the stored spec nor the one last reached, so"
-                        + " what differs cannot be told"));
+                    "the diff is unknown: these pods run neither the stored spec nor the last " + "applied one"));
   }
 
-  private void change(TextWriter paper, ConfigChangeSet change) {
+  private void change(TextWriter writer, ConfigChangeSet change) {
     for (ParameterChange one : change.changes()) {
-      paper.item(
-          "  ", one.where() + ": " + difference(one) + ", " + word(one.kind()) + ": " + one.why());
+      writer.item(
+          "  ", one.where() + ": " + difference(one) + ", " + label(one.kind()) + ": " + one.why());
     }
     if (change.changes().isEmpty()) {
-      paper.line("  servers behave the same");
+      writer.line("  no effective change");
     }
     boolean sent = change.kind() == ChangeImpact.LIVE && preview.isDynamic();
     if (!change.commands().isEmpty()) {
-      paper.line(
+      writer.line(
           sent
-              ? "  sent to each running server, in this order"
+              ? "  commands sent to each running Aerospike node, in order"
               : change.kind() == ChangeImpact.LIVE
-                  ? "  could be sent instead of restarts, with spec.enableDynamicConfigUpdate: true"
-                  : "  alone these could be sent live; the rest needs more");
+                  ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace " + "the restart"
+                  : "  these changes are dynamic, but the others are not");
       change.commands().stream()
           .map(SetConfigCommand::text)
-          .forEach(text -> paper.line("    " + text));
-      change.afterwards().forEach(last -> paper.line("    and then once: " + last.text()));
+          .forEach(text -> writer.line("    " + text));
+      change.afterwards().forEach(last -> writer.line("    then once: " + last.text()));
     }
   }
 
@@ -93,21 +94,20 @@ final class PlanPods {
     return after.equals(ParameterChange.SECTION) ? "added" : before + " → " + after;
   }
 
-  private static String word(ChangeImpact kind) {
+  private static String label(ChangeImpact kind) {
     return switch (kind) {
       case NONE -> "no effect";
-      case LIVE -> "live";
+      case LIVE -> "dynamic";
       case RESTART -> "restart";
       case NEW_VOLUME_OR_WIPE -> "LOSES DATA";
       case FORBIDDEN -> "FORBIDDEN";
     };
   }
 
-  private static String word(PodImpact.Action fate) {
+  private static String label(PodImpact.Action fate) {
     return switch (fate) {
-      case STAYS -> "stay";
-      case MADE -> "made";
-      case LIVE -> "live";
+      case STAYS -> "unchanged";
+      case MADE -> "create"; case LIVE -> "reconfigure";
       case SLEEPS -> "stop";
       case RESTART -> "restart";
       case REMOVED -> "REMOVED";

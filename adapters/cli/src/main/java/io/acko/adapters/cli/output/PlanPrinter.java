@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a spec would do to a cluster: what differs, what is done, what waits, what is at stake. */
+/**
+ * Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks.
+ */
 public final class PlanPrinter {
   private static final int COLUMN = 9;
   private static final int PATHS = 4;
@@ -34,32 +36,31 @@ public final class PlanPrinter {
   private final String where;
 
   /**
-   * @param where which cluster was looked at, for the first line
+   * @param where which cluster was read, for the first line
    */
   public PlanPrinter(ChangePreview preview, String where) {
     this.preview = preview;
     this.where = where;
   }
 
-  /** The page. */
-  public void print(TextWriter paper) {
-    paper.line("plan for " + preview.key() + " " + where + "; nothing is written");
-    paper.entry("  ", "seen", COLUMN, seen());
-    differences(paper);
-    paper.blank();
-    paper.line("the next pass");
-    decision(paper, preview.next());
+  public void print(TextWriter writer) {
+    writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
+    writer.entry("  ", "observed", COLUMN, seen());
+    differences(writer);
+    writer.blank();
+    writer.line("next reconcile");
+    decision(writer, preview.next());
     preview
         .then()
-        .filter(then -> !isIdle(then) && !onlyGoesOnWaiting(then))
+        .filter(then -> !isIdle(then) && !keepsWaiting(then))
         .ifPresent(
             then -> {
-              paper.blank();
-              paper.line("the pass after that, once Kubernetes has taken this");
-              decision(paper, then);
+              writer.blank();
+              writer.line("following reconcile");
+              decision(writer, then);
             });
-    new PlanPods(preview).print(paper);
-    dangers(paper);
+    new PlanPods(preview).print(writer);
+    dangers(writer);
   }
 
   private String seen() {
@@ -74,16 +75,16 @@ public final class PlanPrinter {
             .count();
     String servers =
         cluster.aerospike().nodes().isEmpty()
-            ? "no server was asked"
-            : answered + " of " + cluster.aerospike().nodes().size() + " servers answered";
-    List<String> silent = new ArrayList<>();
+            ? "no Aerospike node was queried"
+            : answered + " of " + cluster.aerospike().nodes().size() + " Aerospike nodes responded";
+    List<String> unreachable = new ArrayList<>();
     cluster
         .aerospike()
         .nodes()
         .forEach(
             (pod, reading) -> {
               if (reading instanceof Reading.Unknown<?>(String why)) {
-                silent.add(pod + ": " + why);
+                unreachable.add(pod + ": " + why);
               }
             });
     return cluster.pods().size()
@@ -91,26 +92,26 @@ public final class PlanPrinter {
         + ready
         + " ready; "
         + servers
-        + (silent.isEmpty()
+        + (unreachable.isEmpty()
             ? ""
-            : " from here, where the operator may reach them (" + String.join("; ", silent) + ")");
+            : " from this machine; the operator may still reach the others (" + String.join("; ", unreachable) + ")");
   }
 
-  private void differences(TextWriter paper) {
+  private void differences(TextWriter writer) {
     if (preview.seen().isEmpty()) {
       return;
     }
     List<SpecDiffPrinter.Difference> all =
         SpecDiffPrinter.between(
             preview.seen().get().resource().spec().document(), preview.wanted().document());
-    paper.blank();
+    writer.blank();
     if (all.isEmpty()) {
-      paper.line("the spec is the stored one");
+      writer.line("no spec changes");
       return;
     }
-    paper.line("the spec differs");
+    writer.line("spec changes");
     SchemaFieldList fields = SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
-    paper.table(
+    writer.table(
         "  ",
         all.stream()
             .map(
@@ -123,34 +124,34 @@ public final class PlanPrinter {
   private static String effect(SchemaFieldList fields, String path) {
     Optional<Field> field = fields.find(path).or(() -> fields.openAbove(path));
     return field
-        .map(one -> fields.effects(one).size() > 1 ? "by field" : one.effect().words())
+        .map(one -> fields.effects(one).size() > 1 ? "varies" : one.effect().words())
         .orElse("");
   }
 
-  private void decision(TextWriter paper, ReconcileDecision decision) {
+  private void decision(TextWriter writer, ReconcileDecision decision) {
     switch (decision.course()) {
-      case ReconcileMode.Deleting _ -> paper.line("  the cluster is being deleted");
-      case ReconcileMode.Paused _ -> paper.line("  does nothing: spec.paused is true");
+      case ReconcileMode.Deleting _ -> writer.line("  the cluster is being deleted");
+      case ReconcileMode.Paused _ -> writer.line("  does nothing: spec.paused is true");
       case ReconcileMode.BreakerBlocked(Instant until) ->
-          paper.line("  does nothing: the circuit breaker is open until " + until);
+          writer.line("  does nothing: the circuit breaker is open until " + until);
       case ReconcileMode.Invalid(Failure failure) -> {
-        paper.line("  does nothing and opens the circuit breaker: the spec is refused");
-        paper.text("    ", failure.message());
+        writer.line("  does nothing and opens the circuit breaker: the spec is invalid");
+        writer.text("    ", failure.message());
       }
-      case ReconcileMode.Active(List<WaitReason> awaited) -> pursued(paper, decision, awaited);
+      case ReconcileMode.Active(List<WaitReason> awaited) -> printSteps(writer, decision, awaited);
     }
   }
 
-  private void pursued(TextWriter paper, ReconcileDecision decision, List<WaitReason> awaited) {
+  private void printSteps(TextWriter writer, ReconcileDecision decision, List<WaitReason> awaited) {
     List<Step> steps = decision.plan().steps();
     for (int i = 0; i < steps.size(); i++) {
-      paper.item("  " + (i + 1) + "  ", text(steps.get(i)));
+      writer.item("  " + (i + 1) + "  ", text(steps.get(i)));
     }
     if (steps.isEmpty() && awaited.isEmpty()) {
-      paper.line("  has nothing to do");
+      writer.line("  has nothing to do");
     }
     for (WaitReason one : awaited) {
-      paper.item("  waits  ", one.message() + " [" + one.reason() + "]");
+      writer.item("  waits  ", one.message() + " [" + one.reason() + "]");
     }
   }
 
@@ -160,15 +161,17 @@ public final class PlanPrinter {
         && awaited.isEmpty();
   }
 
-  /** Whether it does nothing but wait for what the first pass waits for already. */
-  private boolean onlyGoesOnWaiting(ReconcileDecision then) {
+  /**
+   * Whether the second reconcile only waits for the same things as the first.
+   */
+  private boolean keepsWaiting(ReconcileDecision then) {
     return then.plan().steps().isEmpty() && then.course().equals(preview.next().course());
   }
 
   private String text(Step step) {
     return switch (step) {
       case Step.Apply(Manifest manifest, var _, var _) -> applied(manifest);
-      case Step.PatchMetadata(var target, MetadataPatch amendment, _) -> text(amendment) + target;
+      case Step.PatchMetadata(var target, MetadataPatch patch, _) -> text(patch) + target;
       case Step.Delete(var target, _, String why) -> "delete " + target + ": " + why;
       case Step.Scale(var target, int from, int replicas, _, String why) ->
           "scale " + target + " from " + from + " to " + replicas + ": " + why;
@@ -177,9 +180,9 @@ public final class PlanPrinter {
       case Step.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
       case Step.SetReadinessGate(String pod, boolean holds, _, _, _, _) ->
-          "say that pod " + pod + (holds ? " may be called ready" : " is not to be called ready");
+          "set the readiness gate of pod " + pod + (holds ? " to True" : " to False");
       case Step.SendInfoCommands(_, var nodes, var orders) ->
-          "tell "
+          "send to "
               + nodes.stream().map(AerospikeEndpoint::pod).collect(Collectors.joining(", "))
               + ": "
               + orders.stream()
@@ -189,15 +192,15 @@ public final class PlanPrinter {
     };
   }
 
-  private static String text(MetadataPatch amendment) {
-    return switch (amendment) {
+  private static String text(MetadataPatch patch) {
+    return switch (patch) {
       case MetadataPatch.AddFinalizer(String finalizer) ->
-          "put the finalizer " + finalizer + " on ";
+          "add finalizer " + finalizer + " to ";
       case MetadataPatch.RemoveFinalizer(String finalizer) ->
-          "take the finalizer " + finalizer + " off ";
+          "remove finalizer " + finalizer + " from ";
 
       case MetadataPatch.RemoveAnnotation(String annotation, _) ->
-          "take the annotation " + annotation + " off ";
+          "remove annotation " + annotation + " from ";
     };
   }
 
@@ -208,28 +211,28 @@ public final class PlanPrinter {
       return "create " + manifest.ref();
     }
     List<String> paths = SpecDiffPrinter.toApply(there.get(), manifest.body());
-    return "change "
+    return "update "
         + manifest.ref()
         + ": "
         + String.join(", ", paths.stream().limit(PATHS).toList())
         + (paths.size() > PATHS ? " and " + (paths.size() - PATHS) + " more" : "");
   }
 
-  private void dangers(TextWriter paper) {
-    dangers(paper, ChangeRisk.Type.SERVICE, "STOPS THE SERVICE");
-    if (!dangers(paper, ChangeRisk.Type.RECORDS, "COULD LOSE DATA")) {
-      paper.blank();
-      paper.line("could lose data: nothing found");
+  private void dangers(TextWriter writer) {
+    dangers(writer, ChangeRisk.Type.SERVICE, "CAUSES DOWNTIME");
+    if (!dangers(writer, ChangeRisk.Type.RECORDS, "COULD LOSE DATA")) {
+      writer.blank();
+      writer.line("no risk of data loss found");
     }
   }
 
-  private boolean dangers(TextWriter paper, ChangeRisk.Type harm, String heading) {
+  private boolean dangers(TextWriter writer, ChangeRisk.Type harm, String heading) {
     List<ChangeRisk> found =
-        preview.dangers().stream().filter(danger -> danger.harm() == harm).toList();
+        preview.dangers().stream().filter(risk -> risk.harm() == harm).toList();
     if (!found.isEmpty()) {
-      paper.blank();
-      paper.line(heading);
-      found.forEach(danger -> paper.item("  !  ", danger.where() + ": " + danger.what()));
+      writer.blank();
+      writer.line(heading);
+      found.forEach(risk -> writer.item("  !  ", risk.where() + ": " + risk.what()));
     }
     return !found.isEmpty();
   }

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What happened to a simulated copy of the cluster. */
+/**
+ * Prints the timeline of a simulated rollout.
+ */
 public final class SimulatedChangePrinter {
-  private static final int MOST = 60;
+  private static final int MAX_EVENTS = 60;
 
   private final SimulatedChange change;
 
@@ -15,23 +17,25 @@ public final class SimulatedChangePrinter {
     this.change = change;
   }
 
-  /** One line for each happening and one for the change.status(). */
-  public void print(TextWriter paper) {
-    paper.blank();
-    paper.line("rehearsed on a simulated copy in which nothing else goes wrong");
+  /**
+   * Prints one line per event, then the result.
+   */
+  public void print(TextWriter writer) {
+    writer.blank();
+    writer.line("simulated rollout (no faults injected)");
     List<List<String>> rows = new ArrayList<>();
-    change.events().stream().limit(MOST).map(SimulatedChangePrinter::row).forEach(rows::add);
-    if (change.events().size() > MOST) {
-      rows.add(List.of("…", "", (change.events().size() - MOST) + " more"));
+    change.events().stream().limit(MAX_EVENTS).map(SimulatedChangePrinter::row).forEach(rows::add);
+    if (change.events().size() > MAX_EVENTS) {
+      rows.add(List.of("…", "", (change.events().size() - MAX_EVENTS) + " more"));
     }
-    paper.table("  ", rows);
+    writer.table("  ", rows);
     String phase = change.status().phase().map(one -> one.text()).orElse("no phase");
-    paper.text(
+    writer.text(
         "  ",
         change.complete()
-            ? "it came about" + (rows.isEmpty() ? " with nothing to do" : "")
-            : "it stops there: " + phase + ", " + change.status().phaseReason());
-    paper.flush();
+            ? "the rollout completed" + (rows.isEmpty() ? " with nothing to do" : "")
+            : "the rollout stopped: " + phase + ", " + change.status().phaseReason());
+    writer.flush();
   }
 
   private static List<String> row(SimulatedChange.Event entry) {

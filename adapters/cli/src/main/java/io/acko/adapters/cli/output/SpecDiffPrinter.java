@@ -15,17 +15,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What differs between two documents, in words. */
+/**
+ * Computes readable differences between two documents.
+ */
 final class SpecDiffPrinter {
-  private static final int LONGEST = 48;
-  private static final String NOTHING = "(nothing)";
+  private static final int MAX_VALUE_LENGTH = 48;
+  private static final String UNSET = "(unset)";
 
   private SpecDiffPrinter() {}
 
-  /** One difference: where, what was there, and what is to be there. */
+  /**
+   * One changed field, with its old and new value.
+   */
   record Difference(String path, String before, String after) {}
 
-  /** Everything that differs between two specs. */
+  /**
+   * Returns the differences between two specs, sorted by path.
+   */
   static List<Difference> between(JsonObject before, JsonObject after) {
     return JsonPatches.diffWithOldValues(before, after).maps().stream()
         .map(SpecDiffPrinter::difference)
@@ -37,20 +43,23 @@ final class SpecDiffPrinter {
     String path = path(operation.text("path").orElseThrow());
     String value = shown(operation.get("value").orElseThrow());
     return operation.text("op").orElseThrow().equals("remove")
-        ? new Difference(path, value, NOTHING)
+        ? new Difference(path, value, UNSET)
         : new Difference(
-            path, operation.get("fromValue").map(SpecDiffPrinter::shown).orElse(NOTHING), value);
+            path, operation.get("fromValue").map(SpecDiffPrinter::shown).orElse(UNSET), value);
   }
 
-  /** Paths at which an object has not what is to be applied; what others added does not matter. */
-  static List<String> toApply(JsonValue observed, JsonValue wanted) {
+  /**
+   * Returns the paths that an apply would change. Fields that only the observed object has are
+   * ignored.
+   */
+  static List<String> toApply(JsonValue observed, JsonValue desired) {
     List<String> paths = new ArrayList<>();
-    below("", observed, wanted, paths);
+    below("", observed, desired, paths);
     return paths;
   }
 
-  private static void below(String path, JsonValue observed, JsonValue wanted, List<String> paths) {
-    switch (wanted) {
+  private static void below(String path, JsonValue observed, JsonValue desired, List<String> paths) {
+    switch (desired) {
       case JsonObject map ->
           map.entries()
               .forEach(
@@ -65,16 +74,16 @@ final class SpecDiffPrinter {
                   });
       case JsonArray list -> items(path, observed.asList(), list, paths);
       case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ -> {
-        if (!observed.asText().equals(wanted.asText())) {
+        if (!observed.asText().equals(desired.asText())) {
           paths.add(path);
         }
       }
     }
   }
 
-  private static void items(String path, JsonArray observed, JsonArray wanted, List<String> paths) {
-    for (int i = 0; i < wanted.items().size(); i++) {
-      JsonValue item = wanted.items().get(i);
+  private static void items(String path, JsonArray observed, JsonArray desired, List<String> paths) {
+    for (int i = 0; i < desired.items().size(); i++) {
+      JsonValue item = desired.items().get(i);
       Optional<String> name = item.asMap().text("name");
       int index = i;
       JsonValue there =
@@ -103,6 +112,6 @@ final class SpecDiffPrinter {
 
   private static String shown(JsonValue value) {
     String text = value instanceof JsonString(String plain) ? plain : JsonPrinter.print(value);
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+    return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH - 1) + "…";
   }
 }

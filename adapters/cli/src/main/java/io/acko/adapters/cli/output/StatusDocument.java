@@ -8,7 +8,9 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
 import java.util.List;
 
-/** The same as {@link StatusPrinter} for a program: the stored status with its events. */
+/**
+ * The JSON form of {@code acko status}: the stored status and the events.
+ */
 public final class StatusDocument {
   private StatusDocument() {}
 
@@ -27,14 +29,14 @@ public final class StatusDocument {
     return JsonArray.of(
         all.stream()
             .map(
-                told ->
+                event ->
                     JsonObject.build()
                         .put(
                             "type",
-                            told.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
-                        .put("reason", told.reason())
-                        .put("message", told.message())
-                        .put("at", told.at().map(at -> JsonValue.of(at.toString())))
+                            event.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
+                        .put("reason", event.reason())
+                        .put("message", event.message())
+                        .put("at", event.at().map(at -> JsonValue.of(at.toString())))
                         .build())
             .toList());
   }

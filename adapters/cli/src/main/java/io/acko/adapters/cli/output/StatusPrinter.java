@@ -61,13 +61,13 @@ public final class StatusPrinter {
     status
         .condition(ConditionType.RECONCILING)
         .filter(condition -> condition.truth() == Status.TRUE)
-        .ifPresent(c -> entry(out, "under way", c.message() + " (since " + age(c.since()) + ")"));
+        .ifPresent(c -> entry(out, "progress", c.message() + " (since " + age(c.since()) + ")"));
     if (!stored.isEmpty()) {
-      entry(out, "servers", nodes() + status.migration().map(this::migration).orElse(""));
+      entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
     }
     status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
     status.ledger().operation().ifPresent(run -> entry(out, "operation", operation(run)));
-    entry(out, "restarts", list("still to come: ", status.pendingRestartPods()));
+    entry(out, "restarts", list("pending: ", status.pendingRestartPods()));
     pods(out);
     restarts(out);
     conditions(out);
@@ -79,22 +79,22 @@ public final class StatusPrinter {
     String phase = stored.text("phase").orElse("no phase yet");
     String health = status.health().isEmpty() ? "" : status.health() + " pods ready";
     out.line(namespace() + "/" + name() + "  " + phase + "  " + health);
-    entry(out, "why", status.phaseReason());
+    entry(out, "reason", status.phaseReason());
     String generation = metadata.text("generation").orElse("");
     if (stored.isEmpty()) {
-      entry(out, "note", "no operator has written a status yet");
+      entry(out, "note", "the operator has not written a status yet");
     } else if (!generation.equals(String.valueOf(status.observedGeneration()))) {
       entry(
           out,
           "note",
-          "this status is about generation "
+          "the status describes generation "
               + status.observedGeneration()
-              + " of the spec, the stored one is "
+              + ", but the spec is at generation "
               + generation
-              + ": the operator has not told of it yet");
+              + ", which the operator has not observed yet");
     }
     if (metadata.text("deletionTimestamp").isPresent()) {
-      entry(out, "note", "it is being deleted");
+      entry(out, "note", "the cluster is being deleted");
     }
   }
 
@@ -106,11 +106,11 @@ public final class StatusPrinter {
       case Closed closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
       case Closed closed -> {
         String next = closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
-        entry(out, "breaker", "Closed, " + closed.failures() + " failures in a row" + next);
+        entry(out, "breaker", "Closed, " + closed.failures() + " consecutive failures" + next);
         entry(out, "", closed.message());
       }
-      case Open open -> openBreaker(out, open, "OPEN", "fix it, or wait");
-      case HalfOpen(Open open) -> openBreaker(out, open, "HALFOPEN", "a trial is under way");
+      case Open open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
+      case HalfOpen(Open open) -> openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
     }
   }
 
@@ -124,32 +124,32 @@ public final class StatusPrinter {
     entry(
         out,
         "→",
-        "%s; next trial %s; to try now: acko force-reconcile %s -n %s"
+        "%s; next trial %s; to retry now: acko force-reconcile %s -n %s"
             .formatted(advice, age(open.nextTrial()), name(), namespace()));
   }
 
   private String nodes() {
     return status
         .aerospikeClusterSize()
-        .map(size -> "agree on a cluster of " + size)
-        .orElse("not told: they do not agree, do not answer, or were not asked");
+        .map(size -> "cluster size " + size)
+        .orElse("cluster size unknown: the nodes disagree, did not respond or were not queried");
   }
 
   private String migration(MigrationStatus migration) {
     long remaining = migration.remainingPartitions();
-    String partitions = remaining == 0 ? "no partition" : remaining + " partitions";
+    String partitions = remaining == 0 ? "no partitions" : remaining + " partitions";
     return "; " + partitions + " to migrate, as of " + age(migration.lastChecked());
   }
 
   private static String template(TemplateSnapshot snapshot) {
-    String outdated = "; it is another by now, acko.io/resync-template=true takes it over";
-    return snapshot.name() + ", copied " + snapshot.taken() + (snapshot.synced() ? "" : outdated);
+    String outdated = "; the template has changed, set acko.io/resync-template=true to apply it";
+    return snapshot.name() + ", snapshot taken " + snapshot.taken() + (snapshot.synced() ? "" : outdated);
   }
 
   private static String operation(OperationState run) {
     return "%s %s: %s, done on ".formatted(run.kind().text(), run.id(), run.stage().text())
         + ValidationPrinter.counted(run.completed().size(), "pod")
-        + list(", to go: ", run.due().keySet())
+        + list(", remaining: ", run.due().keySet())
         + list(", failed on ", run.failed())
         + (run.message().isEmpty() ? "" : "; " + run.message());
   }
@@ -183,7 +183,7 @@ public final class StatusPrinter {
       rows.add(List.of(age(restart.at()), orDash(restart.pod()), orDash(restart.cause())));
     }
     if (!rows.isEmpty()) {
-      table(out, List.of("restart", "pod", "because of"), rows, "");
+      table(out, List.of("restart", "pod", "cause"), rows, "");
     }
   }
 
@@ -201,7 +201,7 @@ public final class StatusPrinter {
               condition.text("reason").orElse("") + ": " + condition.text("message").orElse("")));
     }
     table(
-        out, List.of("condition", "is", "since", "reason"), rows, "conditions  none in the status");
+        out, List.of("condition", "status", "since", "reason"), rows, "conditions  none in the status");
   }
 
   private void events(TextWriter out) {
@@ -213,7 +213,7 @@ public final class StatusPrinter {
       case Reading.Known<List<Event>>(List<Event> all) ->
           table(
               out,
-              List.of("event", "kind", "what"),
+              List.of("event", "type", "message"),
               all.reversed().stream().limit(MAX_EVENTS).map(this::eventRow).toList(),
               "events  none");
     }

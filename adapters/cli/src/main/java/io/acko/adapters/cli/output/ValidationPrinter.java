@@ -7,48 +7,54 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/** What was found in files: for a person, and for a program. */
+/**
+ * Formats validation results as text or JSON.
+ */
 public final class ValidationPrinter {
   private final List<ValidationResult> all;
-  private final List<String> notJudged;
+  private final List<String> skipped;
 
   /**
-   * @param notJudged objects of other kinds, as {@code Kind/name}
+   * @param skipped objects of other kinds, as {@code Kind/name}
    */
-  public ValidationPrinter(List<ValidationResult> all, List<String> notJudged) {
+  public ValidationPrinter(List<ValidationResult> all, List<String> skipped) {
     this.all = List.copyOf(all);
-    this.notJudged = List.copyOf(notJudged);
+    this.skipped = List.copyOf(skipped);
   }
 
-  /** Every remark with its place, errors and warnings in the order of the files. */
-  public void print(TextWriter paper) {
-    for (ValidationResult judged : all) {
-      String subject = judged.given().kind() + " " + judged.given().name();
-      if (judged.remarks().isEmpty()) {
-        paper.line(judged.given().place("") + "  ok  " + subject);
+  /**
+   * Prints every finding with its location, in file order.
+   */
+  public void print(TextWriter writer) {
+    for (ValidationResult result : all) {
+      String subject = result.given().kind() + " " + result.given().name();
+      if (result.remarks().isEmpty()) {
+        writer.line(result.given().place("") + "  ok  " + subject);
       }
-      judged.remarks().forEach(remark -> print(paper, judged, remark));
+      result.remarks().forEach(remark -> print(writer, result, remark));
     }
-    if (!notJudged.isEmpty()) {
-      paper.line("not looked at: " + String.join(", ", notJudged));
+    if (!skipped.isEmpty()) {
+      writer.line("skipped: " + String.join(", ", skipped));
     }
-    paper.blank();
-    paper.line(summary());
-    paper.flush();
+    writer.blank();
+    writer.line(summary());
+    writer.flush();
   }
 
-  private static void print(TextWriter paper, ValidationResult judged, Remark remark) {
-    paper.line(
-        judged.given().place(remark.path())
+  private static void print(TextWriter writer, ValidationResult result, Remark remark) {
+    writer.line(
+        result.given().place(remark.path())
             + "  "
             + (remark.isError() ? "error" : "warning")
             + "  "
             + remark.path());
-    paper.text("    ", remark.message() + "  [" + remark.rule() + "]");
-    paper.text("    ", "→ " + remark.fix());
+    writer.text("    ", remark.message() + "  [" + remark.rule() + "]");
+    writer.text("    ", "→ " + remark.fix());
   }
 
-  /** Such as {@code 2 objects: 1 error, 3 warnings}. */
+  /**
+   * Returns a line such as {@code 2 objects: 1 error, 3 warnings}.
+   */
   public String summary() {
     return counted(all.size(), "object")
         + ": "
@@ -61,36 +67,38 @@ public final class ValidationPrinter {
     return number + " " + thing + (number == 1 ? "" : "s");
   }
 
-  /** The same as one document. */
+  /**
+   * Returns the results as JSON.
+   */
   public JsonObject document() {
     return JsonObject.build()
         .put("errors", all.stream().mapToLong(ValidationResult::errors).sum())
         .put("warnings", all.stream().mapToLong(ValidationResult::warnings).sum())
         .put("objects", JsonArray.of(all.stream().map(ValidationPrinter::document).toList()))
-        .put("notJudged", JsonArray.ofTexts(notJudged))
+        .put("skipped", JsonArray.ofTexts(skipped))
         .build();
   }
 
-  private static JsonObject document(ValidationResult judged) {
+  private static JsonObject document(ValidationResult result) {
     List<JsonObject> findings =
-        judged.remarks().stream()
+        result.remarks().stream()
             .map(
                 remark ->
                     JsonObject.build()
                         .put("severity", remark.isError() ? "error" : "warning")
                         .put("rule", remark.rule())
                         .put("path", remark.path())
-                        .put("line", judged.given().lines().of(remark.path()))
+                        .put("line", result.given().lines().of(remark.path()))
                         .put("value", remark.value())
                         .put("message", remark.message())
                         .put("fix", remark.fix())
                         .build())
             .toList();
     return JsonObject.build()
-        .put("file", judged.given().file())
-        .put("line", judged.given().lines().of(""))
-        .put("kind", judged.given().kind())
-        .put("name", judged.given().name())
+        .put("file", result.given().file())
+        .put("line", result.given().lines().of(""))
+        .put("kind", result.given().kind())
+        .put("name", result.given().name())
         .put("findings", JsonArray.of(findings))
         .build();
   }

@@ -4,7 +4,7 @@ metadata:
   name: {{name}}
   namespace: "{{namespace}}"
 ---
-# What belongs to clusters, in namespaces: bound everywhere or in those that are watched.
+# Namespaced resources. Bound cluster-wide or in each watched namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -31,28 +31,27 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, patch, delete]
-  # Where the API server has them.
+  # Used only if Cilium is installed.
   - apiGroups: [cilium.io]
     resources: [ciliumnetworkpolicies]
     verbs: [get, list, watch, create, patch, delete]
-  # Claims are made by StatefulSets; here they are labelled, told to be emptied, enlarged and, if
-  # asked for, deleted.
+  # StatefulSets create the PVCs. The operator labels, annotates, expands and deletes them.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
-  # A pod whose server does not run is deleted, one whose server took a setting is marked so, and
-  # one that waits for its volumes is told to go on.
+  # Deletes crashed pods, and annotates pods after a dynamic configuration change or when
+  # their volumes are ready.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # The readiness gate of a pod is a condition in its status.
+  # Sets the readiness gate condition.
   - apiGroups: [""]
     resources: [pods/status]
     verbs: [patch]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Looked up by name where the spec asks for them; their definitions need not be installed.
+  # Read by name when the spec enables them. Their CRDs are optional.
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
@@ -60,7 +59,7 @@ rules:
     resources: [events]
     verbs: [create]
 ---
-# What belongs to no namespace, templates among it.
+# Cluster-scoped resources.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -69,18 +68,18 @@ rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclustertemplates]
     verbs: [list, watch]
-  # The address of a host for the outside, by the name of the host of a pod that waits for it.
+  # Reads the external address of a pod's Kubernetes node.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]
-  # Where else a pod could run that is to leave its node, and from where its volumes are reached.
+  # Checks whether a pod on a blocked Kubernetes node can be rescheduled.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get]
-  # To keep the bundles of the webhook's own configurations, and to change no other.
+  # Sets the caBundle of the operator's own webhook configurations.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [mutatingwebhookconfigurations]
     resourceNames: ["{{name}}-mutating"]
@@ -112,7 +111,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # The webhook's keys; a Secret that is not there yet has no name to be limited to.
+  # The webhook certificate Secret. RBAC cannot restrict create by name.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: ["{{name}}-webhook-keys"]
@@ -135,8 +134,8 @@ subjects:
     name: {{name}}
     namespace: "{{namespace}}"
 ---
-# For people, by Kubernetes' own roles: who has view, edit or admin has this too. Templates belong to no
-# namespace, so only who has such a role everywhere may change them.
+# Aggregated into the built-in view, edit and admin roles. Templates are cluster-scoped, so
+# changing them requires a ClusterRoleBinding.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: {{name}}
 spec:
-  # Every replica answers, whoever leads.
+  # All replicas serve the webhook, not only the leader.
   selector:
     app.kubernetes.io/name: {{name}}
   ports:

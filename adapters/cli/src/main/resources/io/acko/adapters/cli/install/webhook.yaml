@@ -13,7 +13,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -29,7 +29,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclustertemplates]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -53,7 +53,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclusters, aerospikeclusters/scale]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"
@@ -69,7 +69,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [DELETE]
         resources: [aerospikeclusters]
-    # Asked only where somebody asked for it, so that no other deletion ever waits for an answer.
+    # Called only for protected clusters, so other deletions do not depend on the webhook.
     matchConditions:
       - name: is-protected
         expression: >-
@@ -87,7 +87,7 @@ webhooks:
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
         resources: [aerospikeclustertemplates]
-    # A resource on its way out changes only to lose its finalizers, also while nobody answers here.
+    # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
       - name: is-not-on-its-way-out
         expression: "!has(object.metadata.deletionTimestamp)"

@@ -82,7 +82,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: The operator may not do what it has to
-            description: 'It is refused to {{ $labels.verb }} {{ $labels.resource }}; acko role prints the rights it needs.'
+            description: 'It is refused to {{ $labels.verb }} {{ $labels.resource }}; acko rbac prints the rights it needs.'
         - alert: AerospikeOperatorApiErrors
           expr: |-
             sum by (job) (rate(acko_api_requests_total{code=~"429|5..|none"}[10m]))

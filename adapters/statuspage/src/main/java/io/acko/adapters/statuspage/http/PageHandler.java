@@ -13,20 +13,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a page to whoever sits at the machine, and to nobody else's pages.
+ * Serves the status page to local clients.
  *
- * <p>Whoever reaches the port may read it, so the port is a local one. A site that a person visits
- * may still make their browser ask it, under a name of its own that leads here; so only names of
- * this machine are answered.
+ * <p>The page has no authentication, so it listens on loopback only. The {@code Host} header is
+ * checked to prevent DNS rebinding.
  */
 final class PageHandler implements HttpHandler {
-  private static final int FINE = 200;
+  private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final int NOT_ALLOWED = 405;
   private static final int MISDIRECTED = 421;
 
   private static final Pattern PORT = Pattern.compile(":\\d+$");
-  private static final Set<String> HERE = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Set<String> LOCAL_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]");
 
   private final PageSource page;
   private final String policy;
@@ -44,23 +43,23 @@ final class PageHandler implements HttpHandler {
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     String method = exchange.getRequestMethod();
-    if (!isHere(exchange.getRequestHeaders().getFirst("Host"))) {
-      answer(exchange, MISDIRECTED, "text/plain", "Ask for it as localhost.\n");
+    if (!isLocal(exchange.getRequestHeaders().getFirst("Host"))) {
+      respond(exchange, MISDIRECTED, "text/plain", "Use localhost as the host name.\n");
     } else if (!method.equals("GET") && !method.equals("HEAD")) {
       exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-      answer(exchange, NOT_ALLOWED, "text/plain", "It can only be read.\n");
+      respond(exchange, NOT_ALLOWED, "text/plain", "Only GET and HEAD are allowed.\n");
     } else if (!exchange.getRequestURI().getPath().equals("/")) {
-      answer(exchange, NOT_FOUND, "text/plain", "There is one page: /\n");
+      respond(exchange, NOT_FOUND, "text/plain", "Not found. The status page is at /\n");
     } else {
-      answer(exchange, FINE, "text/html", page.html().get());
+      respond(exchange, OK, "text/html", page.html().get());
     }
   }
 
-  private static boolean isHere(@Nullable String host) {
-    return host != null && HERE.contains(PORT.matcher(host).replaceFirst(""));
+  private static boolean isLocal(@Nullable String host) {
+    return host != null && LOCAL_HOSTS.contains(PORT.matcher(host).replaceFirst(""));
   }
 
-  private void answer(HttpExchange exchange, int code, String type, String text)
+  private void respond(HttpExchange exchange, int code, String type, String text)
       throws IOException {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
     try (exchange) {
@@ -82,14 +81,16 @@ final class PageHandler implements HttpHandler {
     }
   }
 
-  /** How a policy names a text that stands in the page itself. */
+  /**
+   * Returns the Content Security Policy hash source for an inline style or script.
+   */
   private static String digest(String text) {
     try {
       byte[] digest =
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
     } catch (NoSuchAlgorithmException never) {
-      throw new IllegalStateException("every Java has SHA-256", never);
+      throw new IllegalStateException("SHA-256 is not available", never);
     }
   }
 }

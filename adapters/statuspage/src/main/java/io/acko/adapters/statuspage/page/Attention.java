@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 
 /** How much attention a cluster needs from the user, most urgent first. */
 enum Attention {
-  ACTION_REQUIRED("your turn", "!"),
-  PROGRESSING("at work", "…"),
-  DELETING("being deleted", "×"),
+  ACTION_REQUIRED("action required", "!"),
+  PROGRESSING("progressing", "…"),
+  DELETING("deleting", "×"),
   PAUSED("paused", "Ⅱ"),
   READY("ready", "✓");
 

@@ -38,15 +38,15 @@ final class ClusterView {
   /** The conditions that are shown above the pods while they are true, with their labels. */
   private static final List<Map.Entry<ConditionType, String>> HIGHLIGHTED =
       List.of(
-          Map.entry(ConditionType.STALLED, "stopped"),
-          Map.entry(ConditionType.DISRUPTION_OVERDUE, "takes too long"),
-          Map.entry(ConditionType.CONFIG_DEGRADED, "settings differ"),
-          Map.entry(ConditionType.DISRUPTION_HELD, "waits"),
-          Map.entry(ConditionType.RECONCILING, "at work"),
+          Map.entry(ConditionType.STALLED, "stalled"),
+          Map.entry(ConditionType.DISRUPTION_OVERDUE, "overdue"),
+          Map.entry(ConditionType.CONFIG_DEGRADED, "config drift"),
+          Map.entry(ConditionType.DISRUPTION_HELD, "blocked"),
+          Map.entry(ConditionType.RECONCILING, "progressing"),
           Map.entry(ConditionType.PAUSED, "paused"),
           Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
-          Map.entry(ConditionType.SPEC_WARNINGS, "advice"),
-          Map.entry(ConditionType.REVISION_PENDING, "newer recipe"));
+          Map.entry(ConditionType.SPEC_WARNINGS, "warning"),
+          Map.entry(ConditionType.REVISION_PENDING, "operator upgraded"));
 
   record BreakerView(String cssClass, boolean closed, String state, String detail) {}
 
@@ -121,10 +121,10 @@ final class ClusterView {
                   + " in a row"
                   + closed
                       .nextAttempt()
-                      .map(at -> ", next try " + RelativeTime.of(at, now))
+                      .map(at -> ", next retry " + RelativeTime.of(at, now))
                       .orElse(""));
       case HalfOpen _ ->
-          new BreakerView("half-open", false, "half open", "one trial is being made");
+          new BreakerView("half-open", false, "half open", "trial reconcile in progress");
       case Open open ->
           new BreakerView(
               "open",
@@ -140,11 +140,11 @@ final class ClusterView {
   List<Highlight> highlights() {
     List<Highlight> highlights = new ArrayList<>();
     if (status.phase().isEmpty()) {
-      highlights.add(new Highlight("new", "no operator has written a status yet", ""));
+      highlights.add(new Highlight("new", "the operator has not written a status yet", ""));
     } else if (status.observedGeneration() != resource.generation()) {
       highlights.add(
           new Highlight(
-              "new", "the spec was changed, and the operator has not told of it yet", ""));
+              "new", "the operator has not observed the latest spec yet", ""));
     }
     for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
       ifTrue(entry.getKey())
@@ -215,17 +215,17 @@ final class ClusterView {
     List<String> parts = new ArrayList<>();
     status
         .aerospikeClusterSize()
-        .ifPresent(size -> parts.add("servers agree on a cluster of " + size));
+        .ifPresent(size -> parts.add("Aerospike cluster size " + size));
     status
         .migration()
         .map(MigrationStatus::remainingPartitions)
         .filter(remaining -> remaining > 0)
-        .ifPresent(remaining -> parts.add(count(remaining, "partition") + " to move"));
+        .ifPresent(remaining -> parts.add(count(remaining, "partition") + " to migrate"));
     status
         .ledger()
         .operation()
         .filter(OperationState::isUnderWay)
-        .ifPresent(run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " to go"));
+        .ifPresent(run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " remaining"));
     parts.add(
         status.pods().entrySet().stream()
             .flatMap(

@@ -6,12 +6,12 @@ import java.util.Locale;
 /** The displayed state of a pod, with a symbol for users who cannot see its color. */
 enum PodDisplayState {
   READY("ready", "✓"),
-  STARTING("starts", "▲"),
-  TERMINATING("ends", "▼"),
-  FAILING("fails", "✕"),
+  STARTING("starting", "▲"),
+  TERMINATING("terminating", "▼"),
+  FAILING("failing", "✕"),
   /** The kubelet has stopped reporting, so the container state is unknown. */
   LOST("lost", "?"),
-  UNSCHEDULED("waits for a node", "○");
+  UNSCHEDULED("unscheduled", "○");
 
   private final String text;
   private final String symbol;

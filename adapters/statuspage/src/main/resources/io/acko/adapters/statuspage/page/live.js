@@ -1,7 +1,7 @@
 
-// Puts what is new in place while somebody looks, and keeps what was there if nobody answers.
+// Refreshes the page while it is visible. Keeps the last content if a request fails.
 const seconds = 5;
-async function look() {
+async function refresh() {
   if (document.hidden) return;
   const old = document.querySelector("main");
   try {
@@ -21,9 +21,9 @@ async function look() {
       again?.focus({preventScroll: true});
     }
     document.body.classList.remove("cut-off");
-  } catch (unanswered) {
+  } catch (error) {
     document.body.classList.add("cut-off");
   }
 }
-setInterval(look, seconds * 1000);
-document.addEventListener("visibilitychange", look);
+setInterval(refresh, seconds * 1000);
+document.addEventListener("visibilitychange", refresh);

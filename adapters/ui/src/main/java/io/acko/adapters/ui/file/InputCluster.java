@@ -8,14 +8,16 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster of a file, to be looked at with or without one that it would replace. */
+/**
+ * An AerospikeCluster read from an input file.
+ */
 public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidator judging) {
 
   /**
-   * The clusters among the objects of files.
-   *
-   * @param namespace of those that name none
-   * @param from how the user called the files, for the message that there is none
+   * Returns the clusters among the parsed resources.
+   * @param namespace the namespace for clusters that specify none
+   * @param from the file names, for error messages
+   * @throws UsageException if there is no cluster
    */
   public static List<InputCluster> all(List<ParsedResource> files, String namespace, String from) {
     OfflineValidator judging = new OfflineValidator(files);
@@ -26,7 +28,7 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
             .toList();
     if (clusters.isEmpty()) {
       throw new UsageException(
-          "no AerospikeCluster of acko.io in " + from + "; " + InputFiles.told(files));
+          "no AerospikeCluster in " + from + "; " + InputFiles.told(files));
     }
     return clusters;
   }
@@ -41,22 +43,28 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
     }
     if (given.name().isEmpty()) {
       throw new UsageException(
-          given.place("metadata") + ": metadata.name is missing, and the objects are named by it");
+          given.place("metadata") + ": metadata.name is required");
     }
     return new ClusterKey(chosen, given.name());
   }
 
-  /** What admission would say of it. */
+  /**
+   * Validates the cluster, as an update if {@code before} is present.
+   */
   public ValidationResult judged(Optional<JsonObject> before) {
     return judging.judge(given, ResourceKind.CLUSTER, before);
   }
 
-  /** The object as it would be stored. */
+  /**
+   * Returns the object with defaults applied.
+   */
   public JsonObject completed(Optional<JsonObject> before) {
     return judging.completed(given, ResourceKind.CLUSTER, before);
   }
 
-  /** The spec as it would be stored. */
+  /**
+   * Returns the spec with defaults applied.
+   */
   public ClusterSpec spec(Optional<JsonObject> before) {
     return ClusterSpec.read(completed(before).map("spec"));
   }

@@ -18,39 +18,43 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The objects of the files that a user names; {@code -} is what comes in.
- *
- * @param unusable why a file or an object of one cannot be used, a line each
+ * The resources in the files that a user names. The name {@code -} means standard input.
+ * @param unusable one error message per invalid file or document
  */
 public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
   private static final String INPUT = "-";
   private static final String GROUP = "acko.io/";
-  private static final int MOST_TOLD = 5;
+  private static final int MAX_LISTED = 5;
 
   private static final String KINDS =
       Stream.of(ResourceKind.values()).map(ResourceKind::text).collect(Collectors.joining(" or "));
-  private static final String OURS = "apiVersion: acko.io/v1alpha1 and kind: " + KINDS;
+  private static final String EXPECTED_TYPE = "apiVersion: acko.io/v1alpha1 and kind: " + KINDS;
 
   public InputFiles {
     objects = List.copyOf(objects);
     unusable = List.copyOf(unusable);
   }
 
-  /** The objects of files every one of which can be used. */
+  /**
+   * Reads files.
+   * @throws UsageException if any of them is invalid
+   */
   public static List<ParsedResource> read(List<String> names, InputStream input) {
     InputFiles all = look(names, input);
     all.requireUsable();
     return all.objects();
   }
 
-  /** What can be used, and why the rest cannot: one bad file hides nothing of the others. */
+  /**
+   * Reads files and collects errors, so that one invalid file does not hide the others.
+   */
   public static InputFiles look(List<String> names, InputStream input) {
     List<ParsedResource> objects = new ArrayList<>();
     List<String> unusable = new ArrayList<>();
     for (String name : names) {
       try {
         for (ParsedResource one : documents(name, input)) {
-          faultOfKind(one).ifPresentOrElse(unusable::add, () -> objects.add(one));
+          kindError(one).ifPresentOrElse(unusable::add, () -> objects.add(one));
         }
       } catch (UsageException bad) {
         unusable.add(String.valueOf(bad.getMessage()));
@@ -65,7 +69,9 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     }
   }
 
-  /** The documents of a file, of whatever kind. */
+  /**
+   * Returns all documents of a file, of any kind.
+   */
   public static List<ParsedResource> documents(String name, InputStream input) {
     try {
       return YamlCodec.read(name.equals(INPUT) ? "<stdin>" : name, text(name, input));
@@ -74,27 +80,31 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     }
   }
 
-  /** What is there, for the message that something is not. */
+  /**
+   * Lists resources for a "not found" message.
+   */
   public static String told(List<ParsedResource> given) {
     List<String> kinds =
-        given.stream().map(one -> one.kind() + "/" + one.name()).limit(MOST_TOLD).toList();
+        given.stream().map(one -> one.kind() + "/" + one.name()).limit(MAX_LISTED).toList();
     return kinds.isEmpty()
-        ? "nothing is in it"
-        : "there is "
+        ? "found no objects"
+        : "found "
             + String.join(", ", kinds)
-            + (given.size() > MOST_TOLD ? " and " + (given.size() - MOST_TOLD) + " more" : "");
+            + (given.size() > MAX_LISTED ? " and " + (given.size() - MAX_LISTED) + " more" : "");
   }
 
-  /** A kind with a slip in it would be passed over as one of somebody else's. */
-  private static Optional<String> faultOfKind(ParsedResource given) {
+  /**
+   * Reports a missing or misspelled kind, which would otherwise be skipped as a foreign resource.
+   */
+  private static Optional<String> kindError(ParsedResource given) {
     for (String field : List.of("apiVersion", "kind")) {
       if (given.object().text(field).filter(text -> !text.isBlank()).isEmpty()) {
-        return Optional.of(given.place("") + ": " + field + " is missing; ours have " + OURS);
+        return Optional.of(given.place("") + ": " + field + " is missing; expected " + EXPECTED_TYPE);
       }
     }
     return given.apiVersion().startsWith(GROUP) && OfflineValidator.kind(given).isEmpty()
         ? Optional.of(
-            given.place("kind") + ": '" + given.kind() + "' is no kind of acko.io; write " + KINDS)
+            given.place("kind") + ": '" + given.kind() + "' is not a kind in acko.io; use " + KINDS)
         : Optional.empty();
   }
 
@@ -104,22 +114,22 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
         return new String(input.readAllBytes(), StandardCharsets.UTF_8);
       }
       if (name.isBlank()) {
-        throw new UsageException("the name of a file is empty; write one, or - for standard input");
+        throw new UsageException("the file name is empty; specify a file, or - for standard input");
       }
       Path file = Path.of(name);
       if (Files.isDirectory(file)) {
         throw new UsageException(
-            name + " is a directory; name its files, such as " + name + "/*.yaml");
+            name + " is a directory; specify its files, such as " + name + "/*.yaml");
       }
       if (!Files.exists(file)) {
         throw new UsageException(name + " does not exist");
       }
       return Files.readString(file);
     } catch (CharacterCodingException noText) {
-      throw new UsageException(name + " is no text in UTF-8");
+      throw new UsageException(name + " is not valid UTF-8");
     } catch (InvalidPathException noName) {
       throw new UsageException(
-          "'" + name + "' cannot be the name of a file: " + noName.getReason());
+          "'" + name + "' is not a valid file name: " + noName.getReason());
     } catch (IOException unreadable) {
       throw new UsageException(name + " cannot be read: " + unreadable);
     }

@@ -2,10 +2,12 @@ package io.acko.adapters.ui.file;
 
 import java.util.regex.Pattern;
 
-/** What can be the name of a namespace: a label of DNS, as the API server wants it. */
+/**
+ * Validates Kubernetes namespace names, which are RFC 1123 labels.
+ */
 final class Namespaces {
   static final String ADVICE =
-      "take at most 63 lower case letters, digits and dashes, with no dash at either end";
+      "use at most 63 lowercase letters, digits and dashes, with no dash at either end";
 
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
@@ -16,6 +18,6 @@ final class Namespaces {
   }
 
   static String refusal(String name) {
-    return "'" + name + "' cannot be the name of a namespace";
+    return "'" + name + "' is not a valid namespace name";
   }
 }

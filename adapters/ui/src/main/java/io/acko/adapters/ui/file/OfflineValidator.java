@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Judges the objects of files as the API server and the webhook would: defaults, the definition,
- * the rules of admission. Templates among the files are the templates there are.
+ * Validates resources as the API server and the webhook would: defaults, CRD schema and admission
+ * rules. Templates are resolved from the input files only.
  */
 public final class OfflineValidator {
   private static final String API_VERSION = "acko.io/v1alpha1";
@@ -39,10 +39,12 @@ public final class OfflineValidator {
         .filter(given -> kind(given).equals(Optional.of(ResourceKind.TEMPLATE)))
         .forEach(template -> templates.put(template.name(), template.object()));
     admission =
-        new AdmitResource(this::template, _ -> new ReadResult.Unknown<>("no cluster is looked at"));
+        new AdmitResource(this::template, _ -> new ReadResult.Unknown<>("offline validation does not read the cluster"));
   }
 
-  /** The kind of ours that an object is of. */
+  /**
+   * Returns the resource's kind, or empty if it is not an {@code acko.io} kind.
+   */
   public static Optional<ResourceKind> kind(ParsedResource given) {
     boolean ours = given.apiVersion().startsWith("acko.io/");
     for (ResourceKind kind : ResourceKind.values()) {
@@ -54,8 +56,7 @@ public final class OfflineValidator {
   }
 
   /**
-   * Everything that is to be said of an object, from its first line to its last.
-   *
+   * Returns all findings for a resource, sorted by line.
    * @param before the object that it would replace
    */
   public ValidationResult judge(
@@ -69,16 +70,18 @@ public final class OfflineValidator {
         add(warnings, false, remarks);
       }
     }
-    Set<String> told = new HashSet<>(remarks.stream().map(Remark::path).toList());
+    Set<String> reported = new HashSet<>(remarks.stream().map(Remark::path).toList());
     SchemaCheck.of(definition(kind), given.object()).stream()
-        .filter(misfit -> !told.contains(misfit.path()))
+        .filter(violation -> !reported.contains(violation.path()))
         .map(OfflineValidator::remark)
         .forEach(remarks::add);
     remarks.sort(Comparator.comparingInt(remark -> given.lines().of(remark.path())));
     return new ValidationResult(given, remarks);
   }
 
-  /** The object as it would be stored. */
+  /**
+   * Returns the object with defaults applied.
+   */
   public JsonObject completed(
       ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
     return request(given, kind, before).after();
@@ -96,15 +99,19 @@ public final class OfflineValidator {
     return request.withAfter(admission.withDefaults(request));
   }
 
-  /** A template of the files. */
+  /**
+   * Looks a template up in the input files.
+   */
   public ReadResult<JsonObject> template(String name) {
     return Optional.ofNullable(templates.get(name))
         .<ReadResult<JsonObject>>map(found -> new ReadResult.Found<>(found))
         .orElseGet(
-            () -> new ReadResult.Unknown<>("it is not among the given files (add it with -f)"));
+            () -> new ReadResult.Unknown<>("it is not in the input files (add it with -f)"));
   }
 
-  /** The values of every template of the files, by name. */
+  /**
+   * Returns the spec of every template in the input files, by name.
+   */
   public Map<String, JsonObject> templateValues() {
     Map<String, JsonObject> values = new TreeMap<>();
     templates.forEach(
@@ -133,12 +140,12 @@ public final class OfflineValidator {
               "apiVersion",
               given.apiVersion(),
               "is " + given.apiVersion() + ", which is not served",
-              "write " + API_VERSION));
+              "use " + API_VERSION));
     }
     boolean named =
         !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
     if (!named) {
-      remarks.add(new Remark(true, SCHEMA, "metadata.name", "", "is missing", "give it a name"));
+      remarks.add(new Remark(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
     if (!namespace.isEmpty() && !Namespaces.canBe(namespace)) {
@@ -161,7 +168,7 @@ public final class OfflineValidator {
                 new Remark(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
   }
 
-  private static Remark remark(SchemaViolation misfit) {
-    return new Remark(true, SCHEMA, misfit.path(), misfit.value(), misfit.message(), misfit.fix());
+  private static Remark remark(SchemaViolation violation) {
+    return new Remark(true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
   }
 }

@@ -7,29 +7,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The file that a command writes: over an earlier one of its kind, and over nothing else. */
+/**
+ * The types of file that commands write. A command overwrites only a file of the same type.
+ */
 public enum OutputFile {
   PAGE("<!doctype html"),
   ARCHIVE("pk");
 
-  private final String beginning;
+  private final String signature;
 
-  OutputFile(String beginning) {
-    this.beginning = beginning;
+  OutputFile(String signature) {
+    this.signature = signature;
   }
 
-  /** Refuses to write over what is there, unless it begins as this kind does. */
+  /**
+   * Throws {@link UsageException} if the file exists and has a different type.
+   */
   public void requireRoom(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return;
     }
     try (InputStream there = Files.newInputStream(file)) {
       String first =
-          new String(there.readNBytes(beginning.length()), StandardCharsets.ISO_8859_1)
+          new String(there.readNBytes(signature.length()), StandardCharsets.ISO_8859_1)
               .toLowerCase(Locale.ROOT);
-      if (!first.isEmpty() && !first.equals(beginning)) {
+      if (!first.isEmpty() && !first.equals(signature)) {
         throw new UsageException(
-            file + " holds something else and is not written over; delete it or name another file");
+            file + " exists and is a different type of file; delete it or choose another name");
       }
     }
   }

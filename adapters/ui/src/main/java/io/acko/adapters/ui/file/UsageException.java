@@ -1,6 +1,8 @@
 package io.acko.adapters.ui.file;
 
-/** Words or files that a command can do nothing with; its message is for a person. */
+/**
+ * An invalid argument or input file. The message is shown to the user.
+ */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,18 +6,24 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known word that was probably meant. */
+/**
+ * Suggests the closest known name for a misspelled one.
+ */
 public final class Nearest {
   private Nearest() {}
 
-  /** The known word with the fewest edits to {@code word}, if those are few for its length. */
+  /**
+   * Returns the known name with the smallest edit distance, if it is close enough.
+   */
   public static Optional<String> to(String word, Collection<String> known) {
     return known.stream()
         .min(Comparator.comparingInt(candidate -> edits(word, candidate)))
         .filter(candidate -> edits(word, candidate) <= Math.max(2, candidate.length() / 3));
   }
 
-  /** A sentence to be put behind an error, empty when nothing is near. */
+  /**
+   * Returns a "did you mean" suffix for an error message, or an empty string.
+   */
   public static String hint(String word, Collection<String> known) {
     return to(word, known).map(near -> "; did you mean " + near + "?").orElse("");
   }

@@ -16,13 +16,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Takes out what may be a secret, by where it stands and by how it looks. The names of Secrets
- * stay: without them nobody could say what is missing.
+ * Redacts possible secrets, detected by field name and by format. The names of Secrets are kept,
+ * because they are needed to diagnose a missing one.
  */
 public final class Redaction {
   public static final String TAKEN = "REDACTED";
 
-  /** Parts of the names of fields and variables, in small letters without separators. */
+  /**
+   * Fragments of sensitive field and variable names, in lowercase and without separators.
+   */
   private static final List<String> SENSITIVE =
       List.of(
           "password",
@@ -35,59 +37,76 @@ public final class Redaction {
           "accesskey",
           "licensekey");
 
-  /** A copy of everything as it was applied, and who wrote what: of no use here. */
-  private static final Set<String> LEFT_OUT =
+  /**
+   * Fields that are omitted, because they repeat the object's contents.
+   */
+  private static final Set<String> OMITTED =
       Set.of("kubectl.kubernetes.io/last-applied-configuration", "managedFields");
 
-  private static final List<Pattern> SHAPES =
+  private static final List<Pattern> SECRET_FORMATS =
       List.of(
           Pattern.compile("-----BEGIN [A-Z ]+-----[\\s\\S]*?(?:-----END [A-Z ]+-----|\\z)"),
           Pattern.compile("eyJ[\\w-]{8,}\\.[\\w-]+\\.?[\\w-]*"),
           Pattern.compile("(?i)(?<=\\bbearer )[\\w.~+/=-]+"),
           Pattern.compile("(?i)(?<=\\bbasic )[\\w+/=-]{6,}"),
-          // Whoever has the address of such a hook may post to it.
+          // A Slack webhook URL is a credential.
           Pattern.compile("(?<=://hooks\\.slack\\.com/)[\\w/-]+"),
           Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
 
-  /** Only as a part of a name: by itself the word is the operator's own. */
+  /**
+   * Matches "pass" only as part of a name, because alone it is an ordinary word.
+   */
   private static final Pattern PASS = Pattern.compile("(?:(?i:[_.-]pass)|(?-i:(?<!BY)PASS))\\b");
 
-  /** How the name of a secret ends, whatever it begins with: {@code DB_PASSWORD}. */
-  private static final String ENDING =
+  /**
+   * The suffix of a secret's name, as in {@code DB_PASSWORD}.
+   */
+  private static final String SECRET_SUFFIX =
       "(?:"
           + PASS.pattern()
           + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret|license)[-_]?key)";
 
-  /** An option whose value is the next word. */
+  /**
+   * An option whose value is the next argument.
+   */
   private static final Pattern OPTION =
-      Pattern.compile("(?i)(?<![\\w.-])(?:(?-i:-P)|-[\\w.-]*" + ENDING + ")");
+      Pattern.compile("(?i)(?<![\\w.-])(?:(?-i:-P)|-[\\w.-]*" + SECRET_SUFFIX + ")");
 
-  /** An argument that is such an option and its value, which goes on to the argument's end. */
+  /**
+   * An {@code --option=value} argument. The value extends to the end of the argument.
+   */
   private static final Pattern JOINED = Pattern.compile("(?s)\\A(" + OPTION.pattern() + "=).+");
 
-  /** An option whose value is a secret if it has a colon: {@code curl -u name:password}. */
+  /**
+   * An option whose value is a secret if it has a colon: {@code curl -u name:password}.
+   */
   private static final Pattern USER = Pattern.compile("(?<![\\w.-])(?:-u|--user)");
 
-  private static final List<String> ANNOUNCEMENTS =
+  private static final List<String> SECRET_PREFIXES =
       List.of(
-          // On the next line it may be a key, which announces a secret of its own.
-          ENDING + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
+          // The next line is not the value if it starts with another key.
+          SECRET_SUFFIX + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
           OPTION.pattern() + "[ \\t]+(?:\\\\\\n[ \\t]*+)?+(?!--)",
-          // Of a variable, in the copy of a resource that a deploying tool keeps in an annotation.
+          // An environment variable in a copy of the resource that a deployment tool keeps in an
+          // annotation.
           "\"value\"[ \\t]*:[ \\t]*+",
           "authorization[\"']?[ \\t]*:[ \\t]*+(?:[a-z]+[ \\t]+)?",
           "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",
           USER.pattern() + "[ \\t=]++(?=[^\\s:]*:)");
 
-  /** What announces a secret, and the secret: one word, or all that is in quotes. */
-  private static final Pattern ANNOUNCED =
+  /**
+   * A prefix followed by its secret, which is one word or a quoted string.
+   */
+  private static final Pattern PREFIXED_SECRET =
       Pattern.compile(
-          "(?i)(%s)".formatted(String.join("|", ANNOUNCEMENTS))
+          "(?i)(%s)".formatted(String.join("|", SECRET_PREFIXES))
               + "(?:\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*\"|'[^'\\n]*'|\"?[^\\s\",;}&]+)");
 
   private Redaction() {}
 
-  /** A document without what may be a secret. */
+  /**
+   * Returns a redacted copy of a document.
+   */
   public static JsonValue of(JsonValue value) {
     return switch (value) {
       case JsonObject map -> of(map);
@@ -102,10 +121,10 @@ public final class Redaction {
     String before = "";
     for (JsonValue item : list.items()) {
       String word = item instanceof JsonString(String text) ? text : "";
-      boolean announced =
+      boolean isSecret =
           OPTION.matcher(before).matches()
               || (USER.matcher(before).matches() && word.contains(":"));
-      kept.add(announced ? JsonValue.of(TAKEN) : argument(item));
+      kept.add(isSecret ? JsonValue.of(TAKEN) : argument(item));
       before = word;
     }
     return JsonArray.of(kept);
@@ -118,13 +137,13 @@ public final class Redaction {
   }
 
   public static JsonObject of(JsonObject map) {
-    // A variable's value stands beside its name, and nobody knows what a program takes from it.
+    // Any environment variable may contain a secret, so all values are redacted.
     boolean variable = map.get("name").isPresent() && map.get("value").isPresent();
     Map<String, JsonValue> kept = new TreeMap<>();
     map.entries()
         .forEach(
             (name, value) -> {
-              if (!LEFT_OUT.contains(name)) {
+              if (!OMITTED.contains(name)) {
                 boolean taken = isSensitive(name) && value instanceof JsonString;
                 boolean ofVariable = variable && name.equals("value");
                 kept.put(name, taken || ofVariable ? JsonValue.of(TAKEN) : of(value));
@@ -133,13 +152,15 @@ public final class Redaction {
     return JsonObject.of(kept);
   }
 
-  /** A text without what looks like a secret. */
+  /**
+   * Returns a redacted copy of a text.
+   */
   public static String of(String text) {
     String left = text;
-    for (Pattern shape : SHAPES) {
+    for (Pattern shape : SECRET_FORMATS) {
       left = shape.matcher(left).replaceAll(TAKEN);
     }
-    return ANNOUNCED.matcher(left).replaceAll("$1" + TAKEN);
+    return PREFIXED_SECRET.matcher(left).replaceAll("$1" + TAKEN);
   }
 
   private static boolean isSensitive(String name) {

@@ -5,26 +5,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Somewhere to print on, of some width; long texts go on below where they began. */
+/**
+ * Writes text for a terminal of a fixed width. Long texts wrap with a hanging indent.
+ */
 public final class TextWriter {
-  private static final int LEAST = 24;
+  private static final int MIN_WIDTH = 24;
 
   private final PrintWriter out;
   private final int width;
-  private final UnaryOperator<String> censor;
+  private final UnaryOperator<String> filter;
 
   public TextWriter(PrintWriter out, int width) {
     this(out, width, UnaryOperator.identity());
   }
 
-  /** With a censor that sees each text whole, before it is broken into lines. */
-  public TextWriter(PrintWriter out, int width, UnaryOperator<String> censor) {
-    this.censor = censor;
+  /**
+   * Creates a writer that applies {@code filter} to each text before wrapping it.
+   */
+  public TextWriter(PrintWriter out, int width, UnaryOperator<String> filter) {
+    this.filter = filter;
     this.out = out;
     this.width = width;
   }
 
-  /** One line just as it is. */
+  /**
+   * Prints a line without wrapping.
+   */
   public void line(String text) {
     out.println(text.stripTrailing());
   }
@@ -33,31 +39,39 @@ public final class TextWriter {
     out.println();
   }
 
-  /** A word in its column and a text beside it. */
+  /**
+   * Prints a label, padded to {@code column} characters, and a wrapped text.
+   */
   public void entry(String indent, String word, int column, String text) {
     String head = indent + pad(word, column) + " ";
-    List<String> lines = wrap(censor.apply(text), Math.max(LEAST, width - head.length()));
+    List<String> lines = wrap(filter.apply(text), Math.max(MIN_WIDTH, width - head.length()));
     for (int i = 0; i < lines.size(); i++) {
       line((i == 0 ? head : " ".repeat(head.length())) + lines.get(i));
     }
   }
 
-  /** A text below an indent. */
+  /**
+   * Prints an indented, wrapped text.
+   */
   public void text(String indent, String text) {
-    for (String line : wrap(censor.apply(text), Math.max(LEAST, width - indent.length()))) {
+    for (String line : wrap(filter.apply(text), Math.max(MIN_WIDTH, width - indent.length()))) {
       line(indent + line);
     }
   }
 
-  /** A text whose first line has a mark before it. */
+  /**
+   * Prints a wrapped text with a marker before its first line.
+   */
   public void item(String mark, String text) {
-    List<String> lines = wrap(censor.apply(text), Math.max(LEAST, width - mark.length()));
+    List<String> lines = wrap(filter.apply(text), Math.max(MIN_WIDTH, width - mark.length()));
     for (int i = 0; i < lines.size(); i++) {
       line((i == 0 ? mark : " ".repeat(mark.length())) + lines.get(i));
     }
   }
 
-  /** Rows below one another, each column as wide as its widest cell; the last one wraps. */
+  /**
+   * Prints aligned columns. The last column wraps.
+   */
   public void table(String indent, List<List<String>> rows) {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     int[] widths = new int[columns];
@@ -83,7 +97,9 @@ public final class TextWriter {
     return text + " ".repeat(Math.max(0, width - text.length()));
   }
 
-  /** A text as lines of at most a width; a word that is longer has a line of its own. */
+  /**
+   * Wraps a text. A word longer than {@code width} gets its own line.
+   */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: aerospike-ce-kubernetes-operator
-description: Operates Aerospike Community Edition clusters, the custom resources of acko.io
+description: A Kubernetes operator for Aerospike Community Edition
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT

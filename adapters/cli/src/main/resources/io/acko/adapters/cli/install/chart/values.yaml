@@ -1,19 +1,19 @@
-# Every value with what it is without being given; values.schema.json refuses all others.
+# Default values. values.schema.json rejects unknown keys.
 
 nameOverride: ""
 fullnameOverride: ""
 
-# Definitions of the custom resources; they stay when the release is taken away, and with them every cluster.
+# The CRDs are kept on uninstall, so no AerospikeCluster is deleted.
 crds:
   install: true
 
-# One leads, the others wait and answer the webhook.
+# One replica is the leader. All replicas serve the webhook.
 replicaCount: 2
 
 image:
-  # Where your registry has the image that the project builds.
+  # The operator image in your registry.
   repository: acko
-  # The version of the chart's application if empty.
+  # Defaults to the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
@@ -21,28 +21,27 @@ imagePullSecrets: []
 serviceAccount:
   annotations: {}
 
-# Namespaces to watch; all if empty. With some, the role is bound in those only.
-# With these or a selector a release has a lease of its own. So that two never lead at once, go by way of
-# replicaCount: 0 when a release that runs gets the first of them or loses the last.
+# Namespaces to watch (default: all). The role is bound only in these.
+# A release with namespaces or a selector uses its own Lease. To avoid two leaders, set
+# replicaCount: 0 before you add the first of these values or remove the last.
 namespaces: []
 
-# Labels of the clusters to look after, such as shard=west; all if empty. So several releases share a fleet:
-# no cluster may have two, the definitions come with one of them, and so does the webhook, which answers for all.
+# Label selector for the clusters to manage, such as shard=west (default: all). When you shard
+# across releases, selectors must not overlap. Install the CRDs and the webhook with one release only.
 selector: ""
 
-# Settings of `acko run --help` by their options' names, such as log-level: debug, or status-page-port: 8090
-# for a page on all clusters that `kubectl port-forward` leads to. Not those that the chart decides: kubeconfig,
-# namespace, selector, lease-name, lease-namespace, telemetry-port, and all that begin with webhook.
+# Options of `acko run --help` without the dashes, such as log-level: debug or status-page-port: 8090.
+# The chart sets kubeconfig, namespace, selector, lease-name, lease-namespace, telemetry-port and webhook*.
 settings: {}
 
-# Variables that others read, such as OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317 for traces; no ACKO_*.
+# Extra environment variables, such as OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317. ACKO_* is not allowed.
 env: {}
 
 webhook:
   enabled: true
   port: 9443
-  # A Secret of the release's namespace, as cert-manager keeps one: tls.crt and tls.key for the Service
-  # NAME-webhook.NAMESPACE.svc, and ca.crt, which the API server is made to trust. If empty the operator makes its own.
+  # A Secret in the release namespace, for example from cert-manager, with ca.crt, and tls.crt and tls.key
+  # for NAME-webhook.NAMESPACE.svc. If empty, the operator creates its own certificates.
   existingSecret: ""
 
 telemetry:
@@ -54,20 +53,20 @@ serviceMonitor:
   scrapeTimeout: ""
   additionalLabels: {}
 
-# What Prometheus is to warn of: what `acko alerts` prints. With serviceMonitor, AerospikeOperatorDown is about this
-# release alone; without it, any operator that is scraped keeps it silent.
+# The alerts of `acko alerts`. With serviceMonitor enabled, AerospikeOperatorDown checks this release.
+# Otherwise it fires only if no operator is scraped.
 prometheusRule:
   enabled: false
   additionalLabels: {}
 
-# What `acko dashboard` prints, where Grafana's sidecar finds it by a label.
+# The dashboard of `acko dashboard`, in a ConfigMap labeled for the Grafana sidecar.
 grafanaDashboard:
   enabled: false
   sidecarLabel: grafana_dashboard
   sidecarLabelValue: "1"
   folder: ""
 
-# Lets nobody in but the API server's webhook calls, probes and scrapes, by port.
+# Allows ingress only to the webhook and telemetry ports.
 networkPolicy:
   enabled: false
 
@@ -82,19 +81,19 @@ resources:
   limits:
     memory: 512Mi
 
-# For the first 5 the webhook goes on answering, until nobody is sent to it; then comes settings.shutdown-grace-period.
+# Covers a 5 s preStop delay, which drains webhook traffic, and settings.shutdown-grace-period.
 terminationGracePeriodSeconds: 35
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []
 affinity: {}
-# Spread over hosts unless said otherwise.
+# By default the replicas are spread across Kubernetes nodes.
 topologySpreadConstraints: []
 podAnnotations: {}
 podLabels: {}
 
-# A cluster beside the operator. Enable it once the operator runs, since its webhook judges it; it stays
-# when the release is taken away. It bears the labels of selector; namespaces, if any, must name the release's.
+# An optional AerospikeCluster. Enable it after the operator is running, because the webhook validates it.
+# It is kept on uninstall and gets the labels of selector. The release namespace must be watched.
 cluster:
   enabled: false
   name: aerospike

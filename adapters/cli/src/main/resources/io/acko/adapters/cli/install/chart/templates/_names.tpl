@@ -1,13 +1,12 @@
 {{- /*
-The release's name if it holds the chart's, else both: as the peer's chart has it, but in the form and
-length that a Service and --webhook-name take.
+The full name, computed as in ACKO's chart and then made valid for a Service and for --webhook-name.
 */ -}}
 {{- define "acko.name" -}}
 {{- $chart := default .Chart.Name .Values.nameOverride -}}
 {{- $both := ternary .Release.Name (printf "%s-%s" .Release.Name $chart) (contains $chart .Release.Name) -}}
 {{- $name := regexReplaceAll "-+$" (default $both .Values.fullnameOverride | replace "." "-" | trunc 47) "" -}}
 {{- if not (regexMatch "^[a-z]" $name) -}}
-{{- fail (printf "the name %s must begin with a letter; give another as fullnameOverride" $name) -}}
+{{- fail (printf "the name %s must begin with a letter; set fullnameOverride" $name) -}}
 {{- end -}}
 {{- $name -}}
 {{- end -}}
@@ -16,7 +15,7 @@ length that a Service and --webhook-name take.
 app.kubernetes.io/name: {{ include "acko.name" . }}
 {{- end -}}
 
-{{- /* A file of `acko role` and `acko webhook`, which have the only copy of it, filled for this release. */ -}}
+{{- /* Renders a manifest that the chart shares with `acko rbac` and `acko webhook`. */ -}}
 {{- define "acko.filled" -}}
 {{- $root := index . 0 -}}
 {{- $text := $root.Files.Get (printf "manifest/%s" (index . 1)) -}}

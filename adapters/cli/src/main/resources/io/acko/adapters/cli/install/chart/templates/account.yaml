@@ -1,10 +1,10 @@
 {{- $account := include "acko.filled" (list . "role.yaml" "") }}
-{{- /* Rights of the webhook are the last of their roles, and are cut off from their comment on. */}}
+{{- /* The webhook's rules come last in their roles. They are removed by matching their comments. */}}
 {{- if not .Values.webhook.enabled }}
-{{- $account = regexReplaceAllLiteral "  # To keep the bundles.*\n(  .*\n)+" $account "" }}
+{{- $account = regexReplaceAllLiteral "  # Sets the caBundle.*\n(  .*\n)+" $account "" }}
 {{- end }}
 {{- if or (not .Values.webhook.enabled) .Values.webhook.existingSecret }}
-{{- $account = regexReplaceAllLiteral "  # The webhook's keys.*\n(  .*\n)+" $account "" }}
+{{- $account = regexReplaceAllLiteral "  # The webhook certificate Secret.*\n(  .*\n)+" $account "" }}
 {{- end }}
 {{- with .Values.serviceAccount.annotations }}
 {{- $annotations := printf "metadata:\n  annotations:\n%s\n" (toYaml . | indent 4) }}

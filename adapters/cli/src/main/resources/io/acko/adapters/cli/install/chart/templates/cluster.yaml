@@ -1,9 +1,9 @@
 {{- if .Values.cluster.enabled }}
 {{- if and .Values.namespaces (not (has .Release.Namespace .Values.namespaces)) }}
-{{- fail (printf "cluster.enabled: nobody would look after it; add %s to namespaces" .Release.Namespace) }}
+{{- fail (printf "cluster.enabled: the release namespace is not watched; add %s to namespaces" .Release.Namespace) }}
 {{- end }}
 {{- if not .Values.cluster.spec }}
-{{- fail "cluster.enabled: cluster.spec is empty; say what the cluster is to be" }}
+{{- fail "cluster.enabled: cluster.spec is empty; specify the cluster" }}
 {{- end }}
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
@@ -14,7 +14,7 @@ metadata:
   labels:
     {{- range splitList "," (nospace .) }}
     {{- if not (regexMatch "^[^!=()]+==?[^!=()]*$" .) }}
-    {{- fail "cluster.enabled: its labels are taken from selector, so write that as a=b,c=d, or apply the cluster by itself" }}
+    {{- fail "cluster.enabled: the cluster's labels come from selector; write it as a=b,c=d, or apply the cluster separately" }}
     {{- end }}
     {{ splitList "=" . | first | quote }}: {{ splitList "=" . | last | quote }}
     {{- end }}

@@ -1,4 +1,4 @@
-{{- $given := and .Values.webhook.enabled .Values.webhook.existingSecret -}}
+{{- $external := and .Values.webhook.enabled .Values.webhook.existingSecret -}}
 {{- $ports := list (int .Values.telemetry.port) (int (get (default dict .Values.settings) "status-page-port")) -}}
 {{- if .Values.webhook.enabled -}}
 {{- $ports = append $ports (int .Values.webhook.port) -}}
@@ -7,7 +7,7 @@
 {{- fail "telemetry.port, webhook.port and settings.status-page-port must differ" -}}
 {{- end -}}
 {{- if hasKey (default dict .Values.podLabels) "app.kubernetes.io/name" -}}
-{{- fail "podLabels: app.kubernetes.io/name selects the replicas; choose it by fullnameOverride" -}}
+{{- fail "podLabels: app.kubernetes.io/name is the Deployment's selector; set it with fullnameOverride" -}}
 {{- end -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -80,8 +80,8 @@ spec:
             - name: ACKO_WEBHOOK_NAME
               value: {{ include "acko.name" . | quote }}
             - name: ACKO_WEBHOOK
-            {{- if $given }}
-              value: given
+            {{- if $external }}
+              value: external
             - name: ACKO_WEBHOOK_CERTIFICATES
               value: /etc/acko/webhook
             {{- else }}
@@ -109,7 +109,7 @@ spec:
             {{- end }}
             {{- range $name, $value := .Values.env }}
             {{- if hasPrefix "ACKO_" $name }}
-            {{- fail (printf "env.%s: use settings or the value of that name, since lease, rights and ports follow from those" $name) }}
+            {{- fail (printf "env.%s: use settings or the matching chart value, because the Lease, RBAC rules and ports depend on them" $name) }}
             {{- end }}
             - name: {{ $name | quote }}
               value: {{ $value | quote }}
@@ -155,7 +155,7 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
-            {{- if $given }}
+            {{- if $external }}
             - name: certificates
               mountPath: /etc/acko/webhook
               readOnly: true
@@ -163,7 +163,7 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- if $given }}
+        {{- if $external }}
         - name: certificates
           secret:
             secretName: {{ .Values.webhook.existingSecret | quote }}

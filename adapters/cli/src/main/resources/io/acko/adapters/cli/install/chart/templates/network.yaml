@@ -1,5 +1,5 @@
 {{- if .Values.networkPolicy.enabled }}
-# Nothing is held back on the way out: it speaks to the API server and to every server of every cluster.
+# Egress is unrestricted: the operator connects to the API server and to every Aerospike node.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,7 +1,7 @@
 {{- if .Values.prometheusRule.enabled }}
 {{- $rule := include "acko.filled" (list . "alerts.yaml" "") }}
 {{- if .Values.serviceMonitor.enabled }}
-{{- /* Only then is it known which labels Prometheus gives to what it scrapes of this release. */}}
+{{- /* The target labels are known only with the chart's ServiceMonitor. */}}
 {{- $own := printf "absent(acko_build_info{namespace=%q,job=\"%s-metrics\"})" .Release.Namespace (include "acko.name" .) }}
 {{- $rule = replace "absent(acko_build_info)" $own $rule }}
 {{- end }}
