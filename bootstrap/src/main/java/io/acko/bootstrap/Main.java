@@ -19,9 +19,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 
-/**
- * The entry point of the {@code acko} command.
- */
+/** The entry point of the {@code acko} command. */
 @CommandLine.Command(
     name = "acko",
     description = "A Kubernetes operator for Aerospike Community Edition.",
@@ -35,9 +33,7 @@ import picocli.CommandLine;
       "3:a required tool or component is missing"
     })
 public final class Main {
-  /**
-   * Guice's class file reader does not support this JDK and logs long warnings about it.
-   */
+  /** Guice's class file reader does not support this JDK and logs long warnings about it. */
   private static final Logger LINE_NUMBERS =
       Logger.getLogger("com.google.inject.internal.util.LineNumbers");
 
@@ -50,9 +46,7 @@ public final class Main {
     System.exit((runs ? operatorCommandLine() : commandLine()).execute(args));
   }
 
-  /**
-   * Registers only {@code run}, because building the other commands slows startup.
-   */
+  /** Registers only {@code run}, because building the other commands slows startup. */
   private static CommandLine operatorCommandLine() {
     return withCommands(List.of(new RunCommand()));
   }
@@ -94,9 +88,7 @@ public final class Main {
     return line;
   }
 
-  /**
-   * Returns the distinct causes. Guice repeats a cause for every dependent binding.
-   */
+  /** Returns the distinct causes. Guice repeats a cause for every dependent binding. */
   private static SortedSet<String> causes(CreationException failure) {
     SortedSet<String> causes = new TreeSet<>();
     failure

@@ -13,9 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/**
- * Runs the operator until the process is terminated or loses leadership.
- */
+/** Runs the operator until the process is terminated or loses leadership. */
 @Command(
     name = "run",
     description = {

@@ -1,6 +1,4 @@
-/**
- * The composition root: the entry point, the settings and the wiring of all adapters.
- */
+/** The composition root: the entry point, the settings and the wiring of all adapters. */
 @NullMarked
 package io.acko.bootstrap;
 

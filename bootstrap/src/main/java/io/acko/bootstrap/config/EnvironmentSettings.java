@@ -8,13 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Reads settings from environment variables. An unknown {@code ACKO_} variable is an error.
- */
+/** Reads settings from environment variables. An unknown {@code ACKO_} variable is an error. */
 public final class EnvironmentSettings {
-  /**
-   * The test control plane's variables, which an operator started by a test inherits.
-   */
+  /** The test control plane's variables, which an operator started by a test inherits. */
   private static final String CONTROL_PLANE = Setting.PREFIX + "CONTROL_PLANE_";
 
   /**

@@ -15,9 +15,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
-/**
- * Configures logging to standard output, as text or JSON.
- */
+/** Configures logging to standard output, as text or JSON. */
 public final class LogSetup {
   private LogSetup() {}
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 
 /**
  * The operator's validated settings.
+ *
  * @param namespaces the namespaces to watch; empty for all
  * @param selector selects the clusters to manage
  * @param telemetryPort 0 disables the endpoint
@@ -39,18 +40,14 @@ public record OperatorSettings(
   private static final int HIGHEST_THRESHOLD = 1_000;
   private static final int MAX_IN_FLIGHT = 10_000;
 
-  /**
-   * A Service name has at most 63 characters, including the suffix {@code -webhook-service}.
-   */
+  /** A Service name has at most 63 characters, including the suffix {@code -webhook-service}. */
   private static final int LONGEST_WEBHOOK_NAME = 63 - "-webhook-service".length();
 
   public OperatorSettings {
     namespaces = List.copyOf(namespaces);
   }
 
-  /**
-   * The leader election settings.
-   */
+  /** The leader election settings. */
   public record LeaseChoice(
       String namespace,
       String name,
@@ -60,6 +57,7 @@ public record OperatorSettings(
 
   /**
    * The webhook settings.
+   *
    * @param name the name prefix of the webhook's objects
    * @param certificates the directory of external certificates
    * @param url empty if the API server uses the Service
@@ -67,36 +65,24 @@ public record OperatorSettings(
   public record WebhookChoice(
       WebhookMode mode, int port, String name, Path certificates, Optional<URI> url) {}
 
-  /**
-   * The source of the webhook's certificates.
-   */
+  /** The source of the webhook's certificates. */
   public enum WebhookMode {
-    /**
-     * The webhook is disabled.
-     */
+    /** The webhook is disabled. */
     OFF,
-    /**
-     * The operator creates and rotates them.
-     */
+    /** The operator creates and rotates them. */
     SELF_MANAGED,
-    /**
-     * They are mounted, for example from a cert-manager Secret.
-     */
+    /** They are mounted, for example from a cert-manager Secret. */
     EXTERNAL
   }
 
-  /**
-   * The log format. {@code AUTO} is text on a terminal and JSON otherwise.
-   */
+  /** The log format. {@code AUTO} is text on a terminal and JSON otherwise. */
   public enum LogFormat {
     AUTO,
     JSON,
     TEXT
   }
 
-  /**
-   * The minimum level that is logged.
-   */
+  /** The minimum level that is logged. */
   public enum LogLevel {
     DEBUG,
     INFO,
@@ -106,6 +92,7 @@ public record OperatorSettings(
 
   /**
    * Parses settings and applies defaults.
+   *
    * @throws InvalidSettingException if a value is invalid
    */
   public static OperatorSettings read(Map<Setting, String> given) {

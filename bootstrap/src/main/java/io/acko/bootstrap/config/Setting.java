@@ -13,17 +13,23 @@ public enum Setting {
       "kubeconfig file (default: KUBECONFIG, ~/.kube/config, then the pod's service" + " account)"),
   NAMESPACE("", "NAME[,NAME…]", "namespaces to watch (default: all)"),
   SELECTOR("", "LABELS", "label selector for the clusters to manage (default: all)"),
-  LEASE_NAMESPACE("acko-system", "NAME", "namespace of the leader election Lease and the webhook certificate Secret"),
+  LEASE_NAMESPACE(
+      "acko-system",
+      "NAME",
+      "namespace of the leader election Lease and the webhook certificate Secret"),
   LEASE_NAME(
       "ed3f4371.aerospike.com",
       "NAME",
       "name of the leader election Lease; ACKO uses the same default"),
-  LEASE_DURATION("15s", "DURATION", "how long other replicas wait before they take over an unrenewed Lease"),
-  LEASE_RENEW_DEADLINE("10s", "DURATION", "how long the leader keeps writing after its last Lease renewal"),
+  LEASE_DURATION(
+      "15s", "DURATION", "how long other replicas wait before they take over an unrenewed Lease"),
+  LEASE_RENEW_DEADLINE(
+      "10s", "DURATION", "how long the leader keeps writing after its last Lease renewal"),
   LEASE_RETRY_PERIOD(
       "2s",
       "DURATION",
-      "interval between attempts to acquire the Lease; the leader renews it after a" + " third of the renew deadline"),
+      "interval between attempts to acquire the Lease; the leader renews it after a"
+          + " third of the renew deadline"),
   REQUEST_TIMEOUT("10s", "DURATION", "timeout of API server requests"),
   REQUESTS_IN_FLIGHT(
       "64", "NUMBER", "maximum concurrent API server requests, excluding the Lease and watches"),
@@ -36,17 +42,21 @@ public enum Setting {
   WEBHOOK_CERTIFICATES(
       "/tmp/k8s-webhook-server/serving-certs",
       "DIRECTORY",
-      "directory of the external certificates: tls.crt, tls.key and optionally " + "ca.crt for the caBundle"),
-  WEBHOOK_URL("", "https://HOST:PORT", "webhook URL for the API server to use instead of the Service"),
+      "directory of the external certificates: tls.crt, tls.key and optionally "
+          + "ca.crt for the caBundle"),
+  WEBHOOK_URL(
+      "", "https://HOST:PORT", "webhook URL for the API server to use instead of the Service"),
   TELEMETRY_PORT("8080", "PORT", "HTTP port for metrics and health probes; 0 disables it"),
   STATUS_PAGE_PORT(
-      "0",
-      "PORT",
-      "loopback port of the status page, for kubectl port-forward; 0 disables it"),
+      "0", "PORT", "loopback port of the status page, for kubectl port-forward; 0 disables it"),
   FAILURE_THRESHOLD("10", "NUMBER", "consecutive transient failures that open the circuit breaker"),
-  INITIAL_BACKOFF("1s", "DURATION", "retry delay after the first failure; doubles with each failure"),
+  INITIAL_BACKOFF(
+      "1s", "DURATION", "retry delay after the first failure; doubles with each failure"),
   MAX_BACKOFF("5m", "DURATION", "maximum retry delay while the circuit breaker is closed"),
-  OPEN_DURATION("30m", "DURATION", "how long the circuit breaker stays open before the first trial reconcile"),
+  OPEN_DURATION(
+      "30m",
+      "DURATION",
+      "how long the circuit breaker stays open before the first trial reconcile"),
   MAX_OPEN_DURATION("4h", "DURATION", "maximum time between trial reconciles"),
   STABILITY_WINDOW(
       "5s",
@@ -60,14 +70,12 @@ public enum Setting {
           + " a safety delay: with a shorter one a mistaken size takes effect sooner"),
   POLL_INTERVAL("1s", "DURATION", "shortest time between reconciles of a cluster that is changing"),
   RECONCILE_TIMEOUT("5m", "DURATION", "time after which a reconcile is interrupted"),
-  SHUTDOWN_GRACE_PERIOD(
-      "20s", "DURATION", "how long running reconciles may continue at shutdown"),
+  SHUTDOWN_GRACE_PERIOD("20s", "DURATION", "how long running reconciles may continue at shutdown"),
   LOG_FORMAT("auto", "auto|json|text", "log format; auto is text on a terminal and JSON otherwise"),
-  LOG_LEVEL("info", "debug|info|warn|error", "log level; debug also logs reconciles that change nothing");
+  LOG_LEVEL(
+      "info", "debug|info|warn|error", "log level; debug also logs reconciles that change nothing");
 
-  /**
-   * The prefix of every environment variable.
-   */
+  /** The prefix of every environment variable. */
   public static final String PREFIX = "ACKO_";
 
   private final String standard;
@@ -90,16 +98,12 @@ public enum Setting {
     return PREFIX + name();
   }
 
-  /**
-   * The default value, or an empty string if there is none.
-   */
+  /** The default value, or an empty string if there is none. */
   public String standard() {
     return standard;
   }
 
-  /**
-   * The value's placeholder in the help, such as {@code DURATION}.
-   */
+  /** The value's placeholder in the help, such as {@code DURATION}. */
   public String form() {
     return form;
   }

@@ -8,9 +8,7 @@ import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Exposes settings as command options, with environment variables as the fallback.
- */
+/** Exposes settings as command options, with environment variables as the fallback. */
 public final class SettingOptions {
   private SettingOptions() {}
 
@@ -47,9 +45,7 @@ public final class SettingOptions {
     }
   }
 
-  /**
-   * Returns the settings specified by options or environment variables.
-   */
+  /** Returns the settings specified by options or environment variables. */
   public static Map<Setting, String> given(CommandSpec command) {
     Map<Setting, String> given = new EnumMap<>(Setting.class);
     given.putAll(EnvironmentSettings.read(System.getenv()));

@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses setting values. Throws {@link InvalidSettingException} for an invalid one.
- */
+/** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
 final class SettingReader {
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,5})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?(?:(\\d{1,9})ms)?");
@@ -62,9 +60,7 @@ final class SettingReader {
         .toList();
   }
 
-  /**
-   * An empty value means the default.
-   */
+  /** An empty value means the default. */
   String namespace(Setting setting) {
     return namespace(setting, text(setting).orElse(setting.standard()));
   }
@@ -73,7 +69,8 @@ final class SettingReader {
     if (NAMESPACE.matcher(value).matches()) {
       return value;
     }
-    throw wrong(setting, value, "a namespace name of at most 63 lowercase letters, digits and dashes");
+    throw wrong(
+        setting, value, "a namespace name of at most 63 lowercase letters, digits and dashes");
   }
 
   int number(Setting setting, int least, int most) {
@@ -119,9 +116,7 @@ final class SettingReader {
     return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /**
-   * Reads a prefix for Kubernetes object names.
-   */
+  /** Reads a prefix for Kubernetes object names. */
   String name(Setting setting, int longest) {
     String value = required(setting);
     if (value.length() <= longest && NAME.matcher(value).matches()) {
@@ -133,9 +128,7 @@ final class SettingReader {
         "at most " + longest + " lowercase letters, digits and dashes, starting with a letter");
   }
 
-  /**
-   * Reads a Kubernetes object name, which may contain dots.
-   */
+  /** Reads a Kubernetes object name, which may contain dots. */
   String object(Setting setting) {
     String value = required(setting);
     if (value.length() <= LONGEST_OBJECT && OBJECT.matcher(value).matches()) {
@@ -149,12 +142,13 @@ final class SettingReader {
     return ClusterSelector.parse(value)
         .orElseThrow(
             () ->
-                wrong(setting, value, "a label selector such as shard=west or shard in (west,north),!test"));
+                wrong(
+                    setting,
+                    value,
+                    "a label selector such as shard=west or shard in (west,north),!test"));
   }
 
-  /**
-   * Reads an HTTPS URL with a host and no path.
-   */
+  /** Reads an HTTPS URL with a host and no path. */
   Optional<URI> url(Setting setting) {
     return text(setting).map(value -> address(setting, value));
   }

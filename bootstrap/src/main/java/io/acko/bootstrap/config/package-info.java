@@ -1,6 +1,4 @@
-/**
- * Reads and validates the operator's settings from options and environment variables.
- */
+/** Reads and validates the operator's settings from options and environment variables. */
 @NullMarked
 package io.acko.bootstrap.config;
 

@@ -47,9 +47,7 @@ public final class LeaderGatedQueue implements ChangeListener {
     return known.remove(key);
   }
 
-  /**
-   * Starts forwarding and enqueues every known cluster.
-   */
+  /** Starts forwarding and enqueues every known cluster. */
   public void lead() {
     leading.set(true);
     known.forEach(loop::takeUp);

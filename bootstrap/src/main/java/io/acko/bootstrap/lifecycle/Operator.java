@@ -13,9 +13,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Starts and stops the components of the operator process in the required order.
- */
+/** Starts and stops the components of the operator process in the required order. */
 public final class Operator implements AutoCloseable {
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(20);
@@ -62,6 +60,7 @@ public final class Operator implements AutoCloseable {
 
   /**
    * Starts all components without blocking.
+   *
    * @param lost called when leadership is lost; the process must then exit
    */
   public void start(Runnable lost) {
@@ -72,9 +71,7 @@ public final class Operator implements AutoCloseable {
     election.begin(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
   }
 
-  /**
-   * Waits briefly for the caches to sync. If they do not, the reconciles report it.
-   */
+  /** Waits briefly for the caches to sync. If they do not, the reconciles report it. */
   private void leadAfterSync() {
     long end = System.nanoTime() + SYNC_TIMEOUT.toNanos();
     try {
@@ -86,9 +83,7 @@ public final class Operator implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits for running reconciles, releases the Lease and closes all components.
-   */
+  /** Waits for running reconciles, releases the Lease and closes all components. */
   @Override
   public void close() {
     loop.stop();

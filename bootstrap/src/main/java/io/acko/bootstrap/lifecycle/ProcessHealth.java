@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The liveness and readiness checks.
  *
- * <p>Liveness fails if the timer thread has died or a watch is stale, because a restart fixes
- * both. An unreachable API server does not fail it. Readiness requires synced caches and, if the
- * webhook is enabled, a certificate. It does not depend on leadership.
+ * <p>Liveness fails if the timer thread has died or a watch is stale, because a restart fixes both.
+ * An unreachable API server does not fail it. Readiness requires synced caches and, if the webhook
+ * is enabled, a certificate. It does not depend on leadership.
  */
 public final class ProcessHealth implements HealthCheck {
   private final ClusterWatch watch;
@@ -39,8 +39,6 @@ public final class ProcessHealth implements HealthCheck {
 
   @Override
   public Optional<String> unreadiness() {
-    return watch.synced()
-        ? webhook.unreadiness()
-        : Optional.of("the caches have not synced yet");
+    return watch.synced() ? webhook.unreadiness() : Optional.of("the caches have not synced yet");
   }
 }

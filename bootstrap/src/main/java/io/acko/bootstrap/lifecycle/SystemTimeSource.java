@@ -3,9 +3,7 @@ package io.acko.bootstrap.lifecycle;
 import io.acko.application.port.runtime.TimeSource;
 import java.time.Instant;
 
-/**
- * The system clock.
- */
+/** The system clock. */
 public final class SystemTimeSource implements TimeSource {
   @Override
   public Instant now() {

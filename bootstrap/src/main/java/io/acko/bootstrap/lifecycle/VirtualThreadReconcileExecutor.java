@@ -24,9 +24,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadReconcileExecutor.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
-  /**
-   * An interrupted reconcile needs time to write its status.
-   */
+  /** An interrupted reconcile needs time to write its status. */
   private static final Duration INTERRUPT_AGAIN = Duration.ofSeconds(30);
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
@@ -41,16 +39,15 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   private record Alarm(Instant at, Runnable wake) {}
 
-  /**
-   * A running reconcile. The deadline is in {@link System#nanoTime} units.
-   */
+  /** A running reconcile. The deadline is in {@link System#nanoTime} units. */
   private record Task(ClusterKey key, Thread thread, AtomicLong deadline) {}
 
   /**
    * @param reconcileTimeout the time after which a reconcile's thread is interrupted
    * @param gracePeriod how long {@link #close} waits for running reconciles
    */
-  public VirtualThreadReconcileExecutor(TimeSource time, Duration reconcileTimeout, Duration gracePeriod) {
+  public VirtualThreadReconcileExecutor(
+      TimeSource time, Duration reconcileTimeout, Duration gracePeriod) {
     this.time = time;
     this.reconcileTimeout = reconcileTimeout;
     this.gracePeriod = gracePeriod;
@@ -61,7 +58,8 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   @Override
   public void start(ClusterKey key, Runnable work) {
     Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
-    tasks.add(new Task(key, thread, new AtomicLong(System.nanoTime() + reconcileTimeout.toNanos())));
+    tasks.add(
+        new Task(key, thread, new AtomicLong(System.nanoTime() + reconcileTimeout.toNanos())));
     thread.start();
   }
 
@@ -73,16 +71,12 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     }
   }
 
-  /**
-   * Returns the number of running reconciles.
-   */
+  /** Returns the number of running reconciles. */
   public int underWay() {
     return tasks.size();
   }
 
-  /**
-   * Returns whether the timer thread is alive. An {@link Error} stops it permanently.
-   */
+  /** Returns whether the timer thread is alive. An {@link Error} stops it permanently. */
   public boolean ticking() {
     return clock.isAlive() && !clock.isInterrupted();
   }
@@ -141,9 +135,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     }
   }
 
-  /**
-   * Waits for running reconciles, and interrupts those that exceed the grace period.
-   */
+  /** Waits for running reconciles, and interrupts those that exceed the grace period. */
   @Override
   public void close() {
     clock.interrupt();

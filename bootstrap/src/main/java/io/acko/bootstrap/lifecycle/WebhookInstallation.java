@@ -7,9 +7,7 @@ import io.acko.adapters.webhook.WebhookKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Installs the webhook: its objects, its certificates and the {@code caBundle}.
- */
+/** Installs the webhook: its objects, its certificates and the {@code caBundle}. */
 public final class WebhookInstallation implements AutoCloseable {
   private final WebhookInstaller installer;
   private final WebhookKeys keys;
@@ -48,7 +46,8 @@ public final class WebhookInstallation implements AutoCloseable {
         .forEach(
             rival ->
                 notes.add(
-                    "another webhook configuration covers the same resources; once its operator " + "is gone, run: kubectl delete "
+                    "another webhook configuration covers the same resources; once its operator "
+                        + "is gone, run: kubectl delete "
                         + rival));
     return new Installer.Result(errors, notes);
   }

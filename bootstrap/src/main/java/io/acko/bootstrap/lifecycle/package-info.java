@@ -1,6 +1,4 @@
-/**
- * Startup, shutdown, health checks and threads of the operator process.
- */
+/** Startup, shutdown, health checks and threads of the operator process. */
 @NullMarked
 package io.acko.bootstrap.lifecycle;
 

@@ -27,9 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Wires the CLI's use cases to an API server, with uncached reads and no leader election.
- */
+/** Wires the CLI's use cases to an API server, with uncached reads and no leader election. */
 public final class CliServicesModule extends AbstractModule {
   private final Optional<Path> kubeconfig;
   private final Duration requestTimeout;

@@ -42,13 +42,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Wires the operator to a real API server and real Aerospike nodes.
- */
+/** Wires the operator to a real API server and real Aerospike nodes. */
 public final class OperatorModule extends AbstractModule {
-  /**
-   * The operator version. It is part of the circuit breaker's input hash.
-   */
+  /** The operator version. It is part of the circuit breaker's input hash. */
   public static final String VERSION = "0.1.0";
 
   private final OperatorSettings settings;

@@ -15,9 +15,7 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The simulated cluster behind {@code acko plan}.
- */
+/** The simulated cluster behind {@code acko plan}. */
 final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   private static final long SEED = 1;
 
@@ -83,9 +81,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
         simulation.isComplete());
   }
 
-  /**
-   * Removes {@code paused}, because a paused cluster could not be created.
-   */
+  /** Removes {@code paused}, because a paused cluster could not be created. */
   private static JsonObject document(ClusterSpec spec) {
     return spec.document().without("paused");
   }

@@ -1,6 +1,4 @@
-/**
- * The Guice modules that bind ports to adapters.
- */
+/** The Guice modules that bind ports to adapters. */
 @NullMarked
 package io.acko.bootstrap.wiring;
 

@@ -442,7 +442,8 @@ class ChartTest {
   @Test
   void thePlainManifestsAreWhatTheChartMakes() throws IOException {
     String made =
-        "# Generated from the chart. To update it, run ChartTest with " + "-Dpages.write=true.\n"
+        "# Generated from the chart. To update it, run ChartTest with "
+            + "-Dpages.write=true.\n"
             + chart.text(
                 "aerospike-ce-kubernetes-operator", "acko-system", "crds: {install: false}");
     if (Boolean.getBoolean("pages.write")) {

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Converts observed state to JSON by reflection, so that new fields are included automatically.
- */
+/** Converts observed state to JSON by reflection, so that new fields are included automatically. */
 final class ObservationDump {
   private ObservationDump() {}
 
@@ -39,9 +37,7 @@ final class ObservationDump {
     return JsonObject.of(entries);
   }
 
-  /**
-   * A record with one component, such as an ID, is written as that component.
-   */
+  /** A record with one component, such as an ID, is written as that component. */
   private static JsonValue parts(Record group) {
     RecordComponent[] components = group.getClass().getRecordComponents();
     if (components.length == 1) {

@@ -32,6 +32,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The diagnostic files of one cluster, with secrets redacted.
+ *
  * @param version the CLI version
  * @param object the stored AerospikeCluster
  * @param preview what the next reconcile would do
@@ -45,9 +46,7 @@ public record SupportBundle(
     PreviewResult preview) {
   private static final int WIDTH = 100;
 
-  /**
-   * Writes a zip archive. Equal bundles produce identical bytes.
-   */
+  /** Writes a zip archive. Equal bundles produce identical bytes. */
   public void write(OutputStream to) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(to, StandardCharsets.UTF_8)) {
       for (Map.Entry<String, String> file : files().entrySet()) {
@@ -60,9 +59,7 @@ public record SupportBundle(
     }
   }
 
-  /**
-   * Returns the redacted file contents by file name.
-   */
+  /** Returns the redacted file contents by file name. */
   public Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());

@@ -26,9 +26,7 @@ public record CliEnvironment(
     environment = Map.copyOf(environment);
   }
 
-  /**
-   * Returns the terminal width in characters.
-   */
+  /** Returns the terminal width in characters. */
   int columns() {
     String width = environment.getOrDefault("COLUMNS", "");
     return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : DEFAULT_WIDTH;

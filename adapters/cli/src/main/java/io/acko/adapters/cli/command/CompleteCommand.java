@@ -21,9 +21,7 @@ import picocli.CommandLine.Spec;
 public final class CompleteCommand implements Callable<Integer> {
   static final String NAME = "__complete";
 
-  /**
-   * The Cobra directive that lets the shell complete file names.
-   */
+  /** The Cobra directive that lets the shell complete file names. */
   private static final String FILES = ":0";
 
   private static final String NO_FILES = ":4";

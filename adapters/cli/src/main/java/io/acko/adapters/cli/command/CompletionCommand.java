@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints a shell completion script.
- */
+/** Prints a shell completion script. */
 @Command(
     name = "completion",
     description = {

@@ -4,9 +4,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/**
- * The options that select the API server and the namespace.
- */
+/** The options that select the API server and the namespace. */
 final class ConnectionOptions {
   @Option(
       names = {"-n", "--namespace"},
@@ -18,19 +16,16 @@ final class ConnectionOptions {
       names = "--kubeconfig",
       paramLabel = "FILE",
       description =
-          "Kubeconfig file (default: ACKO_KUBECONFIG, KUBECONFIG, ~/.kube/config, then " + "the pod's service account).")
+          "Kubeconfig file (default: ACKO_KUBECONFIG, KUBECONFIG, ~/.kube/config, then "
+              + "the pod's service account).")
   private String kubeconfig = "";
 
-  /**
-   * Opens a connection, which the caller must close.
-   */
+  /** Opens a connection, which the caller must close. */
   CliServices open(CliEnvironment env) {
     return env.connector().connect(kubeconfig());
   }
 
-  /**
-   * Returns whether any API server is configured, reachable or not.
-   */
+  /** Returns whether any API server is configured, reachable or not. */
   boolean leadSomewhere(CliEnvironment env) {
     return env.connector().isConfigured(kubeconfig());
   }

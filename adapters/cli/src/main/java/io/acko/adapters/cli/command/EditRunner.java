@@ -6,9 +6,7 @@ import io.acko.application.usecase.SpecEdit;
 import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
-/**
- * Applies an edit to a cluster's spec and prints the result.
- */
+/** Applies an edit to a cluster's spec and prints the result. */
 final class EditRunner {
   private final CliEnvironment env;
   private final ConnectionOptions connection;
@@ -20,9 +18,7 @@ final class EditRunner {
     this.line = line;
   }
 
-  /**
-   * Returns the exit code.
-   */
+  /** Returns the exit code. */
   int ask(String name, SpecEdit edit) {
     try (CliServices services = connection.open(env)) {
       ClusterKey key = connection.key(services, name);

@@ -10,9 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Describes a field, an Aerospike parameter, a validation rule, a condition or a reason.
- */
+/** Describes a field, an Aerospike parameter, a validation rule, a condition or a reason. */
 @Command(
     name = "explain",
     description = {
@@ -25,7 +23,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FIELD", description = "A field path or its last segments, a rule ID, a condition type or a reason.")
+  @Parameters(
+      paramLabel = "FIELD",
+      description = "A field path or its last segments, a rule ID, a condition type or a reason.")
   private String field = "";
 
   public ExplainCommand(CliEnvironment env) {

@@ -5,9 +5,7 @@ import io.acko.adapters.ui.file.InputFiles;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/**
- * The option that names the input files.
- */
+/** The option that names the input files. */
 final class FileOptions {
   @Option(
       names = {"-f", "--filename"},

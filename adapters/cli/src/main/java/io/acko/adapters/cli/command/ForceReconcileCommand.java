@@ -9,9 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Sets the force-reconcile annotation on a cluster.
- */
+/** Sets the force-reconcile annotation on a cluster. */
 @Command(
     name = "force-reconcile",
     description = "Reconcile a cluster now, even if its circuit breaker is open.",

@@ -2,9 +2,7 @@ package io.acko.adapters.cli.command;
 
 import picocli.CommandLine.Option;
 
-/**
- * The option that selects the output format.
- */
+/** The option that selects the output format. */
 final class OutputOption {
   @Option(
       names = {"-o", "--output"},

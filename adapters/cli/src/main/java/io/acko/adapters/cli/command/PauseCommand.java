@@ -8,13 +8,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Sets {@code spec.paused}.
- */
+/** Sets {@code spec.paused}. */
 @Command(
     name = "pause",
-    description =
-        "Pause reconciliation of a cluster. Its pods keep running.",
+    description = "Pause reconciliation of a cluster. Its pods keep running.",
     mixinStandardHelpOptions = true)
 public final class PauseCommand implements Callable<Integer> {
   private final CliEnvironment env;

@@ -24,14 +24,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Previews a spec change without applying it.
- */
+/** Previews a spec change without applying it. */
 @Command(
     name = "plan",
     description = {
       "Preview what applying a file would do to a cluster.",
-      "Reads the live cluster and changes nothing. With --simulate, or without a " + "kubeconfig, it uses a simulated cluster whose current spec is --from (or the" + " first of two specs in -f)."
+      "Reads the live cluster and changes nothing. With --simulate, or without a "
+          + "kubeconfig, it uses a simulated cluster whose current spec is --from (or the"
+          + " first of two specs in -f)."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
@@ -84,7 +84,8 @@ public final class PlanCommand implements Callable<Integer> {
         all &=
             switch (services.records().stored(cluster.key())) {
               case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
-              case ReadResult.NotFound<JsonObject> _ -> planLive(services, cluster, Optional.empty());
+              case ReadResult.NotFound<JsonObject> _ ->
+                  planLive(services, cluster, Optional.empty());
               case ReadResult.Found(JsonObject stored) ->
                   planLive(services, cluster, Optional.of(stored));
             };
@@ -93,7 +94,8 @@ public final class PlanCommand implements Callable<Integer> {
     return all ? 0 : 1;
   }
 
-  private boolean planLive(CliServices services, InputCluster cluster, Optional<JsonObject> stored) {
+  private boolean planLive(
+      CliServices services, InputCluster cluster, Optional<JsonObject> stored) {
     ClusterSpec desired = cluster.spec(stored);
     return isAllowed(cluster, stored)
         && printPlan(
@@ -101,8 +103,7 @@ public final class PlanCommand implements Callable<Integer> {
             "(live cluster)",
             cluster.key(),
             () ->
-                env
-                    .simulator()
+                env.simulator()
                     .map(
                         simulator ->
                             simulator.start(

@@ -9,19 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The spec changes to preview.
- */
+/** The spec changes to preview. */
 record PlannedSpecs(List<Version> all) {
 
-  /**
-   * One spec change. {@code before} is empty for a new cluster.
-   */
+  /** One spec change. {@code before} is empty for a new cluster. */
   record Version(Optional<InputCluster> before, InputCluster after) {}
 
-  /**
-   * Pairs old and new clusters by namespace and name.
-   */
+  /** Pairs old and new clusters by namespace and name. */
   static PlannedSpecs from(List<InputCluster> olds, List<InputCluster> news) {
     List<ClusterKey> known = olds.stream().map(InputCluster::key).toList();
     if (news.stream().noneMatch(after -> known.contains(after.key()))) {
@@ -40,9 +34,7 @@ record PlannedSpecs(List<Version> all) {
             .toList());
   }
 
-  /**
-   * Pairs consecutive occurrences of the same cluster.
-   */
+  /** Pairs consecutive occurrences of the same cluster. */
   static PlannedSpecs among(List<InputCluster> given) {
     Map<Object, List<InputCluster>> byKey = new LinkedHashMap<>();
     given.forEach(one -> byKey.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one));

@@ -22,9 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the manifests that the first reconcile of a cluster would apply.
- */
+/** Prints the manifests that the first reconcile of a cluster would apply. */
 @Command(
     name = "render",
     description = {

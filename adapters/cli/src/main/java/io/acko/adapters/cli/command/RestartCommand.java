@@ -12,9 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Requests a rolling restart by adding an operation to the spec.
- */
+/** Requests a rolling restart by adding an operation to the spec. */
 @Command(
     name = "restart",
     description = {
@@ -23,9 +21,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class RestartCommand implements Callable<Integer> {
-  /**
-   * With its prefix, an ID uses 19 of the 20 allowed characters.
-   */
+  /** With its prefix, an ID uses 19 of the 20 allowed characters. */
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -51,7 +47,6 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
-    return new EditRunner(env, connection, spec.commandLine())
-        .ask(name, new RestartEdit(id, pods));
+    return new EditRunner(env, connection, spec.commandLine()).ask(name, new RestartEdit(id, pods));
   }
 }

@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Clears {@code spec.paused}.
- */
+/** Clears {@code spec.paused}. */
 @Command(
     name = "resume",
     description = "Resume reconciliation of a paused cluster.",

@@ -16,9 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the status and recent events of a cluster.
- */
+/** Prints the status and recent events of a cluster. */
 @Command(
     name = "status",
     description = "Show the status and recent events of a cluster.",
@@ -50,8 +48,7 @@ public final class StatusCommand implements Callable<Integer> {
       out.println(PrettyJson.write(StatusDocument.of(object, events)));
       out.flush();
     } else {
-      new StatusPrinter(object, events, env.time().now())
-          .print(new TextWriter(out, env.columns()));
+      new StatusPrinter(object, events, env.time().now()).print(new TextWriter(out, env.columns()));
     }
     return 0;
   }

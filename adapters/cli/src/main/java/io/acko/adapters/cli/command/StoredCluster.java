@@ -5,9 +5,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
-/**
- * Reads the AerospikeCluster that a command names, and prints an error if that fails.
- */
+/** Reads the AerospikeCluster that a command names, and prints an error if that fails. */
 final class StoredCluster {
   private final CliEnvironment env;
   private final ConnectionOptions connection;
@@ -19,16 +17,12 @@ final class StoredCluster {
     this.line = line;
   }
 
-  /**
-   * Processes the resource and returns the exit code.
-   */
+  /** Processes the resource and returns the exit code. */
   interface Action {
     int of(CliServices services, ClusterKey key, JsonObject object);
   }
 
-  /**
-   * Returns the action's exit code, or 1 if the resource cannot be read.
-   */
+  /** Returns the action's exit code, or 1 if the resource cannot be read. */
   int read(String name, Action action) {
     try (CliServices services = connection.open(env)) {
       ClusterKey key = connection.key(services, name);

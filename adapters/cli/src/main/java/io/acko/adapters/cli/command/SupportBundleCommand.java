@@ -18,9 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Writes a {@link SupportBundle} to a file.
- */
+/** Writes a {@link SupportBundle} to a file. */
 @Command(
     name = "support-bundle",
     description = {

@@ -21,14 +21,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Validates files offline, with the checks of the API server and the webhook.
- */
+/** Validates files offline, with the checks of the API server and the webhook. */
 @Command(
     name = "validate",
     description = {
       "Validate AerospikeCluster and template files offline.",
-      "Applies the CRD schema and the admission webhook's rules. Templates are " + "resolved from the same files."
+      "Applies the CRD schema and the admission webhook's rules. Templates are "
+          + "resolved from the same files."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",

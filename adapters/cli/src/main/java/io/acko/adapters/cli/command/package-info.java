@@ -1,6 +1,4 @@
-/**
- * The user commands. Each parses its arguments, calls one use case and prints the result.
- */
+/** The user commands. Each parses its arguments, calls one use case and prints the result. */
 @NullMarked
 package io.acko.adapters.cli.command;
 

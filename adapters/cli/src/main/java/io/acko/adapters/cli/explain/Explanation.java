@@ -25,15 +25,13 @@ public final class Explanation {
 
   /**
    * @param name a path such as {@code spec.size} or {@code namespaces.default-ttl}, or its last
-   * segments
+   *     segments
    */
   public Explanation(String name) {
     this.name = name.strip();
   }
 
-  /**
-   * Prints the description. Returns false if the name is unknown.
-   */
+  /** Prints the description. Returns false if the name is unknown. */
   public boolean print(TextWriter writer) {
     return printFields(writer, name)
         || printParameters(writer)
@@ -55,9 +53,7 @@ public final class Explanation {
     return ofCluster.isPresent() || ofTemplate.isPresent();
   }
 
-  /**
-   * Returns similar names to suggest.
-   */
+  /** Returns similar names to suggest. */
   public List<String> similar() {
     List<String> similar = new ArrayList<>(clusters.similar(name));
     similar.addAll(names.similar(name.substring(name.lastIndexOf('.') + 1)));
@@ -97,9 +93,7 @@ public final class Explanation {
     writer.text("  ", "→ " + one.hint());
   }
 
-  /**
-   * Returns the path segments below {@code aerospikeConfig}, without list indexes.
-   */
+  /** Returns the path segments below {@code aerospikeConfig}, without list indexes. */
   private List<String> written() {
     String path = name.replaceAll("\\[[^]]*]", "").replaceFirst("^\\.", "");
     int config = path.indexOf(CONFIG);

@@ -5,9 +5,7 @@ import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
-/**
- * Prints the description of a CRD field.
- */
+/** Prints the description of a CRD field. */
 final class FieldPage {
   private static final int COLUMN = 9;
 

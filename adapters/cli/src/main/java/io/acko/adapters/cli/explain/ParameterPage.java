@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Prints the description of an Aerospike parameter, grouping server versions that agree.
- */
+/** Prints the description of an Aerospike parameter, grouping server versions that agree. */
 final class ParameterPage {
   private static final int COLUMN = 9;
 
@@ -44,7 +42,9 @@ final class ParameterPage {
               writer.entry("  ", "versions", COLUMN, versions(versions));
               facts.ifPresentOrElse(
                   parameter -> print(writer, parameter),
-                  () -> writer.entry("  ", "", COLUMN, "not supported; the server does not start with it"));
+                  () ->
+                      writer.entry(
+                          "  ", "", COLUMN, "not supported; the server does not start with it"));
             });
   }
 

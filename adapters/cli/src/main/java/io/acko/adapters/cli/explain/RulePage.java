@@ -6,17 +6,13 @@ import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidationRule;
 import java.util.List;
 
-/**
- * Prints the description of a validation rule.
- */
+/** Prints the description of a validation rule. */
 final class RulePage {
   private static final int COLUMN = 9;
 
   private RulePage() {}
 
-  /**
-   * Prints every rule with this ID. Returns false if there is none.
-   */
+  /** Prints every rule with this ID. Returns false if there is none. */
   static boolean print(String id, TextWriter writer) {
     List<ValidationRule> found =
         RuleCatalog.ALL.stream().filter(rule -> rule.id().equals(id)).toList();
@@ -46,15 +42,14 @@ final class RulePage {
         "severity",
         COLUMN,
         switch (rule.severity()) {
-          case REFUSE -> "error: the webhook rejects the change; without the webhook, reconciliation stops";
+          case REFUSE ->
+              "error: the webhook rejects the change; without the webhook, reconciliation stops";
           case REFUSE_NEW -> "error for a new cluster, warning for a running one";
           case WARN -> "warning: the change is accepted";
         });
   }
 
-  /**
-   * Replaces the placeholders of a message with an ellipsis.
-   */
+  /** Replaces the placeholders of a message with an ellipsis. */
   private static String readable(String sentence) {
     return sentence.replaceAll("(\\{})+", "…");
   }

@@ -4,9 +4,7 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.aerospike.parameter.ConfigSection;
 import java.util.List;
 
-/**
- * Prints the contents of a section of {@code aerospike.conf}.
- */
+/** Prints the contents of a section of {@code aerospike.conf}. */
 final class SectionPage {
   private final ServerNames names;
   private final ConfigSection section;
@@ -38,7 +36,8 @@ final class SectionPage {
       case ConfigSection.Plain _ -> "";
       case ConfigSection.Named(int shortest, int longest) ->
           ", with a name of " + shortest + " to " + longest + " characters";
-      case ConfigSection.Typed(List<String> types) -> ", with one of the types " + String.join(", ", types);
+      case ConfigSection.Typed(List<String> types) ->
+          ", with one of the types " + String.join(", ", types);
       case ConfigSection.Ignored _ -> ", ignored by the server";
     };
   }

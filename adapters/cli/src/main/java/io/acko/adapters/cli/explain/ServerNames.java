@@ -13,9 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Finds Aerospike parameters by path suffix, across all known server versions.
- */
+/** Finds Aerospike parameters by path suffix, across all known server versions. */
 final class ServerNames {
   private static final String TYPED = "-";
 
@@ -27,9 +25,7 @@ final class ServerNames {
     }
   }
 
-  /**
-   * Returns the known server versions, oldest first.
-   */
+  /** Returns the known server versions, oldest first. */
   List<ServerVersion> versions() {
     return List.copyOf(tables.keySet());
   }
@@ -39,9 +35,7 @@ final class ServerNames {
         .flatMap(table -> table.parameter(context, name));
   }
 
-  /**
-   * Returns the parameters of any version whose path has this suffix, as {@code context/name}.
-   */
+  /** Returns the parameters of any version whose path has this suffix, as {@code context/name}. */
   SortedSet<String> matching(List<String> written) {
     SortedSet<String> found = new TreeSet<>();
     for (ParameterTable table : tables.values()) {
@@ -54,9 +48,7 @@ final class ServerNames {
     return found;
   }
 
-  /**
-   * Returns the newest version's sections whose path has this suffix. Plural names match too.
-   */
+  /** Returns the newest version's sections whose path has this suffix. Plural names match too. */
   List<ConfigSection> sections(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     String last = written.getLast();
@@ -72,9 +64,7 @@ final class ServerNames {
         .toList();
   }
 
-  /**
-   * Returns the newest version's parameters and then sections directly inside a context.
-   */
+  /** Returns the newest version's parameters and then sections directly inside a context. */
   List<String> inside(String context) {
     ParameterTable newest = tables.lastEntry().getValue();
     List<String> names = new ArrayList<>();
@@ -94,9 +84,7 @@ final class ServerNames {
     return copy;
   }
 
-  /**
-   * Returns the removed parameters whose path has this suffix.
-   */
+  /** Returns the removed parameters whose path has this suffix. */
   List<RemovedParameter> removed(List<String> written) {
     ParameterTable newest = tables.lastEntry().getValue();
     return newest.obsolete().stream()
@@ -104,18 +92,14 @@ final class ServerNames {
         .toList();
   }
 
-  /**
-   * Returns similar names to suggest.
-   */
+  /** Returns similar names to suggest. */
   List<String> similar(String name) {
     SortedSet<String> names = new TreeSet<>();
     tables.values().forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
     return NameSuggestions.nearest(name, names);
   }
 
-  /**
-   * Returns the path in the spec, where repeated sections use their plural name.
-   */
+  /** Returns the path in the spec, where repeated sections use their plural name. */
   List<String> written(String context, String name) {
     ParameterTable newest = tables.lastEntry().getValue();
     List<String> steps = new ArrayList<>(List.of("spec", "aerospikeConfig"));

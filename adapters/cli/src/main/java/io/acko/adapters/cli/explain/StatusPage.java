@@ -4,17 +4,13 @@ import io.acko.adapters.ui.text.Nearest;
 import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
-/**
- * Prints the description of a condition type, phase or reason.
- */
+/** Prints the description of a condition type, phase or reason. */
 final class StatusPage {
   private static final int COLUMN = 9;
 
   private StatusPage() {}
 
-  /**
-   * Prints the description. Returns false if the term is unknown.
-   */
+  /** Prints the description. Returns false if the term is unknown. */
   static boolean print(String word, TextWriter writer) {
     StatusWords words = new StatusWords();
     String kind = words.kinds().getOrDefault(word, "");

@@ -14,9 +14,7 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The descriptions of condition types, phases and reasons, loaded from properties files.
- */
+/** The descriptions of condition types, phases and reasons, loaded from properties files. */
 final class StatusWords {
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
@@ -33,9 +31,7 @@ final class StatusWords {
     Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
   }
 
-  /**
-   * Loads a file. {@code kind} applies to the terms that no enum defines.
-   */
+  /** Loads a file. {@code kind} applies to the terms that no enum defines. */
   private void read(String name, String kind) {
     try (InputStream file = Objects.requireNonNull(StatusWords.class.getResourceAsStream(name))) {
       meanings.load(new InputStreamReader(file, StandardCharsets.UTF_8));
@@ -47,23 +43,17 @@ final class StatusWords {
         .forEach(key -> kinds.putIfAbsent(key.substring(0, key.indexOf('.')), kind));
   }
 
-  /**
-   * Returns the category of every term.
-   */
+  /** Returns the category of every term. */
   SortedMap<String, String> kinds() {
     return kinds;
   }
 
-  /**
-   * Returns the meaning of a term, or an empty string if it has no entry.
-   */
+  /** Returns the meaning of a term, or an empty string if it has no entry. */
   String says(String word) {
     return meanings.getProperty(word + ".says", "");
   }
 
-  /**
-   * Returns the recommended action for a term.
-   */
+  /** Returns the recommended action for a term. */
   String fix(String word) {
     return meanings.getProperty(word + ".fix", "");
   }

@@ -1,6 +1,4 @@
-/**
- * The lookup and the output of {@code acko explain}.
- */
+/** The lookup and the output of {@code acko explain}. */
 @NullMarked
 package io.acko.adapters.cli.explain;
 

@@ -5,13 +5,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the operator's Prometheus alerts.
- */
+/** Prints the operator's Prometheus alerts. */
 @Command(
     name = "alerts",
-    description =
-        "Print the operator's alerts as a PrometheusRule.",
+    description = "Print the operator's alerts as a PrometheusRule.",
     mixinStandardHelpOptions = true)
 public final class AlertsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -44,9 +44,7 @@ public final class Chart {
     this.installer = installer;
   }
 
-  /**
-   * Returns the file contents by path in the chart.
-   */
+  /** Returns the file contents by path in the chart. */
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
     OWN.forEach(file -> files.put(file, InstallManifest.text(PLACE + file)));
@@ -59,9 +57,7 @@ public final class Chart {
     return files;
   }
 
-  /**
-   * Returns the existing files whose contents differ from this version's.
-   */
+  /** Returns the existing files whose contents differ from this version's. */
   public List<String> edited(Path folder) throws IOException {
     List<String> edited = new ArrayList<>();
     for (Map.Entry<String, String> file : files().entrySet()) {
@@ -75,9 +71,7 @@ public final class Chart {
     return edited;
   }
 
-  /**
-   * Writes the chart, overwriting existing files.
-   */
+  /** Writes the chart, overwriting existing files. */
   public void write(Path folder) throws IOException {
     for (Map.Entry<String, String> file : files().entrySet()) {
       Path target = folder.resolve(file.getKey());

@@ -53,10 +53,7 @@ public final class ChartCommand implements Callable<Integer> {
     }
     spec.commandLine()
         .getOut()
-        .println(
-            "wrote the chart to "
-                + folder
-                + "; see its values.yaml for the available values");
+        .println("wrote the chart to " + folder + "; see its values.yaml for the available values");
     return 0;
   }
 

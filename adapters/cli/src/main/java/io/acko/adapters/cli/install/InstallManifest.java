@@ -9,13 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Renders the installation manifests by replacing their placeholders with settings.
- */
+/** Renders the installation manifests by replacing their placeholders with settings. */
 public final class InstallManifest {
-  /**
-   * A placeholder: a name and an optional argument.
-   */
+  /** A placeholder: a name and an optional argument. */
   private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
 
   private static final String SEPARATOR = "---\n";
@@ -26,9 +22,7 @@ public final class InstallManifest {
     this.settings = settings;
   }
 
-  /**
-   * Returns the ServiceAccount, roles and bindings, cluster-wide or for the watched namespaces.
-   */
+  /** Returns the ServiceAccount, roles and bindings, cluster-wide or for the watched namespaces. */
   public String role() {
     String account = filled("role.yaml") + SEPARATOR;
     return settings.watchedNamespaces().isEmpty()
@@ -39,9 +33,7 @@ public final class InstallManifest {
                 .collect(Collectors.joining(SEPARATOR));
   }
 
-  /**
-   * Returns the webhook Service and configurations. Their {@code caBundle} is injected later.
-   */
+  /** Returns the webhook Service and configurations. Their {@code caBundle} is injected later. */
   public String webhook() {
     return settings.webhookUrl().isPresent()
         ? filled("webhook.yaml")
@@ -67,9 +59,7 @@ public final class InstallManifest {
     };
   }
 
-  /**
-   * Limits the webhook to the watched namespaces, because other operators may manage the rest.
-   */
+  /** Limits the webhook to the watched namespaces, because other operators may manage the rest. */
   private static String namespaces(List<String> watched) {
     String names = watched.stream().map(InstallManifest::quoted).collect(Collectors.joining(", "));
     return watched.isEmpty()
@@ -98,9 +88,7 @@ public final class InstallManifest {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  /**
-   * Reads a class path resource relative to this package.
-   */
+  /** Reads a class path resource relative to this package. */
   static String text(String file) {
     try (InputStream stream = InstallManifest.class.getResourceAsStream(file)) {
       if (stream == null) {

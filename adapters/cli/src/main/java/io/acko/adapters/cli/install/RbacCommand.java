@@ -5,9 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the operator's RBAC manifests.
- */
+/** Prints the operator's RBAC manifests. */
 @Command(
     name = "rbac",
     description = "Print the operator's ServiceAccount, roles and role bindings.",

@@ -7,14 +7,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints or installs the admission webhook's manifests.
- */
+/** Prints or installs the admission webhook's manifests. */
 @Command(
     name = "webhook",
     description = {
       "Print the admission webhook's Service and configurations.",
-      "With --install, apply them, create missing certificates and set the " + "caBundle. It is safe to run again."
+      "With --install, apply them, create missing certificates and set the "
+          + "caBundle. It is safe to run again."
     },
     mixinStandardHelpOptions = true)
 public final class WebhookCommand implements Callable<Integer> {

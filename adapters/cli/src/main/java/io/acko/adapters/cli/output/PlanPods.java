@@ -13,9 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Prints the effect of a change on each pod and on the Aerospike configuration.
- */
+/** Prints the effect of a change on each pod and on the Aerospike configuration. */
 final class PlanPods {
   private final ChangePreview preview;
 
@@ -47,11 +45,7 @@ final class PlanPods {
   private void configuration(TextWriter writer, ConfigChangeImpact impact) {
     writer.blank();
     writer.line(
-        "configuration of rack "
-            + impact.rack()
-            + " ("
-            + String.join(" ", impact.pods())
-            + ")");
+        "configuration of rack " + impact.rack() + " (" + String.join(" ", impact.pods()) + ")");
     impact
         .change()
         .ifPresentOrElse(
@@ -59,7 +53,8 @@ final class PlanPods {
             () ->
                 writer.text(
                     "  ",
-                    "the diff is unknown: these pods run neither the stored spec nor the last " + "applied one"));
+                    "the diff is unknown: these pods run neither the stored spec nor the last "
+                        + "applied one"));
   }
 
   private void change(TextWriter writer, ConfigChangeSet change) {
@@ -76,7 +71,8 @@ final class PlanPods {
           sent
               ? "  commands sent to each running Aerospike node, in order"
               : change.kind() == ChangeImpact.LIVE
-                  ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace " + "the restart"
+                  ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace "
+                      + "the restart"
                   : "  these changes are dynamic, but the others are not");
       change.commands().stream()
           .map(SetConfigCommand::text)
@@ -107,7 +103,8 @@ final class PlanPods {
   private static String label(PodImpact.Action fate) {
     return switch (fate) {
       case STAYS -> "unchanged";
-      case MADE -> "create"; case LIVE -> "reconfigure";
+      case MADE -> "create";
+      case LIVE -> "reconfigure";
       case SLEEPS -> "stop";
       case RESTART -> "restart";
       case REMOVED -> "REMOVED";

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks.
- */
+/** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
   private static final int COLUMN = 9;
   private static final int PATHS = 4;
@@ -94,7 +92,9 @@ public final class PlanPrinter {
         + servers
         + (unreachable.isEmpty()
             ? ""
-            : " from this machine; the operator may still reach the others (" + String.join("; ", unreachable) + ")");
+            : " from this machine; the operator may still reach the others ("
+                + String.join("; ", unreachable)
+                + ")");
   }
 
   private void differences(TextWriter writer) {
@@ -161,9 +161,7 @@ public final class PlanPrinter {
         && awaited.isEmpty();
   }
 
-  /**
-   * Whether the second reconcile only waits for the same things as the first.
-   */
+  /** Whether the second reconcile only waits for the same things as the first. */
   private boolean keepsWaiting(ReconcileDecision then) {
     return then.plan().steps().isEmpty() && then.course().equals(preview.next().course());
   }
@@ -194,8 +192,7 @@ public final class PlanPrinter {
 
   private static String text(MetadataPatch patch) {
     return switch (patch) {
-      case MetadataPatch.AddFinalizer(String finalizer) ->
-          "add finalizer " + finalizer + " to ";
+      case MetadataPatch.AddFinalizer(String finalizer) -> "add finalizer " + finalizer + " to ";
       case MetadataPatch.RemoveFinalizer(String finalizer) ->
           "remove finalizer " + finalizer + " from ";
 

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Prints the timeline of a simulated rollout.
- */
+/** Prints the timeline of a simulated rollout. */
 public final class SimulatedChangePrinter {
   private static final int MAX_EVENTS = 60;
 
@@ -17,9 +15,7 @@ public final class SimulatedChangePrinter {
     this.change = change;
   }
 
-  /**
-   * Prints one line per event, then the result.
-   */
+  /** Prints one line per event, then the result. */
   public void print(TextWriter writer) {
     writer.blank();
     writer.line("simulated rollout (no faults injected)");

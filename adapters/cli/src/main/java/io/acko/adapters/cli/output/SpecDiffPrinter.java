@@ -15,23 +15,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Computes readable differences between two documents.
- */
+/** Computes readable differences between two documents. */
 final class SpecDiffPrinter {
   private static final int MAX_VALUE_LENGTH = 48;
   private static final String UNSET = "(unset)";
 
   private SpecDiffPrinter() {}
 
-  /**
-   * One changed field, with its old and new value.
-   */
+  /** One changed field, with its old and new value. */
   record Difference(String path, String before, String after) {}
 
-  /**
-   * Returns the differences between two specs, sorted by path.
-   */
+  /** Returns the differences between two specs, sorted by path. */
   static List<Difference> between(JsonObject before, JsonObject after) {
     return JsonPatches.diffWithOldValues(before, after).maps().stream()
         .map(SpecDiffPrinter::difference)
@@ -58,7 +52,8 @@ final class SpecDiffPrinter {
     return paths;
   }
 
-  private static void below(String path, JsonValue observed, JsonValue desired, List<String> paths) {
+  private static void below(
+      String path, JsonValue observed, JsonValue desired, List<String> paths) {
     switch (desired) {
       case JsonObject map ->
           map.entries()
@@ -81,7 +76,8 @@ final class SpecDiffPrinter {
     }
   }
 
-  private static void items(String path, JsonArray observed, JsonArray desired, List<String> paths) {
+  private static void items(
+      String path, JsonArray observed, JsonArray desired, List<String> paths) {
     for (int i = 0; i < desired.items().size(); i++) {
       JsonValue item = desired.items().get(i);
       Optional<String> name = item.asMap().text("name");

@@ -8,9 +8,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
 import java.util.List;
 
-/**
- * The JSON form of {@code acko status}: the stored status and the events.
- */
+/** The JSON form of {@code acko status}: the stored status and the events. */
 public final class StatusDocument {
   private StatusDocument() {}
 
@@ -33,7 +31,9 @@ public final class StatusDocument {
                     JsonObject.build()
                         .put(
                             "type",
-                            event.severity() == ClusterEvent.Severity.WARNING ? "Warning" : "Normal")
+                            event.severity() == ClusterEvent.Severity.WARNING
+                                ? "Warning"
+                                : "Normal")
                         .put("reason", event.reason())
                         .put("message", event.message())
                         .put("at", event.at().map(at -> JsonValue.of(at.toString())))

@@ -110,7 +110,8 @@ public final class StatusPrinter {
         entry(out, "", closed.message());
       }
       case Open open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
-      case HalfOpen(Open open) -> openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
+      case HalfOpen(Open open) ->
+          openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
     }
   }
 
@@ -143,7 +144,10 @@ public final class StatusPrinter {
 
   private static String template(TemplateSnapshot snapshot) {
     String outdated = "; the template has changed, set acko.io/resync-template=true to apply it";
-    return snapshot.name() + ", snapshot taken " + snapshot.taken() + (snapshot.synced() ? "" : outdated);
+    return snapshot.name()
+        + ", snapshot taken "
+        + snapshot.taken()
+        + (snapshot.synced() ? "" : outdated);
   }
 
   private static String operation(OperationState run) {
@@ -201,7 +205,10 @@ public final class StatusPrinter {
               condition.text("reason").orElse("") + ": " + condition.text("message").orElse("")));
     }
     table(
-        out, List.of("condition", "status", "since", "reason"), rows, "conditions  none in the status");
+        out,
+        List.of("condition", "status", "since", "reason"),
+        rows,
+        "conditions  none in the status");
   }
 
   private void events(TextWriter out) {

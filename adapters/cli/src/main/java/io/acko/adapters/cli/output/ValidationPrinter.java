@@ -7,9 +7,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/**
- * Formats validation results as text or JSON.
- */
+/** Formats validation results as text or JSON. */
 public final class ValidationPrinter {
   private final List<ValidationResult> all;
   private final List<String> skipped;
@@ -22,9 +20,7 @@ public final class ValidationPrinter {
     this.skipped = List.copyOf(skipped);
   }
 
-  /**
-   * Prints every finding with its location, in file order.
-   */
+  /** Prints every finding with its location, in file order. */
   public void print(TextWriter writer) {
     for (ValidationResult result : all) {
       String subject = result.given().kind() + " " + result.given().name();
@@ -52,9 +48,7 @@ public final class ValidationPrinter {
     writer.text("    ", "→ " + remark.fix());
   }
 
-  /**
-   * Returns a line such as {@code 2 objects: 1 error, 3 warnings}.
-   */
+  /** Returns a line such as {@code 2 objects: 1 error, 3 warnings}. */
   public String summary() {
     return counted(all.size(), "object")
         + ": "
@@ -67,9 +61,7 @@ public final class ValidationPrinter {
     return number + " " + thing + (number == 1 ? "" : "s");
   }
 
-  /**
-   * Returns the results as JSON.
-   */
+  /** Returns the results as JSON. */
   public JsonObject document() {
     return JsonObject.build()
         .put("errors", all.stream().mapToLong(ValidationResult::errors).sum())

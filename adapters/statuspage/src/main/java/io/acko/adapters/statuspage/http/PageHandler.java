@@ -81,9 +81,7 @@ final class PageHandler implements HttpHandler {
     }
   }
 
-  /**
-   * Returns the Content Security Policy hash source for an inline style or script.
-   */
+  /** Returns the Content Security Policy hash source for an inline style or script. */
   private static String digest(String text) {
     try {
       byte[] digest =

@@ -142,9 +142,7 @@ final class ClusterView {
     if (status.phase().isEmpty()) {
       highlights.add(new Highlight("new", "the operator has not written a status yet", ""));
     } else if (status.observedGeneration() != resource.generation()) {
-      highlights.add(
-          new Highlight(
-              "new", "the operator has not observed the latest spec yet", ""));
+      highlights.add(new Highlight("new", "the operator has not observed the latest spec yet", ""));
     }
     for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
       ifTrue(entry.getKey())
@@ -213,9 +211,7 @@ final class ClusterView {
   /** The line that stays visible while the tables are collapsed. */
   String summary() {
     List<String> parts = new ArrayList<>();
-    status
-        .aerospikeClusterSize()
-        .ifPresent(size -> parts.add("Aerospike cluster size " + size));
+    status.aerospikeClusterSize().ifPresent(size -> parts.add("Aerospike cluster size " + size));
     status
         .migration()
         .map(MigrationStatus::remainingPartitions)
@@ -225,7 +221,8 @@ final class ClusterView {
         .ledger()
         .operation()
         .filter(OperationState::isUnderWay)
-        .ifPresent(run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " remaining"));
+        .ifPresent(
+            run -> parts.add(run.id() + ": " + count(run.due().size(), "pod") + " remaining"));
     parts.add(
         status.pods().entrySet().stream()
             .flatMap(

@@ -8,13 +8,12 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An AerospikeCluster read from an input file.
- */
+/** An AerospikeCluster read from an input file. */
 public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidator judging) {
 
   /**
    * Returns the clusters among the parsed resources.
+   *
    * @param namespace the namespace for clusters that specify none
    * @param from the file names, for error messages
    * @throws UsageException if there is no cluster
@@ -27,8 +26,7 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
             .map(given -> new InputCluster(key(given, namespace), given, judging))
             .toList();
     if (clusters.isEmpty()) {
-      throw new UsageException(
-          "no AerospikeCluster in " + from + "; " + InputFiles.told(files));
+      throw new UsageException("no AerospikeCluster in " + from + "; " + InputFiles.told(files));
     }
     return clusters;
   }
@@ -42,29 +40,22 @@ public record InputCluster(ClusterKey key, ParsedResource given, OfflineValidato
           where + ": " + Namespaces.refusal(chosen) + "; " + Namespaces.ADVICE);
     }
     if (given.name().isEmpty()) {
-      throw new UsageException(
-          given.place("metadata") + ": metadata.name is required");
+      throw new UsageException(given.place("metadata") + ": metadata.name is required");
     }
     return new ClusterKey(chosen, given.name());
   }
 
-  /**
-   * Validates the cluster, as an update if {@code before} is present.
-   */
+  /** Validates the cluster, as an update if {@code before} is present. */
   public ValidationResult judged(Optional<JsonObject> before) {
     return judging.judge(given, ResourceKind.CLUSTER, before);
   }
 
-  /**
-   * Returns the object with defaults applied.
-   */
+  /** Returns the object with defaults applied. */
   public JsonObject completed(Optional<JsonObject> before) {
     return judging.completed(given, ResourceKind.CLUSTER, before);
   }
 
-  /**
-   * Returns the spec with defaults applied.
-   */
+  /** Returns the spec with defaults applied. */
   public ClusterSpec spec(Optional<JsonObject> before) {
     return ClusterSpec.read(completed(before).map("spec"));
   }

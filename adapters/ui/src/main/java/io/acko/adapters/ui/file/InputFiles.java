@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The resources in the files that a user names. The name {@code -} means standard input.
+ *
  * @param unusable one error message per invalid file or document
  */
 public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
@@ -37,6 +38,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
 
   /**
    * Reads files.
+   *
    * @throws UsageException if any of them is invalid
    */
   public static List<ParsedResource> read(List<String> names, InputStream input) {
@@ -45,9 +47,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     return all.objects();
   }
 
-  /**
-   * Reads files and collects errors, so that one invalid file does not hide the others.
-   */
+  /** Reads files and collects errors, so that one invalid file does not hide the others. */
   public static InputFiles look(List<String> names, InputStream input) {
     List<ParsedResource> objects = new ArrayList<>();
     List<String> unusable = new ArrayList<>();
@@ -69,9 +69,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     }
   }
 
-  /**
-   * Returns all documents of a file, of any kind.
-   */
+  /** Returns all documents of a file, of any kind. */
   public static List<ParsedResource> documents(String name, InputStream input) {
     try {
       return YamlCodec.read(name.equals(INPUT) ? "<stdin>" : name, text(name, input));
@@ -80,9 +78,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     }
   }
 
-  /**
-   * Lists resources for a "not found" message.
-   */
+  /** Lists resources for a "not found" message. */
   public static String told(List<ParsedResource> given) {
     List<String> kinds =
         given.stream().map(one -> one.kind() + "/" + one.name()).limit(MAX_LISTED).toList();
@@ -99,7 +95,8 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
   private static Optional<String> kindError(ParsedResource given) {
     for (String field : List.of("apiVersion", "kind")) {
       if (given.object().text(field).filter(text -> !text.isBlank()).isEmpty()) {
-        return Optional.of(given.place("") + ": " + field + " is missing; expected " + EXPECTED_TYPE);
+        return Optional.of(
+            given.place("") + ": " + field + " is missing; expected " + EXPECTED_TYPE);
       }
     }
     return given.apiVersion().startsWith(GROUP) && OfflineValidator.kind(given).isEmpty()
@@ -128,8 +125,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> unusable) {
     } catch (CharacterCodingException noText) {
       throw new UsageException(name + " is not valid UTF-8");
     } catch (InvalidPathException noName) {
-      throw new UsageException(
-          "'" + name + "' is not a valid file name: " + noName.getReason());
+      throw new UsageException("'" + name + "' is not a valid file name: " + noName.getReason());
     } catch (IOException unreadable) {
       throw new UsageException(name + " cannot be read: " + unreadable);
     }

@@ -2,9 +2,7 @@ package io.acko.adapters.ui.file;
 
 import java.util.regex.Pattern;
 
-/**
- * Validates Kubernetes namespace names, which are RFC 1123 labels.
- */
+/** Validates Kubernetes namespace names, which are RFC 1123 labels. */
 final class Namespaces {
   static final String ADVICE =
       "use at most 63 lowercase letters, digits and dashes, with no dash at either end";

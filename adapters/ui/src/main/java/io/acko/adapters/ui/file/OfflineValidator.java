@@ -39,12 +39,12 @@ public final class OfflineValidator {
         .filter(given -> kind(given).equals(Optional.of(ResourceKind.TEMPLATE)))
         .forEach(template -> templates.put(template.name(), template.object()));
     admission =
-        new AdmitResource(this::template, _ -> new ReadResult.Unknown<>("offline validation does not read the cluster"));
+        new AdmitResource(
+            this::template,
+            _ -> new ReadResult.Unknown<>("offline validation does not read the cluster"));
   }
 
-  /**
-   * Returns the resource's kind, or empty if it is not an {@code acko.io} kind.
-   */
+  /** Returns the resource's kind, or empty if it is not an {@code acko.io} kind. */
   public static Optional<ResourceKind> kind(ParsedResource given) {
     boolean ours = given.apiVersion().startsWith("acko.io/");
     for (ResourceKind kind : ResourceKind.values()) {
@@ -57,6 +57,7 @@ public final class OfflineValidator {
 
   /**
    * Returns all findings for a resource, sorted by line.
+   *
    * @param before the object that it would replace
    */
   public ValidationResult judge(
@@ -79,9 +80,7 @@ public final class OfflineValidator {
     return new ValidationResult(given, remarks);
   }
 
-  /**
-   * Returns the object with defaults applied.
-   */
+  /** Returns the object with defaults applied. */
   public JsonObject completed(
       ParsedResource given, ResourceKind kind, Optional<JsonObject> before) {
     return request(given, kind, before).after();
@@ -99,19 +98,14 @@ public final class OfflineValidator {
     return request.withAfter(admission.withDefaults(request));
   }
 
-  /**
-   * Looks a template up in the input files.
-   */
+  /** Looks a template up in the input files. */
   public ReadResult<JsonObject> template(String name) {
     return Optional.ofNullable(templates.get(name))
         .<ReadResult<JsonObject>>map(found -> new ReadResult.Found<>(found))
-        .orElseGet(
-            () -> new ReadResult.Unknown<>("it is not in the input files (add it with -f)"));
+        .orElseGet(() -> new ReadResult.Unknown<>("it is not in the input files (add it with -f)"));
   }
 
-  /**
-   * Returns the spec of every template in the input files, by name.
-   */
+  /** Returns the spec of every template in the input files, by name. */
   public Map<String, JsonObject> templateValues() {
     Map<String, JsonObject> values = new TreeMap<>();
     templates.forEach(
@@ -169,6 +163,7 @@ public final class OfflineValidator {
   }
 
   private static Remark remark(SchemaViolation violation) {
-    return new Remark(true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
+    return new Remark(
+        true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
   }
 }

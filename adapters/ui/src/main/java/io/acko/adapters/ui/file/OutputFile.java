@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * The types of file that commands write. A command overwrites only a file of the same type.
- */
+/** The types of file that commands write. A command overwrites only a file of the same type. */
 public enum OutputFile {
   PAGE("<!doctype html"),
   ARCHIVE("pk");
@@ -20,9 +18,7 @@ public enum OutputFile {
     this.signature = signature;
   }
 
-  /**
-   * Throws {@link UsageException} if the file exists and has a different type.
-   */
+  /** Throws {@link UsageException} if the file exists and has a different type. */
   public void requireRoom(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return;

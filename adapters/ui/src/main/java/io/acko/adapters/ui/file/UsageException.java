@@ -1,8 +1,6 @@
 package io.acko.adapters.ui.file;
 
-/**
- * An invalid argument or input file. The message is shown to the user.
- */
+/** An invalid argument or input file. The message is shown to the user. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,24 +6,18 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Suggests the closest known name for a misspelled one.
- */
+/** Suggests the closest known name for a misspelled one. */
 public final class Nearest {
   private Nearest() {}
 
-  /**
-   * Returns the known name with the smallest edit distance, if it is close enough.
-   */
+  /** Returns the known name with the smallest edit distance, if it is close enough. */
   public static Optional<String> to(String word, Collection<String> known) {
     return known.stream()
         .min(Comparator.comparingInt(candidate -> edits(word, candidate)))
         .filter(candidate -> edits(word, candidate) <= Math.max(2, candidate.length() / 3));
   }
 
-  /**
-   * Returns a "did you mean" suffix for an error message, or an empty string.
-   */
+  /** Returns a "did you mean" suffix for an error message, or an empty string. */
   public static String hint(String word, Collection<String> known) {
     return to(word, known).map(near -> "; did you mean " + near + "?").orElse("");
   }

@@ -22,9 +22,7 @@ import java.util.regex.Pattern;
 public final class Redaction {
   public static final String TAKEN = "REDACTED";
 
-  /**
-   * Fragments of sensitive field and variable names, in lowercase and without separators.
-   */
+  /** Fragments of sensitive field and variable names, in lowercase and without separators. */
   private static final List<String> SENSITIVE =
       List.of(
           "password",
@@ -37,9 +35,7 @@ public final class Redaction {
           "accesskey",
           "licensekey");
 
-  /**
-   * Fields that are omitted, because they repeat the object's contents.
-   */
+  /** Fields that are omitted, because they repeat the object's contents. */
   private static final Set<String> OMITTED =
       Set.of("kubectl.kubernetes.io/last-applied-configuration", "managedFields");
 
@@ -53,39 +49,30 @@ public final class Redaction {
           Pattern.compile("(?<=://hooks\\.slack\\.com/)[\\w/-]+"),
           Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
 
-  /**
-   * Matches "pass" only as part of a name, because alone it is an ordinary word.
-   */
+  /** Matches "pass" only as part of a name, because alone it is an ordinary word. */
   private static final Pattern PASS = Pattern.compile("(?:(?i:[_.-]pass)|(?-i:(?<!BY)PASS))\\b");
 
-  /**
-   * The suffix of a secret's name, as in {@code DB_PASSWORD}.
-   */
+  /** The suffix of a secret's name, as in {@code DB_PASSWORD}. */
   private static final String SECRET_SUFFIX =
       "(?:"
           + PASS.pattern()
           + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret|license)[-_]?key)";
 
-  /**
-   * An option whose value is the next argument.
-   */
+  /** An option whose value is the next argument. */
   private static final Pattern OPTION =
       Pattern.compile("(?i)(?<![\\w.-])(?:(?-i:-P)|-[\\w.-]*" + SECRET_SUFFIX + ")");
 
-  /**
-   * An {@code --option=value} argument. The value extends to the end of the argument.
-   */
+  /** An {@code --option=value} argument. The value extends to the end of the argument. */
   private static final Pattern JOINED = Pattern.compile("(?s)\\A(" + OPTION.pattern() + "=).+");
 
-  /**
-   * An option whose value is a secret if it has a colon: {@code curl -u name:password}.
-   */
+  /** An option whose value is a secret if it has a colon: {@code curl -u name:password}. */
   private static final Pattern USER = Pattern.compile("(?<![\\w.-])(?:-u|--user)");
 
   private static final List<String> SECRET_PREFIXES =
       List.of(
           // The next line is not the value if it starts with another key.
-          SECRET_SUFFIX + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
+          SECRET_SUFFIX
+              + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
           OPTION.pattern() + "[ \\t]+(?:\\\\\\n[ \\t]*+)?+(?!--)",
           // An environment variable in a copy of the resource that a deployment tool keeps in an
           // annotation.
@@ -94,9 +81,7 @@ public final class Redaction {
           "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",
           USER.pattern() + "[ \\t=]++(?=[^\\s:]*:)");
 
-  /**
-   * A prefix followed by its secret, which is one word or a quoted string.
-   */
+  /** A prefix followed by its secret, which is one word or a quoted string. */
   private static final Pattern PREFIXED_SECRET =
       Pattern.compile(
           "(?i)(%s)".formatted(String.join("|", SECRET_PREFIXES))
@@ -104,9 +89,7 @@ public final class Redaction {
 
   private Redaction() {}
 
-  /**
-   * Returns a redacted copy of a document.
-   */
+  /** Returns a redacted copy of a document. */
   public static JsonValue of(JsonValue value) {
     return switch (value) {
       case JsonObject map -> of(map);
@@ -152,9 +135,7 @@ public final class Redaction {
     return JsonObject.of(kept);
   }
 
-  /**
-   * Returns a redacted copy of a text.
-   */
+  /** Returns a redacted copy of a text. */
   public static String of(String text) {
     String left = text;
     for (Pattern shape : SECRET_FORMATS) {

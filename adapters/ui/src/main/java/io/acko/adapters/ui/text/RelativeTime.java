@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/**
- * Formats times relative to the present.
- */
+/** Formats times relative to the present. */
 public final class RelativeTime {
   private static final long MINUTE = 60;
   private static final long HOUR = 60 * MINUTE;
@@ -15,17 +13,13 @@ public final class RelativeTime {
 
   private RelativeTime() {}
 
-  /**
-   * Returns a text such as {@code 5 min ago} or {@code in 12 min}.
-   */
+  /** Returns a text such as {@code 5 min ago} or {@code in 12 min}. */
   public static String of(Instant time, Instant now) {
     Duration since = Duration.between(time, now);
     return since.isNegative() ? "in " + length(since.negated()) : length(since) + " ago";
   }
 
-  /**
-   * Formats an ISO 8601 timestamp. Any other text is returned unchanged.
-   */
+  /** Formats an ISO 8601 timestamp. Any other text is returned unchanged. */
   public static String of(String time, Instant now) {
     return parse(time).map(instant -> of(instant, now)).orElse(time);
   }
@@ -38,9 +32,7 @@ public final class RelativeTime {
     }
   }
 
-  /**
-   * Returns a text such as {@code 40 s}, {@code 5 min} or {@code 2 h 10 min}.
-   */
+  /** Returns a text such as {@code 40 s}, {@code 5 min} or {@code 2 h 10 min}. */
   public static String length(Duration length) {
     long seconds = length.toSeconds();
     if (seconds < 2 * MINUTE) {

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/**
- * Writes text for a terminal of a fixed width. Long texts wrap with a hanging indent.
- */
+/** Writes text for a terminal of a fixed width. Long texts wrap with a hanging indent. */
 public final class TextWriter {
   private static final int MIN_WIDTH = 24;
 
@@ -19,18 +17,14 @@ public final class TextWriter {
     this(out, width, UnaryOperator.identity());
   }
 
-  /**
-   * Creates a writer that applies {@code filter} to each text before wrapping it.
-   */
+  /** Creates a writer that applies {@code filter} to each text before wrapping it. */
   public TextWriter(PrintWriter out, int width, UnaryOperator<String> filter) {
     this.filter = filter;
     this.out = out;
     this.width = width;
   }
 
-  /**
-   * Prints a line without wrapping.
-   */
+  /** Prints a line without wrapping. */
   public void line(String text) {
     out.println(text.stripTrailing());
   }
@@ -39,9 +33,7 @@ public final class TextWriter {
     out.println();
   }
 
-  /**
-   * Prints a label, padded to {@code column} characters, and a wrapped text.
-   */
+  /** Prints a label, padded to {@code column} characters, and a wrapped text. */
   public void entry(String indent, String word, int column, String text) {
     String head = indent + pad(word, column) + " ";
     List<String> lines = wrap(filter.apply(text), Math.max(MIN_WIDTH, width - head.length()));
@@ -50,18 +42,14 @@ public final class TextWriter {
     }
   }
 
-  /**
-   * Prints an indented, wrapped text.
-   */
+  /** Prints an indented, wrapped text. */
   public void text(String indent, String text) {
     for (String line : wrap(filter.apply(text), Math.max(MIN_WIDTH, width - indent.length()))) {
       line(indent + line);
     }
   }
 
-  /**
-   * Prints a wrapped text with a marker before its first line.
-   */
+  /** Prints a wrapped text with a marker before its first line. */
   public void item(String mark, String text) {
     List<String> lines = wrap(filter.apply(text), Math.max(MIN_WIDTH, width - mark.length()));
     for (int i = 0; i < lines.size(); i++) {
@@ -69,9 +57,7 @@ public final class TextWriter {
     }
   }
 
-  /**
-   * Prints aligned columns. The last column wraps.
-   */
+  /** Prints aligned columns. The last column wraps. */
   public void table(String indent, List<List<String>> rows) {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     int[] widths = new int[columns];
@@ -97,9 +83,7 @@ public final class TextWriter {
     return text + " ".repeat(Math.max(0, width - text.length()));
   }
 
-  /**
-   * Wraps a text. A word longer than {@code width} gets its own line.
-   */
+  /** Wraps a text. A word longer than {@code width} gets its own line. */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
