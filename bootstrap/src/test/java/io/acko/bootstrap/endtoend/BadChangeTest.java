@@ -71,7 +71,7 @@ class BadChangeTest {
       assertThat(cluster.pods.madeAnew())
           .describedAs("the broken one again, and nobody else")
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 2));
-      assertThat(rig.condition(BusyCluster.NAME, "DisruptionBlocked")).startsWith("False/");
+      assertThat(rig.condition(BusyCluster.NAME, "DisruptionBlocked")).isEmpty();
       cluster.assertServedThroughout(written);
     }
   }

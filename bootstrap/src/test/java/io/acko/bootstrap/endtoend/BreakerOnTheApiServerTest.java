@@ -33,7 +33,7 @@ class BreakerOnTheApiServerTest {
     try (Rig rig = new Rig(controlPlane)) {
       String good = Files.readString(Path.of("samples/memory-3.yaml"));
       rig.applyText(good.replace("    service:\n", "    xdr: {}\n    service:\n"));
-      rig.awaitPhase(NAME, "Error");
+      rig.awaitPhase(NAME, "BackoffActive");
       assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("True/PermanentError");
       assertThat(rig.condition(NAME, "Stalled")).isEqualTo("True/PermanentError");
       assertThat(rig.events("PermanentError")).hasSize(1);
@@ -46,7 +46,7 @@ class BreakerOnTheApiServerTest {
       rig.applyText(good);
       rig.awaitPhase(NAME, "Completed");
       assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("False/Closed");
-      assertThat(rig.condition(NAME, "Stalled")).startsWith("False");
+      assertThat(rig.condition(NAME, "Stalled")).isEmpty();
     }
   }
 
@@ -58,7 +58,7 @@ class BreakerOnTheApiServerTest {
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       rig.applyText(
           good.replace("  podSpec:\n", "  podSpec:\n    tolerations: [{operator: Nearly}]\n"));
-      rig.awaitPhase(NAME, "Error");
+      rig.awaitPhase(NAME, "BackoffActive");
 
       assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("True/PermanentError");
       assertThat(rig.events("PermanentError").getFirst().getMessage())
@@ -167,7 +167,7 @@ class BreakerOnTheApiServerTest {
         rig.clock.forward(Duration.between(rig.clock.now(), failed.next()));
       }
     }
-    rig.awaitPhase(NAME, "Error");
+    rig.awaitPhase(NAME, "BackoffActive");
     assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("True/ConsecutiveFailures");
   }
 

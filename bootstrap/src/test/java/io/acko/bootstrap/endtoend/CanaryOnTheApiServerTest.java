@@ -44,7 +44,7 @@ class CanaryOnTheApiServerTest {
 
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));
-      assertThat(rig.condition(NAME, "DisruptionBlocked")).startsWith("False");
+      assertThat(rig.condition(NAME, "DisruptionBlocked")).isEmpty();
       cluster.assertServedThroughout(written);
     }
   }

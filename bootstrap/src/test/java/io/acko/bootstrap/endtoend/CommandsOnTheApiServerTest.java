@@ -98,7 +98,7 @@ class CommandsOnTheApiServerTest {
   private static void forces(Rig rig, ControlPlane controlPlane) throws IOException {
     String good = Files.readString(SAMPLE);
     rig.applyText(good.replace("    service:\n", "    xdr: {}\n    service:\n"));
-    rig.awaitPhase(NAME, "Error");
+    rig.awaitPhase(NAME, "BackoffActive");
     told(typed(rig, controlPlane, "status", NAME), 0, "breaker   OPEN");
     int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openings"));
 

@@ -52,7 +52,8 @@ class InterruptedRollTest {
           .isSubsetOf("aerospikeclusters", "events");
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 1));
-      assertThat(rig.condition(NAME, "Paused")).isEqualTo("True/UserRequested");
+      assertThat(rig.condition(NAME, "ReconciliationPaused"))
+          .isEqualTo("True/ReconciliationPaused");
 
       rig.applyText(rolled());
       cluster.awaitSettled();

@@ -57,7 +57,7 @@ class LiveChangeTest {
       assertThat(ask(rig, FILES).values()).hasSize(3).allMatch(has(20_000));
       nobodyWasTouched(cluster);
       assertThat(rig.condition(NAME, "ConfigApplied")).startsWith("True/");
-      assertThat(rig.condition(NAME, "ConfigDegraded")).startsWith("False/");
+      assertThat(rig.condition(NAME, "DynamicConfigDegraded")).isEmpty();
       cluster.assertServedThroughout(written);
     }
   }
@@ -77,14 +77,14 @@ class LiveChangeTest {
           .until(() -> has(20_000).test(ask(rig, FILES).getOrDefault(STUBBORN, "")));
       limits.put(node(rig, STUBBORN), 10_000L); // so that it cannot go back
 
-      awaitDegraded(rig, "True/ConfigDrift");
-      assertThat(rig.message(NAME, "ConfigDegraded"))
+      awaitDegraded(rig, "True/RollbackFailed");
+      assertThat(rig.message(NAME, "DynamicConfigDegraded"))
           .contains(STUBBORN + " has proto-fd-max 20000 instead of 16000")
           .doesNotContain("memory-3-0-2");
       limits.remove(node(rig, STUBBORN));
       awaitDegraded(rig, "True/DynamicConfigRejected");
-      assertThat(rig.message(NAME, "ConfigDegraded"))
-          .contains(REFUSING + " did not take proto-fd-max 20000")
+      assertThat(rig.message(NAME, "DynamicConfigDegraded"))
+          .contains(REFUSING + " did not apply proto-fd-max 20000")
           .doesNotContain(STUBBORN);
       assertThat(ask(rig, FILES).values()).hasSize(3).allMatch(has(16_000));
       assertThat(rig.condition(NAME, "ConfigApplied")).startsWith("False/");
@@ -92,7 +92,7 @@ class LiveChangeTest {
       rig.applyText(files(16_000));
       cluster.awaitSettled();
 
-      assertThat(rig.condition(NAME, "ConfigDegraded")).startsWith("False/");
+      assertThat(rig.condition(NAME, "DynamicConfigDegraded")).isEmpty();
       nobodyWasTouched(cluster);
       cluster.assertServedThroughout(written);
     }
@@ -133,7 +133,7 @@ class LiveChangeTest {
   }
 
   private static void awaitDegraded(Rig rig, String how) {
-    rig.awaitStatus(NAME, how, r -> r.condition(NAME, "ConfigDegraded").equals(how));
+    rig.awaitStatus(NAME, how, r -> r.condition(NAME, "DynamicConfigDegraded").equals(how));
   }
 
   private static String files(int number) {

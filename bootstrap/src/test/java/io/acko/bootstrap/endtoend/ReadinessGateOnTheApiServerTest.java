@@ -89,7 +89,7 @@ class ReadinessGateOnTheApiServerTest {
       comesBack(rig);
 
       rig.applyText(gated("    service:\n", "    xdr: {}\n    service:\n"));
-      rig.awaitPhase(NAME, "Error");
+      rig.awaitPhase(NAME, "BackoffActive");
       comesBack(rig);
 
       rig.applyText(gated());

@@ -75,7 +75,7 @@ class TakenOverShapesOnTheApiServerTest {
       await("the end of the roll").atMost(PATIENCE).until(() -> isJudged(rig, MIDWAY));
       await("the pause")
           .atMost(PATIENCE)
-          .until(() -> rig.condition(PAUSED.name(), "Paused").startsWith("True"));
+          .until(() -> rig.condition(PAUSED.name(), "ReconciliationPaused").startsWith("True"));
       IdleMinutes.costNoWrite(rig);
 
       assertThat(Identities.of(rig, space)).containsAllEntriesOf(before);

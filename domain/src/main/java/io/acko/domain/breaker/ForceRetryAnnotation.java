@@ -1,15 +1,18 @@
 package io.acko.domain.breaker;
 
+import java.util.List;
+
 /**
- * A user's wish to try once more: the annotation key that carries it and its value.
+ * An annotation that resets the circuit breaker and forces a reconcile.
  *
- * <p>It is handled once and then removed, so that the same command works again.
+ * <p>The operator removes it after handling it, so the same command works again.
  */
 public record ForceRetryAnnotation(String annotation, String value) {
 
-  /** The annotation that forces a trial. */
+  /** The preferred annotation key. */
   public static final String ANNOTATION = "acko.io/force-reconcile";
 
-  /** The bare form that some documents of the peer name. */
-  public static final String BARE_ANNOTATION = "force-reconcile";
+  /** All accepted keys. ACKO's documentation uses the second, and its web UI sets the third. */
+  public static final List<String> KEYS =
+      List.of(ANNOTATION, "force-reconcile", "acko.io/circuit-breaker-reset");
 }

@@ -103,8 +103,7 @@ public record ClusterResource(
   /** Every form of the wish that the resource carries; one trial serves all. */
   public List<ForceRetryAnnotation> retryTokens() {
     List<ForceRetryAnnotation> tokens = new ArrayList<>();
-    for (String name :
-        List.of(ForceRetryAnnotation.ANNOTATION, ForceRetryAnnotation.BARE_ANNOTATION)) {
+    for (String name : ForceRetryAnnotation.KEYS) {
       Optional.ofNullable(annotations.get(name))
           .ifPresent(value -> tokens.add(new ForceRetryAnnotation(name, value)));
     }

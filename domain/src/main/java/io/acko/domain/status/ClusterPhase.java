@@ -13,6 +13,8 @@ public enum ClusterPhase {
   ROLLING_RESTART("RollingRestart"),
   PAUSED("Paused"),
   DELETING("Deleting"),
+  BACKOFF_ACTIVE("BackoffActive"),
+  CONFIG_DEGRADED("ConfigDegraded"),
   HIBERNATED("Hibernated");
 
   private final String text;

@@ -63,6 +63,11 @@ public record ClusterStatus(
     return Optional.ofNullable(conditions.get(type));
   }
 
+  /** Returns the condition of the given type if its status is {@code True}. */
+  public Optional<Condition> trueCondition(ConditionType type) {
+    return condition(type).filter(condition -> condition.truth() == Condition.Status.TRUE);
+  }
+
   /** Whether another operator wrote it: each status of this one tells of its breaker. */
   public boolean isForeign() {
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();

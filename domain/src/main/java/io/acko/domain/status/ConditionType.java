@@ -10,9 +10,10 @@ public enum ConditionType {
   STALLED("Stalled"),
   SPEC_WARNINGS("SpecWarnings"),
   CONFIG_APPLIED("ConfigApplied"),
-  CONFIG_DEGRADED("ConfigDegraded"),
+  CONFIG_DEGRADED("DynamicConfigDegraded"),
   MIGRATION_COMPLETE("MigrationComplete"),
   REVISION_PENDING("RevisionPending"),
+  RESTARTING("Restarting"),
   DISRUPTION_HELD("DisruptionBlocked"),
   DISRUPTION_OVERDUE("DisruptionOverdue"),
   DATA_AT_RISK("DataAtRisk"),
@@ -20,8 +21,8 @@ public enum ConditionType {
   NETWORK_POLICY_APPLIED("NetworkPolicyApplied"),
   ADDRESSES_KNOWN("AddressesResolved"),
   MONITORING_ACTIVE("MonitoringActive"),
-  PAUSED("Paused"),
   RECONCILIATION_PAUSED("ReconciliationPaused"),
+  RECONCILE_HEALTHY("ReconcileHealthy"),
   CIRCUIT_BREAKER_OPEN("CircuitBreakerOpen");
 
   private final String text;

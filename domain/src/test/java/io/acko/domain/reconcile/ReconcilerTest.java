@@ -37,6 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilerTest {
   private static final Instant NOON = Clusters.NOON;
@@ -122,7 +124,7 @@ class ReconcilerTest {
     ReconcileResult settlement = reconciliation.settle(decision, List.of(), NOON);
     ClusterStatus status = settlement.status().orElseThrow();
     assertThat(status.breaker().state()).isInstanceOf(Open.class);
-    assertThat(status.phase()).contains(ClusterPhase.ERROR);
+    assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
     assertThat(status.failedReconcileCount()).isEqualTo(10);
     var condition = status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow();
     assertThat(condition.reason()).isEqualTo("PermanentError");
@@ -194,12 +196,14 @@ class ReconcilerTest {
     assertThat(pass(view, List.of(), NOON).epilogue()).isEmpty();
   }
 
-  @Test
-  void triesOnceWhenForcedAndTakesTheWishAwayAfterTheStatus() {
+  @ParameterizedTest
+  @Tag("B205")
+  @ValueSource(
+      strings = {"acko.io/force-reconcile", "force-reconcile", "acko.io/circuit-breaker-reset"})
+  void forceAnnotationRetriesOnceAndIsRemoved(String annotation) {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
     ClusterStatus open = pass(bad, List.of(), NOON).status().orElseThrow();
-    ObservedCluster forced =
-        withStatus(bad, open, 1, Map.of(ForceRetryAnnotation.ANNOTATION, "true"));
+    ObservedCluster forced = withStatus(bad, open, 1, Map.of(annotation, "true"));
     ReconcileResult settlement = pass(forced, List.of(), NOON.plusSeconds(5));
     assertThat(settlement.status().orElseThrow().breaker().openings()).isEqualTo(2);
     assertThat(settlement.epilogue()).hasSize(1).allMatch(Step.PatchMetadata.class::isInstance);
@@ -219,6 +223,7 @@ class ReconcilerTest {
       ReconcileResult settlement = reconciliation.settle(decision, outcomes, now);
       status = settlement.status().orElseThrow();
       assertThat(status.failedReconcileCount()).isEqualTo(n);
+      assertThat(status.trueCondition(ConditionType.RECONCILE_HEALTHY)).isPresent();
       if (n < 10) {
         Closed closed = (Closed) status.breaker().state();
         Instant next = closed.nextAttempt().orElseThrow();
@@ -238,6 +243,7 @@ class ReconcilerTest {
     assertThat(status.breaker().state()).isInstanceOf(Open.class);
     assertThat(status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow().reason())
         .isEqualTo("ConsecutiveFailures");
+    assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
   }
 
   @Test
@@ -349,8 +355,8 @@ class ReconcilerTest {
     assertThat(decision.plan().steps()).isEmpty();
     ClusterStatus status = reconciliation.settle(decision, List.of(), NOON).status().orElseThrow();
     assertThat(status.phase()).contains(ClusterPhase.PAUSED);
-    assertThat(status.condition(ConditionType.PAUSED).orElseThrow().reason())
-        .isEqualTo("UserRequested");
+    assertThat(status.condition(ConditionType.RECONCILIATION_PAUSED).orElseThrow().reason())
+        .isEqualTo("ReconciliationPaused");
   }
 
   @Test

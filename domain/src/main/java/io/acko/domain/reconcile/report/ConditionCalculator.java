@@ -3,18 +3,19 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.Closed;
 import io.acko.domain.breaker.HalfOpen;
 import io.acko.domain.breaker.Open;
+import io.acko.domain.breaker.OpenCause;
 import io.acko.domain.disruption.ReplicaTolerance;
 import io.acko.domain.failure.Finding;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -59,6 +60,7 @@ final class ConditionCalculator {
     policy.settings();
     policy.servers();
     policy.pods();
+    policy.rollingRestart();
     policy.records();
     policy.disruptions();
     policy.accessControl();
@@ -90,12 +92,13 @@ final class ConditionCalculator {
   private void progress() {
     boolean busy =
         switch (phase.phase()) {
-          case COMPLETED, PAUSED, ERROR, HIBERNATED -> false;
+          case COMPLETED, PAUSED, ERROR, BACKOFF_ACTIVE, HIBERNATED -> false;
           case IN_PROGRESS,
               SCALING_UP,
               SCALING_DOWN,
               WAITING_FOR_MIGRATION,
               ROLLING_RESTART,
+              CONFIG_DEGRADED,
               DELETING ->
               true;
         };
@@ -113,52 +116,30 @@ final class ConditionCalculator {
                     : String.join(", ", health.configPending())));
   }
 
-  /** What the webhook and a preview tell too, for whoever uses neither. */
+  /** Repeats the admission warnings, because the webhook may be disabled. */
   private void spec() {
     List<Finding> all = result.warnings();
-    String told = all.stream().limit(TOLD).map(Finding::text).collect(Collectors.joining("; "));
+    if (all.isEmpty()) {
+      return;
+    }
+    String shown = all.stream().limit(TOLD).map(Finding::text).collect(Collectors.joining("; "));
     int more = all.size() - TOLD;
     put(
         ConditionType.SPEC_WARNINGS,
-        Status.of(!all.isEmpty()),
-        all.isEmpty() ? "NoWarning" : "ValidationWarning",
-        all.isEmpty()
-            ? "no rule has anything to say of the spec"
-            : more > 0 ? told + "; and " + more + " more" : told);
+        Status.TRUE,
+        "ValidationWarning",
+        more > 0 ? shown + "; and " + more + " more" : shown);
   }
 
-  /** Whether running servers have what is recorded; exact for each server that does not. */
   private void settings() {
-    Optional<DynamicConfigRollout> trial = result.ledger().dynamicConfig();
-    boolean restoring =
-        trial
-            .filter(one -> one.stage() == DynamicConfigRollout.Stage.RESTORING && one.tries() > 1)
-            .isPresent();
-    boolean refused =
-        trial.filter(one -> one.stage() == DynamicConfigRollout.Stage.RESTORED).isPresent();
-    String drifts =
-        trial.map(one -> ConfigDrift.of(result.observed(), one)).orElse(List.of()).stream()
-            .map(ConfigDrift::text)
-            .collect(Collectors.joining("; "));
-    boolean degraded = refused || (restoring && !drifts.isEmpty());
-    put(
-        ConditionType.CONFIG_DEGRADED,
-        Status.of(degraded),
-        degraded ? (refused ? "DynamicConfigRejected" : "ConfigDrift") : "InSync",
-        degraded
-            ? (refused
-                ? "running servers have what they had before, since "
-                    + trial.map(ConditionCalculator::refusals).orElse("")
-                : "could not be undone yet: " + drifts)
-            : "no server is known to differ from what its pod is recorded to have");
-  }
-
-  private static String refusals(DynamicConfigRollout trial) {
-    return trial.refused().isEmpty()
-        ? "not all took the changed settings"
-        : trial.refused().entrySet().stream()
-            .map(one -> one.getKey() + " did not take " + one.getValue())
-            .collect(Collectors.joining("; "));
+    DynamicConfigFailure.of(result)
+        .ifPresent(
+            failure ->
+                put(
+                    ConditionType.CONFIG_DEGRADED,
+                    Status.TRUE,
+                    failure.reason(),
+                    failure.message()));
   }
 
   private void servers() {
@@ -180,57 +161,94 @@ final class ConditionCalculator {
   }
 
   private void pods() {
-    boolean pending = !health.pending().isEmpty();
-    put(
-        ConditionType.REVISION_PENDING,
-        Status.of(pending),
-        pending ? "OperatorUpgraded" : "UpToDate",
-        pending
-            ? "made as wanted by an earlier version, and made as today at their next restart: "
-                + String.join(", ", health.pending())
-            : "every pod is made as this version makes it");
+    if (!health.pending().isEmpty()) {
+      put(
+          ConditionType.REVISION_PENDING,
+          Status.TRUE,
+          "OperatorUpgraded",
+          "Pods created by an older operator version: "
+              + String.join(", ", health.pending())
+              + ". They get the new pod template at their next restart; no action is needed.");
+    }
   }
 
-  /** What a deletion, which asks no budget and no operator, would cost now or has cost. */
+  /**
+   * Lasts from the first recorded restart until the cluster is stable after the last one. The phase
+   * can change several times in between, so the start and end events are derived from this
+   * condition.
+   */
+  private void rollingRestart() {
+    DisruptionState state = result.ledger().disruption();
+    Optional<String> started =
+        state
+            .current()
+            .flatMap(
+                current ->
+                    current.type() instanceof DisruptionType.Restart(var reason)
+                        ? Optional.of("Rolling restart started: " + reason.text())
+                        : Optional.empty());
+    boolean finished =
+        state.current().isEmpty()
+            && state.lostNodes().isEmpty()
+            && health.outdated().isEmpty()
+            && health.unjudged().isEmpty()
+            && health.ready() >= health.wanted()
+            && !PhaseCalculator.isOperating(result.ledger());
+    if (!finished) {
+      result
+          .observed()
+          .resource()
+          .status()
+          .trueCondition(ConditionType.RESTARTING)
+          .map(Condition::message)
+          .or(() -> started)
+          .ifPresent(
+              message ->
+                  put(
+                      ConditionType.RESTARTING,
+                      Status.TRUE,
+                      ClusterPhase.ROLLING_RESTART.text(),
+                      message));
+    }
+  }
+
+  /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */
   private void records() {
     Set<String> lost = result.ledger().disruption().lostNodes().keySet();
+    if (lost.isEmpty()) {
+      return;
+    }
     boolean tooMany =
         ReplicaTolerance.fewest(result.observed())
-            .filter(copies -> copies <= lost.size())
+            .filter(replicas -> replicas <= lost.size())
             .isPresent();
-    String who = "left since all were last seen at rest: " + String.join(", ", lost);
     put(
         ConditionType.DATA_AT_RISK,
-        Status.of(!lost.isEmpty()),
-        lost.isEmpty() ? "NoNodeLost" : tooMany ? "RecordsMayBeLost" : "NodesLost",
-        lost.isEmpty()
-            ? "no node has left since all were last seen at rest"
-            : tooMany
-                ? who + "; as many as there are copies of some record, which may be lost"
-                : who + "; until all are at rest again a pod that is deleted may hold a last copy");
+        Status.TRUE,
+        tooMany ? "RecordsMayBeLost" : "NodesLost",
+        "Aerospike nodes that left since the cluster was last stable: "
+            + String.join(", ", lost)
+            + (tooMany
+                ? ". Their number has reached the replication factor, so records may be lost."
+                : ". Do not delete a pod until the cluster is stable, because it may hold the last replica of a record."));
   }
 
   private void disruptions() {
-    Optional<BlockedDisruption> waiting = BlockedDisruption.of(result);
-    put(
-        ConditionType.DISRUPTION_HELD,
-        Status.of(waiting.isPresent()),
-        waiting.map(BlockedDisruption::reason).orElse("NotBlocked"),
-        waiting.map(BlockedDisruption::message).orElse("no pod waits to be taken away"));
-    boolean overdue =
-        waitingSince()
-            .filter(time -> !result.now().isBefore(time.plus(BlockedDisruption.LIMIT)))
-            .isPresent();
-    put(
-        ConditionType.DISRUPTION_OVERDUE,
-        Status.of(overdue),
-        overdue ? "DeadlineExceeded" : "WithinDeadline",
-        overdue
-            ? "for more than "
-                + BlockedDisruption.LIMIT.toMinutes()
-                + " minutes: "
-                + waiting.map(BlockedDisruption::message).orElse(phase.reason())
-            : "nothing has taken too long");
+    Optional<BlockedDisruption> blocked = BlockedDisruption.of(result);
+    blocked.ifPresent(
+        one -> put(ConditionType.DISRUPTION_HELD, Status.TRUE, one.reason(), one.message()));
+    if (waitingSince()
+        .filter(time -> !result.now().isBefore(time.plus(BlockedDisruption.LIMIT)))
+        .isPresent()) {
+      put(
+          ConditionType.DISRUPTION_OVERDUE,
+          Status.TRUE,
+          "DeadlineExceeded",
+          "Waiting for more than "
+              + BlockedDisruption.LIMIT.toMinutes()
+              + " minutes: "
+              + blocked.map(BlockedDisruption::message).orElse(phase.reason()));
+    }
   }
 
   /** Since when something waits to begin or to end. */
@@ -277,13 +295,13 @@ final class ConditionCalculator {
 
   private void pause() {
     boolean paused = result.course() instanceof ReconcileMode.Paused;
-    String message = paused ? "nothing is changed until spec.paused is removed" : "not paused";
-    put(ConditionType.PAUSED, Status.of(paused), paused ? "UserRequested" : "NotPaused", message);
     put(
         ConditionType.RECONCILIATION_PAUSED,
         Status.of(paused),
         paused ? "ReconciliationPaused" : "NotPaused",
-        message);
+        paused
+            ? "Reconciliation is paused. Remove spec.paused to resume."
+            : "Reconciliation is not paused");
   }
 
   private void breaker() {
@@ -299,11 +317,14 @@ final class ConditionCalculator {
         open.map(state -> RemediationHints.breakerOpen(state, key))
             .orElse("passes are tried as needed");
     put(ConditionType.CIRCUIT_BREAKER_OPEN, Status.of(open.isPresent()), reason, message);
-    put(
-        ConditionType.STALLED,
-        Status.of(open.isPresent()),
-        open.isPresent() ? reason : "NotStalled",
-        open.isPresent() ? message : "nothing keeps the operator from trying");
+    if (open.isPresent()) {
+      put(ConditionType.STALLED, Status.TRUE, reason, message);
+    }
+    if (open.filter(state -> state.cause() == OpenCause.PERMANENT_ERROR).isPresent()) {
+      put(ConditionType.RECONCILE_HEALTHY, Status.FALSE, reason, message);
+    } else {
+      put(ConditionType.RECONCILE_HEALTHY, Status.TRUE, "ReconcileSucceeded", "No permanent error");
+    }
   }
 
   private void put(ConditionType type, Status truth, String reason, String message) {

@@ -16,7 +16,6 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,15 +164,29 @@ public final class EventFactory {
   public static List<ClusterEvent> of(ClusterResource resource, ClusterStatus after) {
     List<ClusterEvent> notices = new ArrayList<>(OperationEvents.of(resource, after));
     TemplateEvents.of(resource, after).forEach(notices::add);
-    begun(resource.status(), after, ConditionType.DISRUPTION_OVERDUE)
-        .ifPresent(condition -> notices.add(overdue(condition, resource.status())));
-    begun(resource.status(), after, ConditionType.DISRUPTION_HELD)
+    ClusterStatus before = resource.status();
+    notices.addAll(RolloutEvents.of(before, after));
+    becameTrue(before, after, ConditionType.RECONCILIATION_PAUSED)
+        .ifPresent(
+            paused ->
+                notices.add(
+                    transition(Severity.NORMAL, "ReconciliationPaused", paused.message(), before)));
+    becameTrue(after, before, ConditionType.RECONCILIATION_PAUSED)
+        .ifPresent(
+            paused ->
+                notices.add(
+                    new ClusterEvent(
+                        Severity.NORMAL,
+                        "ReconciliationResumed",
+                        "Reconciliation resumed",
+                        "resumed/" + paused.since())));
+    becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
+        .ifPresent(condition -> notices.add(overdue(condition, before)));
+    becameTrue(before, after, ConditionType.DISRUPTION_HELD)
         .filter(condition -> condition.reason().equals("RestartFailed"))
-        .ifPresent(
-            condition -> notices.add(warning("RestartFailed", condition, resource.status())));
-    begun(resource.status(), after, ConditionType.CONFIG_DEGRADED)
-        .ifPresent(
-            condition -> notices.add(warning("ConfigDegraded", condition, resource.status())));
+        .ifPresent(condition -> notices.add(warning("RestartFailed", condition, before)));
+    becameTrue(before, after, ConditionType.CONFIG_DEGRADED)
+        .ifPresent(condition -> notices.add(warning("DynamicConfigDegraded", condition, before)));
     after
         .condition(ConditionType.ACL_SYNCED)
         .filter(
@@ -183,8 +196,7 @@ public final class EventFactory {
                     .condition(condition.type())
                     .map(Condition::reason)
                     .equals(Optional.of(condition.reason())))
-        .ifPresent(
-            condition -> notices.add(warning(condition.reason(), condition, resource.status())));
+        .ifPresent(condition -> notices.add(warning(condition.reason(), condition, before)));
     after
         .ledger()
         .disruption()
@@ -208,11 +220,9 @@ public final class EventFactory {
     return notices;
   }
 
-  private static Optional<Condition> begun(
-      ClusterStatus before, ClusterStatus after, ConditionType type) {
-    boolean already =
-        before.condition(type).filter(condition -> condition.truth() == Status.TRUE).isPresent();
-    return after.condition(type).filter(condition -> condition.truth() == Status.TRUE && !already);
+  /** Returns the condition if it is true in {@code to} but not in {@code from}. */
+  static Optional<Condition> becameTrue(ClusterStatus from, ClusterStatus to, ConditionType type) {
+    return to.trueCondition(type).filter(_ -> from.trueCondition(type).isEmpty());
   }
 
   /** Told apart by when the wait began, which an old view and the true one agree on. */
@@ -226,8 +236,13 @@ public final class EventFactory {
   }
 
   private static ClusterEvent warning(String reason, Condition condition, ClusterStatus before) {
-    return new ClusterEvent(
-        Severity.WARNING, reason, condition.message(), reason + "/" + written(before));
+    return transition(Severity.WARNING, reason, condition.message(), before);
+  }
+
+  /** Creates an event that is deduplicated until the next status write. */
+  static ClusterEvent transition(
+      Severity severity, String reason, String message, ClusterStatus before) {
+    return new ClusterEvent(severity, reason, message, reason + "/" + written(before));
   }
 
   /**
@@ -276,7 +291,10 @@ public final class EventFactory {
     return Optional.of(
         new ClusterEvent(
             Severity.NORMAL,
-            scaled ? "RackScaled" : ref.kind().kind() + verb,
+            scaled
+                ? "RackScaled"
+                : (ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET ? "PDB" : ref.kind().kind())
+                    + verb,
             scaled
                 ? ref.name() + " from " + before.get() + " to " + after.orElse(0) + " replicas"
                 : ref.name() + replicas + evictions(apply),

@@ -32,9 +32,9 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
       return new PhaseCalculator(ClusterPhase.PAUSED, "paused by the user");
     }
     return switch (result.breaker().state()) {
-      case Open open -> new PhaseCalculator(ClusterPhase.ERROR, open.message());
+      case Open open -> new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
       case HalfOpen(Open opened) ->
-          new PhaseCalculator(ClusterPhase.ERROR, "on trial: " + opened.message());
+          new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, "on trial: " + opened.message());
       // After the backoff, and without a new failure, what the pass waits for is the news.
       case Closed closed when isBackingOff(closed, result.now()) ->
           new PhaseCalculator(ClusterPhase.IN_PROGRESS, "retrying: " + closed.message());
@@ -113,6 +113,9 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
 
   /** What the operator is about, whether it gets on with it or not. */
   private static ClusterPhase activity(StatusInput result, ClusterHealth health) {
+    if (DynamicConfigFailure.of(result).isPresent()) {
+      return ClusterPhase.CONFIG_DEGRADED;
+    }
     if (result.ledger().disruption().scaleDown().isPresent()) {
       return ClusterPhase.SCALING_DOWN;
     }
@@ -140,7 +143,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         : ClusterPhase.IN_PROGRESS;
   }
 
-  private static boolean isOperating(OperatorState ledger) {
+  static boolean isOperating(OperatorState ledger) {
     return ledger.operation().filter(OperationState::isUnderWay).isPresent();
   }
 

@@ -11,7 +11,6 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +111,8 @@ public final class StatusCalculator {
   private static List<Object> essence(ClusterStatus status) {
     return List.of(
         status.phase(),
-        status.conditionList().stream().map(Condition::truth).toList(),
+        status.conditionList().stream().map(one -> List.of(one.type(), one.truth())).toList(),
+        RolloutEvents.deferralReason(status),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),

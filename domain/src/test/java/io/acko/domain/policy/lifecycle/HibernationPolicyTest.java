@@ -49,8 +49,8 @@ class HibernationPolicyTest {
     assertThat(condition(world, ConditionType.AVAILABLE).truth()).isEqualTo(Status.FALSE);
     assertThat(condition(world, ConditionType.AVAILABLE).reason()).isEqualTo("Hibernated");
     assertThat(condition(world, ConditionType.READY).truth()).isEqualTo(Status.TRUE);
-    assertThat(condition(world, ConditionType.DATA_AT_RISK).truth()).isEqualTo(Status.FALSE);
-    assertThat(condition(world, ConditionType.DISRUPTION_HELD).truth()).isEqualTo(Status.FALSE);
+    assertThat(world.status().condition(ConditionType.DATA_AT_RISK)).isEmpty();
+    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD)).isEmpty();
     for (int day = 0; day < 3; day++) {
       var before = world.status();
       assertThat(world.later(Duration.ofDays(1)).pass().plan().steps()).isEmpty();

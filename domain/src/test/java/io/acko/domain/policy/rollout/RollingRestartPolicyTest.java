@@ -473,7 +473,7 @@ class RollingRestartPolicyTest {
     world.pass();
     for (int day = 0; day < 2; day++) {
       world.later(Duration.ofDays(1)).pass();
-      assertThat(truth(world, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.FALSE);
+      assertThat(world.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
     }
 
     world.later(Duration.ofMinutes(31)).pass();
@@ -525,11 +525,11 @@ class RollingRestartPolicyTest {
     assertThat(truth(world, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
     assertThat(told)
         .extracting(ClusterEvent::reason)
-        .containsExactly("PodDisruptionBudgetUpdated", "DisruptionOverdue");
+        .containsExactly("PDBUpdated", "RollingRestartDeferred", "DisruptionOverdue");
 
     world.joined("5EEE");
     assertThat(takenWithin(world, Duration.ofMinutes(1))).containsExactly("demo-0-2");
-    assertThat(truth(world, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.FALSE);
+    assertThat(world.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
   }
 
   @Test

@@ -114,7 +114,7 @@ class DynamicConfigPolicyTest {
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
     assertThat(world.ledger().dynamicConfig()).isEmpty();
     assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(degraded(world).truth()).isEqualTo(Status.FALSE);
+    assertThat(world.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
     assertThat(told(world)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
     world.pod("demo-0-1").startedAgain();
     world.pass();
@@ -183,7 +183,7 @@ class DynamicConfigPolicyTest {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
               assertThat(condition.reason()).isEqualTo("DynamicConfigRejected");
               assertThat(condition.message())
-                  .contains("demo-0-1 did not take proto-fd-max 20000")
+                  .contains("demo-0-1 did not apply proto-fd-max 20000")
                   .doesNotContain("demo-0-0", "demo-0-2");
             });
     assertThat(world.status().phaseReason()).contains("enableDynamicConfigUpdate");
@@ -206,7 +206,7 @@ class DynamicConfigPolicyTest {
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
-              assertThat(condition.reason()).isEqualTo("ConfigDrift");
+              assertThat(condition.reason()).isEqualTo("RollbackFailed");
               assertThat(condition.message())
                   .contains("demo-0-2 has proto-fd-max 20000 instead of 15000")
                   .doesNotContain("demo-0-0", "demo-0-1");
@@ -225,7 +225,7 @@ class DynamicConfigPolicyTest {
     play(wanting(world), 14);
     play(world.wanting(before), 4);
     assertThat(world.ledger().dynamicConfig()).isEmpty();
-    assertThat(degraded(world).truth()).isEqualTo(Status.FALSE);
+    assertThat(world.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
     assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 

@@ -22,6 +22,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
@@ -49,6 +50,17 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every condition in a world in which it holds, and in the calm one or another where it does not.
  */
 class AllConditionsTest {
+
+  private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
+      Set.of(
+          ConditionType.STALLED,
+          ConditionType.SPEC_WARNINGS,
+          ConditionType.CONFIG_DEGRADED,
+          ConditionType.REVISION_PENDING,
+          ConditionType.RESTARTING,
+          ConditionType.DISRUPTION_HELD,
+          ConditionType.DISRUPTION_OVERDUE,
+          ConditionType.DATA_AT_RISK);
 
   /** A world, and what it makes of one condition. */
   private record Case(
@@ -88,11 +100,9 @@ class AllConditionsTest {
         holds(ConditionType.RECONCILING, "InProgress", "CrashLoopBackOff", down),
         fails(ConditionType.RECONCILING, "Completed", "healthy and stable", calm),
         holds(ConditionType.STALLED, "PermanentError", "xdr", AllConditionsTest::enterprise),
-        fails(ConditionType.STALLED, "NotStalled", "", calm),
         holds(ConditionType.CONFIG_APPLIED, "ConfigApplied", "every pod", calm),
         fails(
             ConditionType.CONFIG_APPLIED, "ConfigPending", "demo-0-1", AllConditionsTest::changed),
-        fails(ConditionType.SPEC_WARNINGS, "NoWarning", "no rule", calm),
         holds(
             ConditionType.SPEC_WARNINGS,
             "ValidationWarning",
@@ -103,10 +113,9 @@ class AllConditionsTest {
             "EditionUnsupported",
             "spec.aerospikeAccessControl",
             AllConditionsTest::withAccessControl),
-        fails(ConditionType.CONFIG_DEGRADED, "InSync", "no server", calm),
         holds(
             ConditionType.CONFIG_DEGRADED,
-            "ConfigDrift",
+            "RollbackFailed",
             "demo-0-1 has proto-fd-max 20000 instead of 15000",
             AllConditionsTest::drifted),
         holds(ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "no partition", calm),
@@ -121,20 +130,17 @@ class AllConditionsTest {
             "MigrationStateUnknown",
             "not every server has answered",
             AllConditionsTest::silent),
-        fails(ConditionType.DATA_AT_RISK, "NoNodeLost", "no node has left", calm),
         holds(ConditionType.DATA_AT_RISK, "NodesLost", "demo-0-2", AllConditionsTest::lost),
         holds(
             ConditionType.DATA_AT_RISK,
             "RecordsMayBeLost",
-            "demo-0-1, demo-0-2; as many as there are copies",
+            "demo-0-1, demo-0-2. Their number has reached the replication factor",
             world -> lost(lost(world), "demo-0-1")),
-        fails(ConditionType.DISRUPTION_HELD, "NotBlocked", "", calm),
         holds(
             ConditionType.DISRUPTION_HELD,
             "PartitionsMigrating",
             "still migrates",
             world -> migrating(changed(world))),
-        fails(ConditionType.DISRUPTION_OVERDUE, "WithinDeadline", "", calm),
         holds(
             ConditionType.NETWORK_POLICY_APPLIED,
             "Applied",
@@ -151,8 +157,6 @@ class AllConditionsTest {
                 world
                     .wanting(with(world, "{networkPolicyConfig: {enabled: true, type: cilium}}"))
                     .unserved(ObjectKind.CILIUM_NETWORK_POLICY)),
-        fails(ConditionType.PAUSED, "NotPaused", "not paused", calm),
-        holds(ConditionType.PAUSED, "UserRequested", "spec.paused", AllConditionsTest::paused),
         holds(
             ConditionType.RECONCILIATION_PAUSED,
             "ReconciliationPaused",
@@ -169,6 +173,12 @@ class AllConditionsTest {
             "ResourcesCreated",
             "Prometheus",
             world -> monitored(world, new ObjectLookup.Found(serviceMonitor()))),
+        holds(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", calm),
+        fails(
+            ConditionType.RECONCILE_HEALTHY,
+            "PermanentError",
+            "xdr",
+            AllConditionsTest::enterprise),
         fails(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", calm),
         holds(
             ConditionType.CIRCUIT_BREAKER_OPEN,
@@ -231,13 +241,14 @@ class AllConditionsTest {
         List.of(
             ConditionType.DISRUPTION_OVERDUE,
             ConditionType.REVISION_PENDING,
+            ConditionType.RESTARTING, // See RolloutEventsTest.
             ConditionType.ACL_SYNCED, // Never true.
             ConditionType.ADDRESSES_KNOWN));
     assertThat(held).containsExactlyInAnyOrder(ConditionType.values());
     assertThat(of(Status.FALSE))
         .containsAll(
             Arrays.stream(ConditionType.values())
-                .filter(type -> type != ConditionType.REVISION_PENDING)
+                .filter(type -> !ABSENT_UNLESS_TRUE.contains(type))
                 .filter(type -> type != ConditionType.ADDRESSES_KNOWN)
                 .toList());
   }
@@ -268,20 +279,24 @@ class AllConditionsTest {
   @Test
   void aRevisionIsPendingWhileAPodWasMadeByAnOlderRecipe() {
     TestCluster world = TestCluster.calm(3);
-    assertThat(pending(world, "rev-1").truth()).isEqualTo(Status.TRUE);
-    assertThat(pending(world, "rev-1").message()).contains("demo-0-0");
+    assertThat(pending(world, "rev-1").orElseThrow().truth()).isEqualTo(Status.TRUE);
+    assertThat(pending(world, "rev-1").orElseThrow().message()).contains("demo-0-0");
     String made = world.view().pods().getFirst().revision().name().orElseThrow();
-    assertThat(pending(world, made).truth()).isEqualTo(Status.FALSE);
+    assertThat(pending(world, made)).isEmpty();
   }
 
-  private static Condition pending(TestCluster world, String revision) {
+  private static Optional<Condition> pending(TestCluster world, String revision) {
+    return withRevision(world, revision).condition(ConditionType.REVISION_PENDING);
+  }
+
+  private static ClusterStatus withRevision(TestCluster world, String revision) {
     ObservedCluster view = world.view();
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
     objects.replaceAll((_, object) -> revised(object, revision));
     ObservedCluster revised =
         ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
             .withNodes(view.aerospike().nodes());
-    return condition(compose(revised, world), ConditionType.REVISION_PENDING);
+    return compose(revised, world);
   }
 
   private static ObservedObject revised(ObservedObject object, String revision) {
@@ -295,6 +310,31 @@ class AllConditionsTest {
             object.owner(),
             object.terminating(),
             body.with("status", body.map("status").with("updateRevision", JsonValue.of(revision))));
+  }
+
+  @Test
+  void healthyClusterHasNoProblemConditions() {
+    TestCluster world = TestCluster.calm(3);
+    String current = world.view().pods().getFirst().revision().name().orElseThrow();
+    assertThat(withRevision(world, current).conditions().keySet())
+        .extracting(ConditionType::text)
+        .containsExactly(
+            "Available",
+            "Ready",
+            "Reconciling",
+            "ConfigApplied",
+            "MigrationComplete",
+            "ReconciliationPaused",
+            "ReconcileHealthy",
+            "CircuitBreakerOpen");
+  }
+
+  @Test
+  void failedRollbackSetsPhaseConfigDegraded() {
+    TestCluster world = drifted(TestCluster.calm(3));
+    world.pass();
+    world.later(Duration.ofSeconds(1)).pass();
+    assertThat(world.status().phase()).contains(ClusterPhase.CONFIG_DEGRADED);
   }
 
   @Test
@@ -320,8 +360,7 @@ class AllConditionsTest {
     TestCluster world = migrating(changed(TestCluster.calm(3)));
     world.pass();
     world.later(Duration.ofMinutes(29)).pass();
-    assertThat(condition(world.status(), ConditionType.DISRUPTION_OVERDUE).truth())
-        .isEqualTo(Status.FALSE);
+    assertThat(world.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
     world.later(Duration.ofMinutes(2)).pass();
     assertThat(condition(world.status(), ConditionType.DISRUPTION_OVERDUE).truth())
         .isEqualTo(Status.TRUE);

@@ -54,7 +54,7 @@ final class StatusGauges {
 
   private static Duration pausedFor(ClusterStatus status, Instant at) {
     return status
-        .condition(ConditionType.PAUSED)
+        .condition(ConditionType.RECONCILIATION_PAUSED)
         .filter(condition -> condition.truth() == Condition.Status.TRUE)
         .map(condition -> Duration.between(condition.since(), at))
         .orElse(Duration.ZERO);
@@ -72,7 +72,9 @@ final class StatusGauges {
       case ROLLING_RESTART -> 7;
       case PAUSED -> 9;
       case DELETING -> 10;
-      case HIBERNATED -> 11;
+      case BACKOFF_ACTIVE -> 11;
+      case CONFIG_DEGRADED -> 12;
+      case HIBERNATED -> 13;
     };
   }
 }

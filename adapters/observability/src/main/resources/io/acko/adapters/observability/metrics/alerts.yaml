@@ -159,7 +159,7 @@ spec:
             description: 'A pod of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has waited for half an hour to be taken; the condition DisruptionBlocked says for what.'
         - alert: AerospikeConfigDegraded
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="ConfigDegraded"}) == 1
+            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DynamicConfigDegraded"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:

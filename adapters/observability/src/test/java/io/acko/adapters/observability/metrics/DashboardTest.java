@@ -54,7 +54,7 @@ class DashboardTest {
         expressions().stream().filter(one -> one.startsWith(WRONG)).findFirst().orElseThrow();
     String scrapes =
         new Recording()
-            .with("acko_cluster_condition.*type=\"ConfigDegraded\"", 1)
+            .with("acko_cluster_condition.*type=\"DynamicConfigDegraded\"", 1)
             .lasting(Duration.ofMinutes(5));
     assertThat(RuleEngine.built().ask(List.of(expression), scrapes)).containsExactly(1);
   }

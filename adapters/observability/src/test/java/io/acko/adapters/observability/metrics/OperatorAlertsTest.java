@@ -104,7 +104,7 @@ class OperatorAlertsTest {
                   "AerospikeMigrationsStuck",
                   r -> r.with("acko_cluster_migrating_partitions" + DEMO, during(7, 0))),
               Map.entry("AerospikeDisruptionOverdue", r -> condition(r, "DisruptionOverdue")),
-              Map.entry("AerospikeConfigDegraded", r -> condition(r, "ConfigDegraded")),
+              Map.entry("AerospikeConfigDegraded", r -> condition(r, "DynamicConfigDegraded")),
               Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
               Map.entry(
                   "AerospikeClusterPausedLong",

@@ -29,7 +29,7 @@ final class BasicWorkload {
     until(stage, ClusterPhase.COMPLETED);
     user.sheet().enterprise(true);
     user.applySheet();
-    until(stage, ClusterPhase.ERROR);
+    until(stage, ClusterPhase.BACKOFF_ACTIVE);
     user.force();
     stage.world().run(Duration.ofMinutes(1));
     user.sheet().enterprise(false);

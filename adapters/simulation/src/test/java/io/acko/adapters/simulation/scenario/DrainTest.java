@@ -59,7 +59,7 @@ class DrainTest {
         .isEqualTo(Status.TRUE);
 
     await("let go in the end", () -> evicted("demo-0-3"));
-    assertThat(truth(ConditionType.DATA_AT_RISK)).as("at that moment").isEqualTo(Status.FALSE);
+    assertThat(condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();
     await("whole", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     stage.world().run(Duration.ofMinutes(2));
     acknowledged.requireAll();

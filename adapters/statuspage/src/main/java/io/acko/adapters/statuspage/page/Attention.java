@@ -54,7 +54,7 @@ enum Attention {
     if (resource.deleting()) {
       return DELETING;
     }
-    if (isTrue(status, ConditionType.PAUSED)) {
+    if (isTrue(status, ConditionType.RECONCILIATION_PAUSED)) {
       return PAUSED;
     }
     if (needsUser(status)) {

@@ -43,7 +43,7 @@ final class ClusterView {
           Map.entry(ConditionType.CONFIG_DEGRADED, "config drift"),
           Map.entry(ConditionType.DISRUPTION_HELD, "blocked"),
           Map.entry(ConditionType.RECONCILING, "progressing"),
-          Map.entry(ConditionType.PAUSED, "paused"),
+          Map.entry(ConditionType.RECONCILIATION_PAUSED, "paused"),
           Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
           Map.entry(ConditionType.SPEC_WARNINGS, "warning"),
           Map.entry(ConditionType.REVISION_PENDING, "operator upgraded"));

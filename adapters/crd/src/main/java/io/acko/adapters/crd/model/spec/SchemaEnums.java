@@ -125,6 +125,10 @@ public final class SchemaEnums {
     PAUSED,
     @JsonProperty("Deleting")
     DELETING,
+    @JsonProperty("BackoffActive")
+    BACKOFF_ACTIVE,
+    @JsonProperty("ConfigDegraded")
+    CONFIG_DEGRADED,
     @JsonProperty("Hibernated")
     HIBERNATED
   }

@@ -1,0 +1,53 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.state.dynamicconfig.ConfigDrift;
+import io.acko.domain.status.DynamicConfigRollout;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The reason and message for a dynamic configuration change that failed. */
+record DynamicConfigFailure(String reason, String message) {
+
+  /** Returns the failure if the change was rolled back or its rollback has failed. */
+  static Optional<DynamicConfigFailure> of(StatusInput input) {
+    return input
+        .ledger()
+        .dynamicConfig()
+        .flatMap(
+            rollout ->
+                switch (rollout.stage()) {
+                  case APPLYING -> Optional.empty();
+                  case RESTORING ->
+                      rollout.tries() > 1 ? rollbackFailed(input, rollout) : Optional.empty();
+                  case RESTORED ->
+                      Optional.of(
+                          new DynamicConfigFailure(
+                              "DynamicConfigRejected",
+                              "The dynamic configuration change was rolled back: "
+                                  + rejections(rollout)));
+                });
+  }
+
+  private static Optional<DynamicConfigFailure> rollbackFailed(
+      StatusInput input, DynamicConfigRollout rollout) {
+    String drift =
+        ConfigDrift.of(input.observed(), rollout).stream()
+            .map(ConfigDrift::text)
+            .collect(Collectors.joining("; "));
+    return drift.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new DynamicConfigFailure(
+                "RollbackFailed",
+                "The rollback of a dynamic configuration change failed and is being retried: "
+                    + drift));
+  }
+
+  private static String rejections(DynamicConfigRollout rollout) {
+    return rollout.refused().isEmpty()
+        ? "not all Aerospike nodes applied it"
+        : rollout.refused().entrySet().stream()
+            .map(entry -> entry.getKey() + " did not apply " + entry.getValue())
+            .collect(Collectors.joining("; "));
+  }
+}

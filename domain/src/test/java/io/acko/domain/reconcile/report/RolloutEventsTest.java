@@ -1,0 +1,121 @@
+package io.acko.domain.reconcile.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Statuses;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.plan.Step;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RolloutEventsTest {
+
+  private static final String MIGRATIONS = "statistics/migrate_partitions_remaining";
+
+  private final TestCluster cluster = TestCluster.calm(3);
+  private final List<String> reasons = new ArrayList<>();
+  private int restarts;
+
+  @Test
+  void rollingRestartEmitsOneStartAndOneCompletion() {
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    reconcile(4);
+    assertThat(cluster.status().trueCondition(ConditionType.RESTARTING)).isPresent();
+    reconcile(40);
+
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().condition(ConditionType.RESTARTING)).isEmpty();
+    assertThat(reasons)
+        .contains("PDBUpdated")
+        .filteredOn(reason -> reason.contains("Restart"))
+        .containsExactly(
+            "RollingRestartStarted",
+            "PodColdRestarted",
+            "PodColdRestarted",
+            "PodColdRestarted",
+            "RollingRestartCompleted");
+  }
+
+  @Test
+  void blockedRollingRestartEmitsOneDeferral() {
+    cluster
+        .wanting(TestCluster.changed(cluster.spec()))
+        .pod("demo-0-0")
+        .answers()
+        .set(MIGRATIONS, "90");
+    reconcile(10);
+
+    assertThat(reasons)
+        .containsOnlyOnce("RollingRestartDeferred")
+        .doesNotContain("RollingRestartStarted");
+  }
+
+  @Test
+  void blockedScaleDownEmitsOneDeferral() {
+    cluster
+        .wantingOnly(with("size", JsonValue.of(2)))
+        .pod("demo-0-0")
+        .answers()
+        .set(MIGRATIONS, "90");
+    reconcile(10);
+
+    assertThat(reasons).containsOnlyOnce("ScaleDownDeferred");
+  }
+
+  @Test
+  void pauseAndResumeEmitOneEventEach() {
+    cluster.wantingOnly(with("paused", JsonValue.of(true)));
+    reconcile(5);
+    cluster.wantingOnly(with("paused", JsonValue.of(false)));
+    reconcile(5);
+
+    assertThat(reasons).containsExactly("ReconciliationPaused", "ReconciliationResumed");
+  }
+
+  @Test
+  void rejectedDynamicChangeEmitsOneRollbackAndOneDegradation() {
+    cluster.wanting(with("enableDynamicConfigUpdate", JsonValue.of(true)));
+    cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
+    cluster
+        .podNames()
+        .forEach(pod -> cluster.pod(pod).has("set-config:context=service;proto-fd-max=", "15000"));
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    reconcile(20);
+
+    assertThat(reasons)
+        .filteredOn(reason -> !reason.equals("PDBUpdated"))
+        .containsExactly("DynamicConfigRollback", "DynamicConfigDegraded");
+  }
+
+  private ClusterSpec with(String field, JsonValue value) {
+    return ClusterSpec.read(cluster.spec().document().with(field, value));
+  }
+
+  /** Runs reconciles. A restarted pod rejoins at once and migrates for two reconciles. */
+  private void reconcile(int times) {
+    for (int i = 0; i < times; i++) {
+      for (Step step : reconcileOnce()) {
+        if (step instanceof Step.RestartPod restart) {
+          String key = "AB" + ++restarts;
+          cluster.born(restart.pod(), 0, key);
+          cluster.joined(key).pod(restart.pod()).answers().set(MIGRATIONS, "90");
+          reconcileOnce();
+          reconcileOnce();
+          cluster.joined(key);
+        }
+      }
+    }
+  }
+
+  private List<Step> reconcileOnce() {
+    List<Step> steps = cluster.later(Duration.ofSeconds(6)).pass().plan().steps();
+    cluster.settled().notices().forEach(event -> reasons.add(event.reason()));
+    return steps;
+  }
+}
