@@ -34,6 +34,7 @@ import io.acko.domain.spec.ClusterSpec;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
 /** The lines of a running operator, as a program reads them. */
 class LogLinesTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-  private final Logger logger = (Logger) LoggerFactory.getLogger("io.acko.pass");
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.acko.reconcile");
   private final OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
   private final ReconcileListener journal = journal();
 
@@ -101,14 +102,15 @@ class LogLinesTest {
   void aLineIsOneObjectThatNamesTheClusterThePassAndEachStep() throws Exception {
     JsonObject first = line(spec());
     JsonObject second = line(spec());
-    assertThat(value(first, "cluster")).isEqualTo("data/demo");
+    assertThat(value(first, "namespace")).isEqualTo("data");
+    assertThat(value(first, "name")).isEqualTo("demo");
+    assertThat(Instant.parse(value(first, "ts"))).isAfter(Instant.EPOCH);
     assertThat(value(first, "outcome")).isEqualTo("failed");
     assertThat(value(first, "reason")).isEqualTo("Forbidden");
     assertThat(value(first, "steps")).contains("apply Service", "failed:Forbidden");
-    assertThat(Long.parseLong(value(second, "pass")))
-        .isEqualTo(Long.parseLong(value(first, "pass")) + 1);
-    assertThat(first.text("level")).contains("WARN");
-    assertThat(first.text("formattedMessage").orElseThrow()).startsWith("Pass failed: ");
+    assertThat(value(second, "reconcileID")).isNotEmpty().isNotEqualTo(value(first, "reconcileID"));
+    assertThat(first.text("level")).contains("warn");
+    assertThat(first.text("msg").orElseThrow()).startsWith("Reconcile failed: ");
   }
 
   @Test

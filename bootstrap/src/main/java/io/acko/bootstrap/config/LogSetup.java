@@ -3,15 +3,19 @@ package io.acko.bootstrap.config;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
 import java.io.Console;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
@@ -54,32 +58,42 @@ public final class LogSetup {
       pattern.start();
       return pattern;
     }
-    JsonEncoder json = new FlatJson();
+    JsonLineEncoder json = new JsonLineEncoder();
     json.setContext(context);
-    // The sentence itself once, without what is the same in every line or only of use to
-    // programmers.
-    json.setWithFormattedMessage(true);
-    json.setWithMessage(false);
-    json.setWithArguments(false);
-    json.setWithSequenceNumber(false);
-    json.setWithNanoseconds(false);
-    json.setWithContext(false);
-    json.setWithMDC(false);
-    json.setWithKVPList(false);
     json.start();
     return json;
   }
 
-  /** Keys such as {@code cluster} are members of the line: no filter finds them in a list. */
-  private static final class FlatJson extends JsonEncoder {
+  /** Writes one flat JSON object per line, with the keys of controller-runtime's logger. */
+  private static final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     @Override
-    protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
+    public byte[] encode(ILoggingEvent event) {
+      StringJoiner line = new StringJoiner(",", "{", "}\n");
+      line.add(member("level", event.getLevel().toString().toLowerCase(Locale.ROOT)));
+      line.add(member("ts", event.getInstant()));
+      line.add(member("logger", event.getLoggerName()));
+      line.add(member("msg", event.getFormattedMessage()));
       for (KeyValuePair pair : Optional.ofNullable(event.getKeyValuePairs()).orElse(List.of())) {
-        appenderMember(
-            line.append(','),
-            pair.key,
-            JsonEscapeUtil.jsonEscapeString(String.valueOf(pair.value)));
+        line.add(member(pair.key, pair.value));
       }
+      if (event.getThrowableProxy() != null) {
+        line.add(member("stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy())));
+      }
+      return line.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] headerBytes() {
+      return new byte[0];
+    }
+
+    @Override
+    public byte[] footerBytes() {
+      return new byte[0];
+    }
+
+    private static String member(String key, Object value) {
+      return '"' + key + "\":\"" + JsonEscapeUtil.jsonEscapeString(String.valueOf(value)) + '"';
     }
   }
 }

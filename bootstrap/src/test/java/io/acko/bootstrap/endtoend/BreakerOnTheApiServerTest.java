@@ -83,7 +83,7 @@ class BreakerOnTheApiServerTest {
   private static void triesOnceEachTimeItIsForced(Rig rig, ControlPlane controlPlane)
       throws InterruptedException {
     for (int time = 1; time <= 2; time++) {
-      int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openings"));
+      int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openCount"));
       AuditLog.Mark asked = controlPlane.auditLog().mark();
       rig.clusters()
           .inNamespace(rig.namespace.name())
@@ -103,7 +103,7 @@ class BreakerOnTheApiServerTest {
                   .containsKey("acko.io/force-reconcile"));
       rig.clock.forward(Duration.ofMinutes(2));
       Thread.sleep(2_000); // time enough for another trial, if there were one
-      assertThat(rig.status(NAME, "circuitBreaker", "openings"))
+      assertThat(rig.status(NAME, "circuitBreaker", "openCount"))
           .isEqualTo(String.valueOf(before + 1));
       assertThat(rig.writes(asked))
           .describedAs("closed and opened again are told, the status and the annotation written")
@@ -181,7 +181,7 @@ class BreakerOnTheApiServerTest {
       return new Failed(
           cluster.get("status", "failedReconcileCount") instanceof Integer count ? count : 0,
           instant(cluster.get("status", "lastReconcileTime")),
-          instant(cluster.get("status", "circuitBreaker", "nextAttempt")));
+          instant(cluster.get("status", "circuitBreaker", "nextRetryTime")));
     }
 
     private static Instant instant(@Nullable Object text) {

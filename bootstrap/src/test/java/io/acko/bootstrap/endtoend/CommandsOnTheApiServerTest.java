@@ -100,7 +100,7 @@ class CommandsOnTheApiServerTest {
     rig.applyText(good.replace("    service:\n", "    xdr: {}\n    service:\n"));
     rig.awaitPhase(NAME, "BackoffActive");
     told(typed(rig, controlPlane, "status", NAME), 0, "breaker   OPEN");
-    int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openings"));
+    int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openCount"));
 
     told(typed(rig, controlPlane, "force-reconcile", NAME), 0, "will be tried once now");
 
@@ -108,7 +108,7 @@ class CommandsOnTheApiServerTest {
         .atMost(Rig.PATIENCE)
         .until(
             () ->
-                rig.status(NAME, "circuitBreaker", "openings").equals(String.valueOf(before + 1)));
+                rig.status(NAME, "circuitBreaker", "openCount").equals(String.valueOf(before + 1)));
   }
 
   @Test

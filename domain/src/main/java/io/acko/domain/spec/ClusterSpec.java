@@ -41,7 +41,7 @@ public record ClusterSpec(
     MonitoringSettings monitoring,
     Optional<IntOrPercent> rollingUpdateBatchSize,
     boolean disruptionBudgetDisabled,
-    JsonValue maxUnavailable,
+    Optional<JsonValue> maxUnavailable,
     SortedSet<String> blockedMachines,
     Optional<OnDemandOperation> operation,
     Optional<List<MaintenanceWindow>> maintenanceWindows,
@@ -71,7 +71,7 @@ public record ClusterSpec(
         MonitoringSettings.read(spec.map("monitoring")),
         IntOrPercent.read(spec.get("rollingUpdateBatchSize")),
         spec.isTrue("disablePDB"),
-        spec.get("maxUnavailable").orElse(JsonValue.of(1)),
+        spec.get("maxUnavailable"),
         new TreeSet<>(spec.list("k8sNodeBlockList").texts()),
         spec.list("operations").maps().stream().findFirst().flatMap(OnDemandOperation::read),
         readWindows(spec.list("maintenanceWindows")),
@@ -120,9 +120,9 @@ public record ClusterSpec(
     return rack.storage().orElse(storage);
   }
 
-  /** {@link #maxUnavailable} as a number of pods; 0 if it is malformed. */
+  /** {@link #maxUnavailable} as a number of pods; 0 if it is absent or malformed. */
   public int unavailablePods() {
-    return IntOrPercent.read(Optional.of(maxUnavailable)).orElse(IntOrPercent.NONE).roundedUp(size);
+    return IntOrPercent.read(maxUnavailable).orElse(IntOrPercent.NONE).roundedUp(size);
   }
 
   /** How many pods may restart together; {@code rackConfig} overrides the top-level field. */

@@ -30,8 +30,8 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
   }
 
   /**
-   * Reads {@code {days: [Sat, Sun], start: "22:00", length: "4h"}}; no days are all days. Absent if
-   * it cannot be read, which opens nothing.
+   * Reads {@code {days: [Sat, Sun], start: "22:00", duration: "4h"}}; no days are all days. Absent
+   * if it cannot be read, which opens nothing.
    */
   public static Optional<MaintenanceWindow> read(JsonObject window) {
     Set<DayOfWeek> days = new TreeSet<>();
@@ -46,7 +46,7 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
     try {
       LocalTime start = LocalTime.parse(window.text("start").orElse(""));
       Duration length =
-          Duration.parse("PT" + window.text("length").orElse("").toUpperCase(Locale.ROOT));
+          Duration.parse("PT" + window.text("duration").orElse("").toUpperCase(Locale.ROOT));
       boolean sound = length.isPositive() && length.compareTo(LONGEST) <= 0;
       return sound ? Optional.of(new MaintenanceWindow(all, start, length)) : Optional.empty();
     } catch (DateTimeException unreadable) {

@@ -200,7 +200,7 @@ class DisruptionGuardTest {
         JsonObject.build()
             .put("days", JsonArray.ofTexts(List.of("Sat", "Sun")))
             .put("start", "22:00")
-            .put("length", "4h")
+            .put("duration", "4h")
             .build();
     ClusterSpec spec =
         ClusterSpec.read(Clusters.specDocument(3).with("maintenanceWindows", JsonArray.of(window)));

@@ -16,7 +16,7 @@ class MaintenanceWindowTest {
     return JsonObject.build()
         .put("days", JsonArray.ofTexts(days.isEmpty() ? List.of() : List.of(days.split(" "))))
         .put("start", start)
-        .put("length", length)
+        .put("duration", length)
         .build();
   }
 

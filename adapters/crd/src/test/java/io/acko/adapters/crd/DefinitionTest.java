@@ -89,7 +89,7 @@ class DefinitionTest {
         .satisfies(
             scale -> {
               assertThat(scale.getSpecReplicasPath()).isEqualTo(".spec.size");
-              assertThat(scale.getStatusReplicasPath()).isEqualTo(".status.size");
+              assertThat(scale.getStatusReplicasPath()).isEqualTo(".status.replicas");
               assertThat(scale.getLabelSelectorPath()).isEqualTo(".status.selector");
             });
     assertThat(version(TEMPLATES).getSubresources().getStatus()).isNotNull();

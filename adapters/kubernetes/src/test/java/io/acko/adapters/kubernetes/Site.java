@@ -144,7 +144,11 @@ final class Site {
         .put("failedReconcileCount", 0)
         .put(
             "circuitBreaker",
-            JsonObject.build().put("failures", 0).put("openings", 0).put("state", "Closed").build())
+            JsonObject.build()
+                .put("consecutiveFailures", 0)
+                .put("openCount", 0)
+                .put("state", "Closed")
+                .build())
         .build();
   }
 

@@ -97,7 +97,17 @@ final class ClusterSizeRules {
               UNAVAILABLE,
               "is {} and has no effect, because disablePDB is true",
               "remove one of the two",
-              ifSet().when(ClusterSpec::disruptionBudgetDisabled)));
+              ifSet().when(ClusterSpec::disruptionBudgetDisabled)),
+          ValidationRule.telling(
+              "rack-max-unavailable-ignored",
+              "spec.rackConfig.racks[*].maxUnavailable",
+              "is {} and has no effect: Community Edition does not place replicas by rack, so a PDB per rack could allow the eviction of all replicas of a record",
+              "remove it; spec.maxUnavailable sets the one PDB of the cluster",
+              subject ->
+                  subject
+                      .racks()
+                      .flatMap(rack -> rack.at("maxUnavailable").ifPresent())
+                      .map(SpecField::spot)));
 
   private ClusterSizeRules() {}
 
@@ -127,6 +137,6 @@ final class ClusterSizeRules {
   }
 
   private static Optional<IntOrPercent> maxUnavailable(ClusterSpec spec) {
-    return IntOrPercent.read(Optional.of(spec.maxUnavailable()));
+    return IntOrPercent.read(spec.maxUnavailable());
   }
 }

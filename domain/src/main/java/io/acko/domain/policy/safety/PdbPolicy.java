@@ -13,10 +13,11 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Keeps the PodDisruptionBudget: open while the cluster is at rest, closed while it is not. */
@@ -33,26 +34,41 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult budget(ReconcileContext situation) {
-    ObjectRef ref = situation.names().disruptionBudget();
-    Optional<ObservedObject> budget = situation.owned(ref);
-    return situation.spec().disruptionBudgetDisabled()
-        ? PolicyResult.of(budget.stream().flatMap(PdbPolicy::withdrawn).toList())
-        : kept(
-            situation,
-            situation.apply(
-                isOpen(situation, budget)
-                    ? open(situation.observed())
-                    : closed(situation.observed())));
+    Optional<ObservedObject> budget = situation.owned(situation.names().disruptionBudget());
+    if (situation.spec().disruptionBudgetDisabled()) {
+      return PolicyResult.of(
+          Stream.concat(budget.stream(), rackPdbs(situation))
+              .flatMap(pdb -> delete(pdb, "spec.disablePDB"))
+              .toList());
+    }
+    List<Step> steps =
+        situation.apply(
+            isOpen(situation, budget) ? open(situation.observed()) : closed(situation.observed()));
+    // The pods must never be without a PDB, so ACKO's are deleted only once ours is observed.
+    if (steps.isEmpty() && budget.filter(pdb -> !pdb.terminating()).isPresent()) {
+      steps =
+          rackPdbs(situation)
+              .flatMap(pdb -> delete(pdb, "replaced by the cluster-wide PDB"))
+              .toList();
+    }
+    return kept(situation, steps);
   }
 
-  private static Stream<Step> withdrawn(ObservedObject budget) {
+  /** ACKO's per-rack PDBs. Kubernetes does not evict a pod that two PDBs select. */
+  private static Stream<ObservedObject> rackPdbs(ReconcileContext situation) {
+    String pattern = Pattern.quote(situation.names().cluster().name()) + "-[0-9]+-pdb";
+    return situation.observed().objects().keySet().stream()
+        .filter(ref -> ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET)
+        .filter(ref -> ref.name().matches(pattern))
+        .flatMap(ref -> situation.owned(ref).stream());
+  }
+
+  private static Stream<Step> delete(ObservedObject budget, String reason) {
     return budget.terminating()
         ? Stream.empty()
         : Stream.of(
             new Step.Delete(
-                budget.ref(),
-                new WritePrecondition(budget.uid(), budget.version()),
-                "spec.disablePDB"));
+                budget.ref(), new WritePrecondition(budget.uid(), budget.version()), reason));
   }
 
   /** An announcement that is waiting for its second look outlives this write. */
@@ -80,10 +96,21 @@ public final class PdbPolicy implements ReconcilePolicy {
    */
   private static Manifest open(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
-    int most = ReplicationFactors.of(spec).evictable();
+    // A higher replication factor protects the data only after it has been applied.
+    int most =
+        Math.min(
+            evictable(spec),
+            evictable(
+                observed.resource().status().appliedSpec().map(ClusterSpec::read).orElse(spec)));
     return PdbManifest.of(
         observed.resource(),
-        spec.unavailablePods() > most ? JsonValue.of(most) : spec.maxUnavailable());
+        spec.maxUnavailable()
+            .filter(_ -> spec.unavailablePods() <= most)
+            .orElse(JsonValue.of(most)));
+  }
+
+  private static int evictable(ClusterSpec spec) {
+    return ReplicationFactors.of(spec).evictable();
   }
 
   private static Manifest closed(ObservedCluster observed) {

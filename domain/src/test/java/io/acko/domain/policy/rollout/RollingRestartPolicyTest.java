@@ -468,7 +468,7 @@ class RollingRestartPolicyTest {
   void whoWaitsForAWindowIsNotOverdueUntilHalfAnHourOfItIsOver() {
     TestCluster world =
         TestCluster.calm(
-            with(3, "{maintenanceWindows: [{days: [Wed], start: \"12:00\", length: 4h}]}"));
+            with(3, "{maintenanceWindows: [{days: [Wed], start: \"12:00\", duration: 4h}]}"));
     world.wanting(TestCluster.changed(world.spec())).pod("demo-0-0").silent();
     world.pass();
     for (int day = 0; day < 2; day++) {

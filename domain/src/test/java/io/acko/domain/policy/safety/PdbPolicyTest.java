@@ -192,6 +192,43 @@ class PdbPolicyTest {
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(budget()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, 1, 1", "3, 2, 1", "4, 3, 2"})
+  void maxUnavailableDefaultsToReplicationFactorMinusOne(int size, int factor, String expected) {
+    assertThat(allowed(TestCluster.calm(TestCluster.withCopies(TestCluster.spec(size), factor))))
+        .contains(expected);
+  }
+
+  @Test
+  void higherReplicationFactorAllowsNoMoreEvictionsUntilApplied() {
+    ClusterSpec applied = TestCluster.withCopies(TestCluster.spec(4), 2);
+    TestCluster world = TestCluster.calm(TestCluster.withCopies(applied, 3));
+    world.status(world.status().applied(applied.document())).pass();
+    assertThat(allowed(world)).contains("1");
+  }
+
+  @Test
+  @Tag("B193")
+  void deletesOwnedRackPdbsAfterTheClusterPdbExists() {
+    TestCluster world = TestCluster.calm(3);
+    ObservedObject ours = world.view().object(budget()).orElseThrow();
+    ObjectRef owned = new ObjectRef(budget().kind(), "demo-1-pdb");
+    ObjectRef foreign = new ObjectRef(budget().kind(), "demo-2-pdb");
+    world
+        .withoutObject(budget())
+        .withObject(
+            new ObservedObject(owned, ours.uid(), ours.version(), ours.owner(), false, ours.body()))
+        .withObject(
+            new ObservedObject(
+                foreign, ours.uid(), ours.version(), Optional.empty(), false, ours.body()));
+
+    assertThat(world.pass().plan().steps()).extracting(Step::target).containsExactly(budget());
+    assertThat(world.pass().plan().steps())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            Step.Delete.class, step -> assertThat(step.target()).isEqualTo(owned));
+  }
+
   private static ClusterSpec wanting(int size, int most) {
     return ClusterSpec.read(
         TestCluster.spec(size).document().with("maxUnavailable", JsonValue.of(most)));

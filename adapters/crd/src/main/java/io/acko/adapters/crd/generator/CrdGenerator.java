@@ -47,10 +47,10 @@ final class CrdGenerator {
           "lastReconcileTime",
           "lastRestartTime",
           "lastTransitionTime",
-          "nextAttempt",
-          "nextTrial",
-          "since",
+          "nextRetryTime",
+          "nextTrialTime",
           "snapshotTimestamp",
+          "startTime",
           "time",
           "unstableSince");
 

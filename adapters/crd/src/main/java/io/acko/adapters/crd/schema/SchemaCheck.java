@@ -36,7 +36,8 @@ public final class SchemaCheck {
   /** Everything in which an object does not fit, in the order of its fields. */
   public static List<SchemaViolation> of(CustomResourceDefinitions definition, JsonObject object) {
     SchemaCheck check = new SchemaCheck(Schema.of(definition));
-    JsonObject own = object;
+    // The API server ignores the status of an applied object, and ACKO may have written it.
+    JsonObject own = object.without("status");
     for (String name : EVERY_OBJECT) {
       own = own.without(name);
     }

@@ -89,8 +89,8 @@ class StatusMappingTest {
     JsonObject stored =
         JsonObject.build()
             .put("state", "Open")
-            .put("nextTrial", "tomorrow")
-            .put("failures", -7)
+            .put("nextTrialTime", "tomorrow")
+            .put("consecutiveFailures", -7)
             .build();
     CircuitBreaker breaker =
         StatusMapping.read(JsonObject.EMPTY.with("circuitBreaker", stored)).breaker();
@@ -135,8 +135,8 @@ class StatusMappingTest {
     JsonObject stored =
         JsonConverter.parseObject(
             """
-        {"disruption": {"calm": 7, "lost": {"demo-0-1": "?"}, "withdrawn": [1],
-          "undertaking": {"purpose": "Restart", "reason": "Unknown"}}}
+        {"disruption": {"lastStable": 7, "lostNodes": {"demo-0-1": "?"}, "cancelled": [1],
+          "current": {"type": "Restart", "reason": "Unknown"}}}
         """);
 
     DisruptionState state = StatusMapping.read(stored).ledger().disruption();
@@ -148,13 +148,25 @@ class StatusMappingTest {
   }
 
   @Test
+  void replicasCountsReadyAndUnreadyPods() {
+    ClusterStatus status =
+        StatusMapping.read(
+            JsonConverter.parseObject(
+                """
+            {"size": 1, "pods": {"demo-0-0": {"isRunningAndReady": true}, "demo-0-1": {}}}
+            """));
+    assertThat(StatusMapping.write(status).integer("replicas")).contains(2);
+    assertThat(StatusMapping.write(status).integer("size")).contains(1);
+  }
+
+  @Test
   void emptyFieldsAreLeftOutButCountsAreWritten() {
     assertThat(StatusMapping.write(ClusterStatus.NONE))
         .isEqualTo(
             JsonConverter.parseObject(
                 """
-        {"size": 0, "observedGeneration": 0, "failedReconcileCount": 0,
-          "circuitBreaker": {"state": "Closed", "failures": 0, "openings": 0}}
+        {"size": 0, "replicas": 0, "observedGeneration": 0, "failedReconcileCount": 0,
+          "circuitBreaker": {"state": "Closed", "consecutiveFailures": 0, "openCount": 0}}
         """));
   }
 

@@ -7,6 +7,7 @@ import io.acko.adapters.crd.yaml.UnreadableTextException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +86,17 @@ class SchemaCheckTest {
       throws UnreadableTextException {
     assertThat(misfits(yaml)).filteredOn(one -> !one.path().equals("spec")).hasSize(1);
     assertThat(misfits(yaml).getFirst().fix()).isEqualTo(fix);
+  }
+
+  @Test
+  @Tag("B193")
+  void acceptsRackMaxUnavailableAndIgnoresTheStatus() throws UnreadableTextException {
+    String yaml =
+        """
+        spec: {rackConfig: {racks: [{id: 1, maxUnavailable: 1}]}}
+        status: {phase: Unknown, size: many, unknownField: 1}
+        """;
+    assertThat(misfits(yaml)).isEmpty();
   }
 
   @Test

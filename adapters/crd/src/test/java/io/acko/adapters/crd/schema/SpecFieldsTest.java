@@ -53,7 +53,7 @@ class SpecFieldsTest {
            aerospikeNetworkPolicy: {accessType: hostInternal}, podService: {},
            seedsFinderServices: {loadBalancer: {}}, networkPolicyConfig: {enabled: true},
            monitoring: {enabled: true}, operations: [{id: a, kind: PodRestart}],
-           maintenanceWindows: [{start: "01:00", length: 1h}]}
+           maintenanceWindows: [{start: "01:00", duration: 1h}]}
           """
               .replace("STORAGE", STORAGE)
               .replace('\n', ' '));
@@ -94,7 +94,7 @@ class SpecFieldsTest {
   void everyParsedValueComesFromACrdField() {
     Set<String> constant = new TreeSet<>(BASE_COMPONENTS.keySet());
     CHANGED_COMPONENTS.values().forEach(constant::removeAll);
-    constant.remove("Advertised.channel"); // Names the field that the value was read from.
+    constant.remove("AccessAddressSource.channel"); // Names the field that the value was read from.
     assertThat(constant)
         .as(
             "Values that no CRD field sets. Add the field to its record in adapters/crd"

@@ -4,9 +4,10 @@ import io.acko.adapters.observability.summary.BreakerTransitions;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -17,29 +18,25 @@ import org.slf4j.spi.LoggingEventBuilder;
  * log of a healthy operator is short enough to be read.
  */
 public final class LoggingListener implements ReconcileListener {
-  private static final Logger LOG = LoggerFactory.getLogger("io.acko.pass");
-
-  /** Since the process began; in the order in which they ended. */
-  private final AtomicLong passes = new AtomicLong();
+  private static final Logger LOG = LoggerFactory.getLogger("io.acko.reconcile");
 
   @Override
   public void passed(ReconcileReport report) {
     ReconcileSummary summary = ReconcileSummary.of(report);
     LoggingEventBuilder line =
-        LOG.atLevel(level(summary))
-            .addKeyValue("cluster", report.key().toString())
-            .addKeyValue("pass", passes.incrementAndGet())
-            .addKeyValue("course", summary.course())
+        withCluster(LOG.atLevel(level(summary)), report.key())
+            .addKeyValue("reconcileID", UUID.randomUUID())
+            .addKeyValue("mode", summary.course())
             .addKeyValue("outcome", summary.outcome().text())
             .addKeyValue("breaker", BreakerTransitions.name(BreakerTransitions.end(report).state()))
-            .addKeyValue("took_ms", report.took().toMillis());
+            .addKeyValue("durationMs", report.took().toMillis());
     if (!summary.steps().isEmpty()) {
       line = line.addKeyValue("steps", summary.steps());
     }
     if (summary.failure().isPresent()) {
       var failure = summary.failure().get();
       line =
-          line.addKeyValue("kind", failure.kind().name().toLowerCase(Locale.ROOT))
+          line.addKeyValue("failureKind", failure.kind().name().toLowerCase(Locale.ROOT))
               .addKeyValue("reason", failure.reason().text());
     }
     line.log(message(report, summary));
@@ -47,21 +44,36 @@ public final class LoggingListener implements ReconcileListener {
 
   @Override
   public void forgotten(ClusterKey key) {
-    LOG.atInfo().addKeyValue("cluster", key.toString()).log("The cluster is gone");
+    withCluster(LOG.atInfo(), key).log("Stopped reconciling the cluster");
+  }
+
+  /** Adds the keys that controller-runtime uses, so that existing log queries keep working. */
+  private static LoggingEventBuilder withCluster(LoggingEventBuilder line, ClusterKey key) {
+    return line.addKeyValue("controller", "aerospikecluster")
+        .addKeyValue("namespace", key.namespace())
+        .addKeyValue("name", key.name());
   }
 
   private static Level level(ReconcileSummary summary) {
     return switch (summary.outcome()) {
       case FAILED -> Level.WARN;
-      case WROTE -> Level.INFO;
-      case SUPERSEDED, QUIET -> Level.DEBUG;
+      case CHANGED -> Level.INFO;
+      case CONFLICT, NOOP -> Level.DEBUG;
     };
   }
 
   private static String message(ReconcileReport report, ReconcileSummary summary) {
-    return summary
-        .failure()
-        .map(failure -> "Pass failed: " + failure.message())
-        .orElseGet(() -> report.remark().isEmpty() ? "Pass" : "Pass: " + report.remark());
+    String result =
+        switch (summary.outcome()) {
+          case NOOP -> "Reconciled without changes";
+          case CHANGED ->
+              summary.steps().isEmpty()
+                  ? "Updated the cluster status"
+                  : "Applied changes to the cluster";
+          case CONFLICT -> "Reconcile interrupted by a write conflict";
+          case FAILED -> "Reconcile failed";
+        };
+    String detail = summary.failure().map(Failure::message).orElse(report.remark());
+    return detail.isEmpty() ? result : result + ": " + detail;
   }
 }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 record Meters(PrometheusRegistry registry) {
   private static final String TOTAL = "_total";
   private static final double FIRST_BUCKET = 0.1;
+  private static final double FIRST_PAUSE_BUCKET = 60;
   private static final int BUCKETS = 10;
 
   Counter counter(Metric metric) {
@@ -38,7 +39,8 @@ record Meters(PrometheusRegistry registry) {
         .name(metric.text())
         .help(metric.help())
         .labelNames(labels(metric))
-        .classicExponentialUpperBounds(FIRST_BUCKET, 2, BUCKETS)
+        .classicExponentialUpperBounds(
+            metric == Metric.PAUSED_DURATION ? FIRST_PAUSE_BUCKET : FIRST_BUCKET, 2, BUCKETS)
         .classicOnly()
         .withoutExemplars()
         .register(registry);

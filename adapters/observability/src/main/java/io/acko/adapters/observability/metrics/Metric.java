@@ -105,11 +105,16 @@ enum Metric {
       "acko_next_reconcile_timestamp_seconds",
       "When the cluster is looked after again at the latest, in Unix time; absent while only a"
           + " change is awaited"),
-  PAUSED_FOR(
-      Kind.GAUGE,
-      Origin.OWN,
+  PAUSED_DURATION(
+      Kind.HISTOGRAM,
+      Origin.PEER,
       "acko_cluster_paused_duration_seconds",
-      "How long the cluster has been paused; 0 when it is not"),
+      "Duration of each pause, recorded when reconciliation resumes"),
+  PAUSED_SINCE(
+      Kind.GAUGE,
+      Origin.PEER,
+      "acko_cluster_paused_timestamp_seconds",
+      "Unix time at which reconciliation was paused; 0 if it is not paused"),
   WANTED_PODS(
       Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "How many pods the spec asks for"),
   CONDITION(

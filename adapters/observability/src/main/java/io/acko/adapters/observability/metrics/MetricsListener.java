@@ -97,6 +97,7 @@ public final class MetricsListener implements ReconcileListener {
   public void forgotten(ClusterKey key) {
     if (known.remove(key)) {
       series.forget(key);
+      statusGauges.forget(key);
     }
   }
 }

@@ -8,10 +8,14 @@ import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** What a cluster's status says, in numbers. */
 final class StatusGauges {
   private final ClusterSeries series;
+  private final Map<ClusterKey, Instant> pausedSince = new ConcurrentHashMap<>();
 
   StatusGauges(ClusterSeries series) {
     this.series = series;
@@ -29,7 +33,7 @@ final class StatusGauges {
         .lastReconcileTime()
         .ifPresent(
             changed -> series.set(Metric.STATUS_CHANGED, key, (double) changed.getEpochSecond()));
-    series.set(Metric.PAUSED_FOR, key, pausedFor(status, at).toMillis() / 1e3);
+    showPause(key, status, at);
     showConditions(key, status);
   }
 
@@ -52,12 +56,25 @@ final class StatusGauges {
     };
   }
 
-  private static Duration pausedFor(ClusterStatus status, Instant at) {
-    return status
-        .condition(ConditionType.RECONCILIATION_PAUSED)
-        .filter(condition -> condition.truth() == Condition.Status.TRUE)
-        .map(condition -> Duration.between(condition.since(), at))
-        .orElse(Duration.ZERO);
+  private void showPause(ClusterKey key, ClusterStatus status, Instant now) {
+    Optional<Instant> since =
+        status
+            .condition(ConditionType.RECONCILIATION_PAUSED)
+            .filter(condition -> condition.truth() == Condition.Status.TRUE)
+            .map(Condition::since);
+    series.set(Metric.PAUSED_SINCE, key, since.map(Instant::getEpochSecond).orElse(0L));
+    if (since.isPresent()) {
+      pausedSince.put(key, since.get());
+      return;
+    }
+    Instant start = pausedSince.remove(key);
+    if (start != null) {
+      series.observe(Metric.PAUSED_DURATION, key, Duration.between(start, now).toMillis() / 1e3);
+    }
+  }
+
+  void forget(ClusterKey key) {
+    pausedSince.remove(key);
   }
 
   /** The peer's numbers, which dashboards rely on; they are not the order of the enum by right. */

@@ -5,11 +5,11 @@ import java.util.Locale;
 /** What a pass came to, as the log and the metrics name it. */
 public enum ReconcileOutcome {
   /** There was nothing to write. */
-  QUIET,
+  NOOP,
   /** Something was written. */
-  WROTE,
+  CHANGED,
   /** Something else was faster, or this process does not lead any more. */
-  SUPERSEDED,
+  CONFLICT,
   /** It failed. */
   FAILED;
 

@@ -42,11 +42,11 @@ public record ReconcileSummary(
       return ReconcileOutcome.FAILED;
     }
     if (outcomes(report).anyMatch(StepOutcome.Conflict.class::isInstance)) {
-      return ReconcileOutcome.SUPERSEDED;
+      return ReconcileOutcome.CONFLICT;
     }
     return outcomes(report).anyMatch(StepOutcome.Done.class::isInstance)
-        ? ReconcileOutcome.WROTE
-        : ReconcileOutcome.QUIET;
+        ? ReconcileOutcome.CHANGED
+        : ReconcileOutcome.NOOP;
   }
 
   private static Optional<Failure> failureOf(ReconcileReport report) {
@@ -80,9 +80,9 @@ public record ReconcileSummary(
     return switch (course) {
       case ReconcileMode.Deleting _ -> "deleting";
       case ReconcileMode.Paused _ -> "paused";
-      case ReconcileMode.BreakerBlocked _ -> "refused";
-      case ReconcileMode.Invalid _ -> "rejected";
-      case ReconcileMode.Active(var awaited) -> awaited.isEmpty() ? "pursued" : "waiting";
+      case ReconcileMode.BreakerBlocked _ -> "breaker-open";
+      case ReconcileMode.Invalid _ -> "invalid";
+      case ReconcileMode.Active(var awaited) -> awaited.isEmpty() ? "active" : "waiting";
     };
   }
 
@@ -99,8 +99,8 @@ public record ReconcileSummary(
     return switch (outcome) {
       case StepOutcome.Done _ -> "done";
       case StepOutcome.Unchanged _ -> "unchanged";
-      case StepOutcome.Conflict _ -> "superseded";
-      case StepOutcome.Deferred _ -> "postponed";
+      case StepOutcome.Conflict _ -> "conflict";
+      case StepOutcome.Deferred _ -> "deferred";
       case StepOutcome.Failed(Failure failure) -> "failed:" + failure.reason().text();
     };
   }

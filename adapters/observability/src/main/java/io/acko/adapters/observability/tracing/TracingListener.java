@@ -34,7 +34,7 @@ public final class TracingListener implements ReconcileListener {
   private static final AttributeKey<String> NAMESPACE =
       AttributeKey.stringKey("k8s.namespace.name");
   private static final AttributeKey<String> CLUSTER = AttributeKey.stringKey("acko.cluster");
-  private static final AttributeKey<String> COURSE = AttributeKey.stringKey("acko.course");
+  private static final AttributeKey<String> MODE = AttributeKey.stringKey("acko.mode");
   private static final AttributeKey<String> OUTCOME = AttributeKey.stringKey("acko.outcome");
   private static final AttributeKey<String> OBJECT = AttributeKey.stringKey("acko.object");
 
@@ -88,7 +88,7 @@ public final class TracingListener implements ReconcileListener {
             .setStartTimestamp(began)
             .setAttribute(NAMESPACE, report.key().namespace())
             .setAttribute(CLUSTER, report.key().name())
-            .setAttribute(COURSE, summary.course())
+            .setAttribute(MODE, summary.course())
             .setAttribute(OUTCOME, summary.outcome().text())
             .startSpan();
     summary.failure().ifPresent(failure -> fail(pass, failure));

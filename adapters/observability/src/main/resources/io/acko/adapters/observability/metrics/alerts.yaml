@@ -122,7 +122,8 @@ spec:
         - alert: AerospikeClusterPodsMissing
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
-            unless max by (namespace, exported_namespace, name) (acko_cluster_phase) >= 9
+            unless max by (namespace, exported_namespace, name) (
+              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
           for: 15m
           labels: {severity: warning}
           annotations:
@@ -133,7 +134,8 @@ spec:
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
             unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
-            unless max by (namespace, exported_namespace, name) (acko_cluster_phase) >= 9
+            unless max by (namespace, exported_namespace, name) (
+              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
           for: 10m
           labels: {severity: critical}
           annotations:
@@ -175,7 +177,7 @@ spec:
             description: 'A node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and not all are at rest again; the condition DataAtRisk says more.'
         - alert: AerospikeClusterPausedLong
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_paused_duration_seconds) > 86400
+            time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400
           for: 0m
           labels: {severity: info}
           annotations:

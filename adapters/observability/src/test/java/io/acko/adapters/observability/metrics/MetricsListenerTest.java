@@ -82,7 +82,7 @@ class MetricsListenerTest {
         .contains(
             "acko_circuit_breaker_transitions_total"
                 + "{cause=\"PermanentError\",from=\"closed\",to=\"open\"} 1.0")
-        .contains("acko_cluster_phase" + CLUSTER + " 3.0")
+        .contains("acko_cluster_phase" + CLUSTER + " 11.0")
         .contains("acko_cluster_desired_pods" + CLUSTER + " 3.0")
         .contains("{name=\"demo\",namespace=\"data\",type=\"CircuitBreakerOpen\"} 1.0");
 
@@ -99,10 +99,17 @@ class MetricsListenerTest {
     ClusterStatus status = pass(paused, 1, ClusterStatus.NONE, Clusters.NOON);
     pass(paused, 1, status, Clusters.NOON.plusSeconds(90));
     assertThat(get("/metrics"))
-        .contains("acko_cluster_paused_duration_seconds" + CLUSTER + " 90.0");
+        .contains(
+            "acko_cluster_paused_timestamp_seconds"
+                + CLUSTER
+                + " "
+                + (double) Clusters.NOON.getEpochSecond());
 
     pass(Clusters.specDocument(3), 2, status, Clusters.NOON.plusSeconds(120));
-    assertThat(get("/metrics")).contains("acko_cluster_paused_duration_seconds" + CLUSTER + " 0.0");
+    assertThat(get("/metrics"))
+        .contains("acko_cluster_paused_timestamp_seconds" + CLUSTER + " 0.0")
+        .contains("acko_cluster_paused_duration_seconds_count" + CLUSTER + " 1")
+        .contains("acko_cluster_paused_duration_seconds_sum" + CLUSTER + " 120.0");
   }
 
   @Test

@@ -96,7 +96,9 @@ class OperatorAlertsTest {
                           at -> in(inside(at) ? BEGIN : at.plusSeconds(60)))),
               Map.entry(
                   "AerospikeClusterPodsMissing",
-                  r -> r.with("acko_cluster_ready_pods" + DEMO, during(2, 3))),
+                  r ->
+                      r.with("acko_cluster_ready_pods" + DEMO, during(2, 3))
+                          .with("acko_cluster_phase" + DEMO, during(11, 2))),
               Map.entry(
                   "AerospikeClusterSplit",
                   r -> r.with("acko_cluster_as_size" + DEMO, during(0, 3))),
@@ -108,7 +110,10 @@ class OperatorAlertsTest {
               Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
               Map.entry(
                   "AerospikeClusterPausedLong",
-                  r -> r.with("acko_cluster_paused_duration_seconds" + DEMO, during(90_000, 0))),
+                  r ->
+                      r.with(
+                          "acko_cluster_paused_timestamp_seconds" + DEMO,
+                          during(in(Duration.ofHours(-25)), 0))),
               Map.entry(
                   "AerospikeClusterDeletionStuck",
                   r -> r.with("acko_cluster_phase" + DEMO, during(10, 2)))));
@@ -136,7 +141,7 @@ class OperatorAlertsTest {
               Map.entry(
                   "a pause of two hours with a pod down",
                   r ->
-                      r.with("acko_cluster_paused_duration_seconds" + DEMO, Duration::toSeconds)
+                      r.with("acko_cluster_paused_timestamp_seconds" + DEMO, in(Duration.ZERO))
                           .with("acko_cluster_phase" + DEMO, 9)
                           .with("acko_cluster_ready_pods" + DEMO, 2)),
               Map.entry(

@@ -17,6 +17,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
@@ -145,10 +146,12 @@ final class ExpectedState {
 
   /** Others may evict pods again as the spec lets them. */
   private Optional<String> budget() {
+    int tolerated = ReplicationFactors.of(spec).evictable();
+    JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
     return find(names.disruptionBudget())
         .filter(budget -> budget.owner().equals(Optional.of(cluster.uid())))
         .flatMap(budget -> budget.spec().get("maxUnavailable"))
-        .filter(most -> !most.asText().equals(spec.maxUnavailable().asText()))
+        .filter(most -> !most.asText().equals(desired.asText()))
         // Fewer, where so many could hold all copies.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
         // Of a cluster that sleeps there is nobody to evict.

@@ -13,9 +13,9 @@ status:
     cause: PermanentError
     reason: InvalidSpec
     message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only: a Community Edition server refuses to start with it; remove it"
-    since: "2026-06-01T11:48:00Z"
-    nextTrial: "2026-06-01T12:18:00Z"
-    failures: 10
+    lastTransitionTime: "2026-06-01T11:48:00Z"
+    nextTrialTime: "2026-06-01T12:18:00Z"
+    consecutiveFailures: 10
   pods:
     demo-0-0: {isRunningAndReady: true, rack: 0, configHash: 544b29f73b6ea410, podSpecHash: 7518b9b23d74a456, nodeID: AC0000000000000, podIP: 10.0.0.1}
     demo-0-1: {isRunningAndReady: true, rack: 0, configHash: 544b29f73b6ea410, podSpecHash: 7518b9b23d74a456, lastRestartTime: "2026-06-01T08:00:00Z", lastRestartReason: ImageChanged}

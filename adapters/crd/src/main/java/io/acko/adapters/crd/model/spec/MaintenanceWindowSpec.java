@@ -24,4 +24,4 @@ record MaintenanceWindowSpec(
         @Required
         @Size(min = 2, max = 32)
         @Pattern("^([0-9]{1,3}h)?([0-9]{1,4}m)?$")
-        @Nullable String length) {}
+        @Nullable String duration) {}

@@ -6,6 +6,7 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +32,10 @@ record RackSpec(
         @Nullable String rackLabel,
     @JsonPropertyDescription("A free marker. Accepted for compatibility.")
         @Nullable String revision,
+    @JsonPropertyDescription(
+            "Accepted for compatibility with ACKO; has no effect. Community Edition does not place replicas by rack, so one PDB covers the whole cluster: see spec.maxUnavailable.")
+        @SchemaFrom(type = IntOrString.class)
+        @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(
             "Server configuration laid over the cluster's: maps are merged, lists replaced."
                 + " A change restarts the rack's pods.")

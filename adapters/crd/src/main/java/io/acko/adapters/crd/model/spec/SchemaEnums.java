@@ -164,8 +164,8 @@ public final class SchemaEnums {
     RESTART,
     @JsonProperty("Repair")
     REPAIR,
-    @JsonProperty("Removal")
-    REMOVAL,
+    @JsonProperty("ScaleDown")
+    SCALE_DOWN,
     @JsonProperty("Hibernation")
     HIBERNATION
   }

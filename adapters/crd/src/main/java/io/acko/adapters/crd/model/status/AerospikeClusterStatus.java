@@ -28,7 +28,11 @@ public record AerospikeClusterStatus(
         @SchemaFrom(type = SchemaEnums.ClusterPhase.class)
         String phase,
     @JsonPropertyDescription("Why it is doing it, in a few words.") String phaseReason,
-    @JsonPropertyDescription("Number of ready pods.") @StatusReplicas int size,
+    @JsonPropertyDescription("Number of ready pods.") int size,
+    @JsonPropertyDescription(
+            "Number of existing pods, ready or not. The scale subresource reports this value.")
+        @StatusReplicas
+        int replicas,
     @JsonPropertyDescription("Ready and wanted pods, for example 3/3.") String health,
     @JsonPropertyDescription("Conditions, one for each type.") List<ConditionStatus> conditions,
     @JsonPropertyDescription("What is known of each pod, by its name.")
@@ -75,6 +79,7 @@ public record AerospikeClusterStatus(
         status.phase().map(ClusterPhase::text).orElse(""),
         status.phaseReason(),
         status.size(),
+        status.pods().size(),
         status.health(),
         status.conditionList().stream().map(ConditionStatus::of).toList(),
         StatusMaps.mapValues(status.pods(), PodStatusEntry::of),

@@ -28,21 +28,22 @@ record CircuitBreakerStatus(
         String cause,
     @JsonPropertyDescription("The failure, as one word for programs.") String reason,
     @JsonPropertyDescription("The failure, as a sentence for people, with advice.") String message,
-    @JsonPropertyDescription("Since when it is in this state.") Optional<Instant> since,
-    @JsonPropertyDescription("When the next trial is made.") Optional<Instant> nextTrial,
+    @JsonPropertyDescription("Since when it is in this state.")
+        Optional<Instant> lastTransitionTime,
+    @JsonPropertyDescription("When the next trial is made.") Optional<Instant> nextTrialTime,
     @JsonPropertyDescription("When the next retry is made while it is closed.")
-        Optional<Instant> nextAttempt,
-    @JsonPropertyDescription("Consecutive failures.") @Min(0) int failures,
+        Optional<Instant> nextRetryTime,
+    @JsonPropertyDescription("Consecutive failures.") @Min(0) int consecutiveFailures,
     @JsonPropertyDescription("Trials that failed since it opened; each lengthens the wait.")
         @SchemaFrom(type = Integer.class)
         @Min(0)
         Optional<Integer> failedTrials,
-    @JsonPropertyDescription("How often it opened in its life.") @Min(0) int openings,
+    @JsonPropertyDescription("How often it opened in its life.") @Min(0) int openCount,
     @JsonPropertyDescription(
             "Reasons already told since the last success, so that none is told twice.")
-        List<String> told,
+        List<String> reportedReasons,
     @JsonPropertyDescription("Fingerprint of the input that failed; another input closes it.")
-        String observedInput) {
+        String inputHash) {
 
   private static final String OPEN = "Open";
   private static final String HALF_OPEN = "HalfOpen";
@@ -61,8 +62,8 @@ record CircuitBreakerStatus(
         /* cause= */ "",
         /* reason= */ "",
         closed.message(),
-        /* since= */ Optional.empty(),
-        /* nextTrial= */ Optional.empty(),
+        /* lastTransitionTime= */ Optional.empty(),
+        /* nextTrialTime= */ Optional.empty(),
         closed.nextAttempt(),
         closed.failures(),
         /* failedTrials= */ Optional.empty(),
@@ -79,11 +80,11 @@ record CircuitBreakerStatus(
         open.message(),
         Optional.of(open.since()),
         Optional.of(open.nextTrial()),
-        /* nextAttempt= */ Optional.empty(),
+        /* nextRetryTime= */ Optional.empty(),
         open.failures(),
         Optional.of(open.failedTrials()),
         breaker.openings(),
-        /* told= */ List.of(),
+        /* reportedReasons= */ List.of(),
         breaker.input().text());
   }
 
@@ -94,12 +95,12 @@ record CircuitBreakerStatus(
           case HALF_OPEN -> new HalfOpen(toOpen());
           default ->
               Closed.after(
-                  failures,
-                  nextAttempt,
-                  told.stream().map(FailureReason::of).collect(Collectors.toSet()),
+                  consecutiveFailures,
+                  nextRetryTime,
+                  reportedReasons.stream().map(FailureReason::of).collect(Collectors.toSet()),
                   message);
         };
-    return new CircuitBreaker(current, new InputFingerprint(observedInput), openings);
+    return new CircuitBreaker(current, new InputFingerprint(inputHash), openCount);
   }
 
   /**
@@ -112,9 +113,9 @@ record CircuitBreakerStatus(
             : OpenCause.CONSECUTIVE_FAILURES,
         FailureReason.of(reason),
         message,
-        since.orElse(Instant.EPOCH),
-        nextTrial.orElse(Instant.EPOCH),
-        failures,
+        lastTransitionTime.orElse(Instant.EPOCH),
+        nextTrialTime.orElse(Instant.EPOCH),
+        consecutiveFailures,
         failedTrials.orElse(0));
   }
 }

@@ -12,28 +12,28 @@ import java.util.Optional;
  */
 record DisruptionStatus(
     @JsonPropertyDescription("The last time all servers were seen as one cluster at rest.")
-        Optional<StableSnapshotStatus> calm,
+        Optional<StableSnapshotStatus> lastStable,
     @JsonPropertyDescription("Nodes that have left since then, by the name of their pod.")
-        Map<String, LostNodeStatus> lost,
+        Map<String, LostNodeStatus> lostNodes,
     @JsonPropertyDescription("The disruption that is announced or under way.")
-        Optional<PendingDisruptionStatus> undertaking,
+        Optional<PendingDisruptionStatus> current,
     @JsonPropertyDescription("The removal that has begun and is not over.")
-        Optional<PendingDisruptionStatus> departure,
+        Optional<PendingDisruptionStatus> scaleDown,
     @JsonPropertyDescription("A removal after which records were missing and that is undone.")
-        Optional<ScaleDownRollbackStatus> putBack,
+        Optional<ScaleDownRollbackStatus> scaleDownRollback,
     @JsonPropertyDescription("A change of running servers' settings that is not over.")
-        Optional<DynamicConfigRolloutStatus> liveConfig,
+        Optional<DynamicConfigRolloutStatus> dynamicConfig,
     @JsonPropertyDescription("What the cluster was before it fell asleep, until it is awake again.")
-        Optional<HibernationStatus> sleep,
+        Optional<HibernationStatus> hibernation,
     @JsonPropertyDescription("Disruptions that were announced and given up, until revoked.")
-        List<PendingDisruptionStatus> withdrawn) {
+        List<PendingDisruptionStatus> cancelled) {
 
   /** Returns nothing if there is nothing to store. */
-  static Optional<DisruptionStatus> of(OperatorState ledger) {
-    if (ledger.withOperation(Optional.empty()).equals(OperatorState.EMPTY)) {
+  static Optional<DisruptionStatus> of(OperatorState stored) {
+    if (stored.withOperation(Optional.empty()).equals(OperatorState.EMPTY)) {
       return Optional.empty();
     }
-    DisruptionState state = ledger.disruption();
+    DisruptionState state = stored.disruption();
     return Optional.of(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
@@ -41,23 +41,23 @@ record DisruptionStatus(
             state.current().map(PendingDisruptionStatus::of),
             state.scaleDown().map(PendingDisruptionStatus::ofScaleDown),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
-            ledger.dynamicConfig().map(DynamicConfigRolloutStatus::of),
-            ledger.hibernation().map(HibernationStatus::of),
+            stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
+            stored.hibernation().map(HibernationStatus::of),
             state.cancelled().stream().map(PendingDisruptionStatus::of).toList()));
   }
 
   OperatorState toDomain() {
     DisruptionState state =
         new DisruptionState(
-            calm.map(StableSnapshotStatus::toDomain),
-            StatusMaps.mapValues(lost, LostNodeStatus::toDomain),
-            undertaking.flatMap(PendingDisruptionStatus::toDomain),
-            departure.flatMap(PendingDisruptionStatus::toScaleDown),
-            putBack.map(ScaleDownRollbackStatus::toDomain),
-            withdrawn.stream().flatMap(cancelled -> cancelled.toDomain().stream()).toList());
+            lastStable.map(StableSnapshotStatus::toDomain),
+            StatusMaps.mapValues(lostNodes, LostNodeStatus::toDomain),
+            current.flatMap(PendingDisruptionStatus::toDomain),
+            scaleDown.flatMap(PendingDisruptionStatus::toScaleDown),
+            scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
+            cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList());
     return OperatorState.EMPTY
         .withDisruption(_ -> state)
-        .withDynamicConfig(liveConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
-        .withHibernation(sleep.map(HibernationStatus::toDomain));
+        .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))
+        .withHibernation(hibernation.map(HibernationStatus::toDomain));
   }
 }

@@ -11,16 +11,17 @@ import java.util.TreeMap;
 
 /** A dynamic configuration change, until every node has applied it or rolled it back. */
 record DynamicConfigRolloutStatus(
-    @JsonPropertyDescription("Names the wanted settings.") String wish,
+    @JsonPropertyDescription("Names the wanted settings.") String configHash,
     @JsonPropertyDescription("How far it has come: Applying, Restoring or Restored.") String stage,
-    @JsonPropertyDescription("How often servers were told in this stage.") int tries,
+    @JsonPropertyDescription("How often servers were told in this stage.") int attempts,
     @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods,
     @JsonPropertyDescription("Hashes of the wanted configurations, by pod.")
-        Map<String, String> wanted,
-    @JsonPropertyDescription("What servers had, by pod and command.") Map<String, String> before,
+        Map<String, String> desiredHashes,
+    @JsonPropertyDescription("What servers had, by pod and command.")
+        Map<String, String> previousValues,
     @JsonPropertyDescription("What a server did not take although it was told again, by pod.")
-        Map<String, String> refused,
-    @JsonPropertyDescription("When it was begun.") Instant since) {
+        Map<String, String> rejected,
+    @JsonPropertyDescription("When it was begun.") Instant startTime) {
 
   /** Joins a pod name and a command to one map key. Neither contains a space. */
   private static final char SEPARATOR = ' ';
@@ -46,7 +47,7 @@ record DynamicConfigRolloutStatus(
   /** Returns nothing for an unknown stage. */
   Optional<DynamicConfigRollout> toDomain() {
     SortedMap<String, SortedMap<String, String>> previous = new TreeMap<>();
-    before.forEach(
+    previousValues.forEach(
         (key, value) -> {
           int end = key.indexOf(SEPARATOR);
           if (end > 0) {
@@ -61,14 +62,14 @@ record DynamicConfigRolloutStatus(
         .map(
             known ->
                 new DynamicConfigRollout(
-                    wish,
+                    configHash,
                     known,
-                    tries,
+                    attempts,
                     StatusMaps.toUids(pods),
-                    new TreeMap<>(wanted),
+                    new TreeMap<>(desiredHashes),
                     previous,
-                    new TreeMap<>(refused),
-                    since));
+                    new TreeMap<>(rejected),
+                    startTime));
   }
 
   private static String text(DynamicConfigRollout.Stage stage) {

@@ -9,7 +9,7 @@ import java.util.Map;
 record HibernationStatus(
     @JsonPropertyDescription("Pods of each StatefulSet, by its name.") Map<String, Long> replicas,
     @JsonPropertyDescription("UIDs of the pods that served, by name.") Map<String, String> pods,
-    @JsonPropertyDescription("When it was to fall asleep.") Instant since) {
+    @JsonPropertyDescription("When it was to fall asleep.") Instant startTime) {
 
   static HibernationStatus of(HibernationState state) {
     return new HibernationStatus(
@@ -22,6 +22,6 @@ record HibernationStatus(
     return new HibernationState(
         StatusMaps.mapValues(replicas, count -> Math.clamp(count, 0, Integer.MAX_VALUE)),
         StatusMaps.toUids(pods),
-        since);
+        startTime);
   }
 }

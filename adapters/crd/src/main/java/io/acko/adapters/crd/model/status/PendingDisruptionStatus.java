@@ -15,24 +15,24 @@ import java.util.TreeMap;
 /** A disruption, stored before it starts and until it is complete. */
 record PendingDisruptionStatus(
     @JsonPropertyDescription("What it is for.") @SchemaFrom(type = SchemaEnums.DisruptionType.class)
-        String purpose,
+        String type,
     @JsonPropertyDescription("Why the pods are made anew.")
         @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String reason,
     @JsonPropertyDescription("UIDs of the pods that are taken away, by name.")
         Map<String, String> pods,
-    @JsonPropertyDescription("Whether their servers served.") boolean served,
+    @JsonPropertyDescription("Whether their servers served.") boolean wasReady,
     @JsonPropertyDescription("Cluster key that all servers answered when it was announced.")
         String clusterKey,
-    @JsonPropertyDescription("When it was announced.") Instant since,
+    @JsonPropertyDescription("When it was announced.") Instant startTime,
     @JsonPropertyDescription("StatefulSet that loses a pod.") String statefulSet,
     @JsonPropertyDescription("Pods it had before.") @SchemaFrom(type = Integer.class)
         Optional<Integer> replicas,
-    @JsonPropertyDescription("Records of each namespace before.") Map<String, Long> records) {
+    @JsonPropertyDescription("Records of each namespace before.") Map<String, Long> recordCounts) {
 
   private static final String RESTART = "Restart";
   private static final String REPAIR = "Repair";
-  private static final String SCALE_DOWN = "Removal";
+  private static final String SCALE_DOWN = "ScaleDown";
   private static final String HIBERNATION = "Hibernation";
 
   static PendingDisruptionStatus of(PendingDisruption pending) {
@@ -75,7 +75,7 @@ record PendingDisruptionStatus(
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
   Optional<PendingDisruption> toDomain() {
     Optional<DisruptionType> parsed =
-        switch (purpose) {
+        switch (type) {
           case RESTART -> RestartReason.of(reason).map(DisruptionType.Restart::new);
           case REPAIR -> RestartReason.of(reason).map(DisruptionType.Repair::new);
           case SCALE_DOWN -> Optional.of(scaleDownType());
@@ -83,18 +83,20 @@ record PendingDisruptionStatus(
           default -> Optional.empty();
         };
     return parsed.map(
-        known -> new PendingDisruption(known, StatusMaps.toUids(pods), served, clusterKey, since));
+        known ->
+            new PendingDisruption(known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime));
   }
 
   Optional<ScaleDownProgress> toScaleDown() {
-    return purpose.equals(SCALE_DOWN)
+    return type.equals(SCALE_DOWN)
         ? Optional.of(
             new ScaleDownProgress(
-                scaleDownType(), StatusMaps.toUids(pods), served, clusterKey, since))
+                scaleDownType(), StatusMaps.toUids(pods), wasReady, clusterKey, startTime))
         : Optional.empty();
   }
 
   private DisruptionType.ScaleDown scaleDownType() {
-    return new DisruptionType.ScaleDown(statefulSet, replicas.orElse(0), new TreeMap<>(records));
+    return new DisruptionType.ScaleDown(
+        statefulSet, replicas.orElse(0), new TreeMap<>(recordCounts));
   }
 }

@@ -27,6 +27,9 @@ record PodStatusEntry(
     @JsonPropertyDescription("Hash of the pod template it was made from.") String podSpecHash,
     @JsonPropertyDescription("Outcome of the last change of settings on the running server.")
         String dynamicConfigStatus,
+    @JsonPropertyDescription(
+            "Parameters of the last dynamic configuration change. Accepted for compatibility with ACKO; this operator does not set it.")
+        List<DynamicConfigChange> dynamicConfigChanges,
     @JsonPropertyDescription("Volumes to clear before they are used again.")
         List<String> dirtyVolumes,
     @JsonPropertyDescription("Id of its server in the Aerospike cluster.") Optional<String> nodeID,
@@ -42,6 +45,13 @@ record PodStatusEntry(
     @JsonPropertyDescription("Partitions its server still has to move.")
         Optional<Long> migratingPartitions) {
 
+  /** One changed parameter, as ACKO reports it. */
+  record DynamicConfigChange(
+      @JsonPropertyDescription("Path of the parameter.") String path,
+      @JsonPropertyDescription("Value before the change.") String oldValue,
+      @JsonPropertyDescription("Requested value.") String newValue,
+      @JsonPropertyDescription("Result of the change.") String result) {}
+
   static PodStatusEntry of(PodStatus pod) {
     return new PodStatusEntry(
         pod.podIp(),
@@ -55,6 +65,7 @@ record PodStatusEntry(
         pod.configHash(),
         pod.podSpecHash(),
         pod.liveChange().map(DynamicConfigStatus::text).orElse(""),
+        /* dynamicConfigChanges= */ List.of(),
         /* dirtyVolumes= */ List.of(),
         pod.nodeId(),
         pod.clusterName(),

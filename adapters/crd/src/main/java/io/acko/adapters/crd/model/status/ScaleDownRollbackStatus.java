@@ -7,7 +7,7 @@ import io.acko.domain.status.ScaleDownRollback;
 record ScaleDownRollbackStatus(
     @JsonPropertyDescription("StatefulSet that gets its pod back.") String statefulSet,
     @JsonPropertyDescription("Pods it is to have again.") int replicas,
-    @JsonPropertyDescription("Which records were missing.") String missing,
+    @JsonPropertyDescription("Which records were missing.") String missingRecords,
     @JsonPropertyDescription("Generation of the spec that asked for the removal.")
         long generation) {
 
@@ -17,6 +17,6 @@ record ScaleDownRollbackStatus(
   }
 
   ScaleDownRollback toDomain() {
-    return new ScaleDownRollback(statefulSet, replicas, missing, generation);
+    return new ScaleDownRollback(statefulSet, replicas, missingRecords, generation);
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 record StableSnapshotStatus(
     @JsonPropertyDescription("Cluster key on which all servers agreed; new after every change.")
         String clusterKey,
-    @JsonPropertyDescription("When they were first seen so.") Instant since,
+    @JsonPropertyDescription("When they were first seen so.") Instant startTime,
     @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
@@ -18,6 +18,6 @@ record StableSnapshotStatus(
   }
 
   StableClusterSnapshot toDomain() {
-    return new StableClusterSnapshot(clusterKey, StatusMaps.toUids(pods), since);
+    return new StableClusterSnapshot(clusterKey, StatusMaps.toUids(pods), startTime);
   }
 }

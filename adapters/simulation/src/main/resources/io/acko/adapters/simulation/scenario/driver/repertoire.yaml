@@ -48,7 +48,7 @@ scenes:
   windows:
     like: plain
     spec:
-      maintenanceWindows: [{start: "00:00", length: 23h, days: [Mon, Tue, Wed, Thu, Fri, Sat, Sun]}]
+      maintenanceWindows: [{start: "00:00", duration: 23h, days: [Mon, Tue, Wed, Thu, Fri, Sat, Sun]}]
   working:
     like: plain
     spec: {aerospikeConfig: {service: {work-directory: /opt/aerospike/work}}}
@@ -225,8 +225,8 @@ values:
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
-  cluster.spec.maintenanceWindows[].length: {scene: windows, to: [1m]}
-  cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].length": 1m}}
+  cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}
+  cluster.spec.maintenanceWindows[].start: {scene: windows, to: ["23:59"], with: {"spec.maintenanceWindows[0].duration": 1m}}
   cluster.spec.maxUnavailable: {to: [2, "50%"], scene: three-copies}
 
   cluster.spec.monitoring.env: {to: [[{name: WALKED, value: by}]]}
@@ -263,6 +263,7 @@ values:
   cluster.spec.rackConfig.rollingUpdateBatchSize: {scene: batches, to: [2, "50%"]}
   cluster.spec.rackConfig.racks[].aerospikeConfig: {to: [{service: {proto-fd-idle-ms: 70000}}]}
   cluster.spec.rackConfig.racks[].id: {to: [3], at: "spec.rackConfig.racks[2].id"}
+  cluster.spec.rackConfig.racks[].maxUnavailable: {to: [1]}
   cluster.spec.rackConfig.racks[].nodeName: {to: [host-a]}
   cluster.spec.rackConfig.racks[].podSpec.affinity: {to: [{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd]}]}]}}}]}
   cluster.spec.rackConfig.racks[].podSpec.nodeSelector: {to: [{disk: ssd}]}
