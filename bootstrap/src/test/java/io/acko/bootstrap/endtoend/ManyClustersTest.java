@@ -46,7 +46,7 @@ class ManyClustersTest {
       rig.awaitStatus(
           "many-0",
           "servers that do not answer",
-          r -> r.status("many-0", "phaseReason").contains("do not answer"));
+          r -> r.status("many-0", "phaseReason").contains("do not respond"));
       assertThat(rig.status("many-0", "phase")).isEqualTo("InProgress");
     }
   }

@@ -4,42 +4,44 @@ import io.acko.domain.json.JsonDigest;
 import java.time.Duration;
 
 /**
- * How long to wait after the n-th failure in a row: doubling from {@code initial} up to {@code
- * cap}.
+ * An exponential backoff that doubles from {@code initial} up to {@code cap}.
  *
- * <p>Jitter spreads clusters that failed together. It is drawn from the input's digest and the
- * count, so a pass stays a pure function and a restarted operator computes the same time.
+ * <p>Jitter spreads out clusters that failed together. It is derived from a seed and the failure
+ * count, so a reconcile stays a pure function and a restarted operator computes the same delay.
  */
 public record Backoff(Duration initial, Duration cap) {
 
-  /** The largest share by which jitter moves a wait, either way. */
+  /** The maximum jitter in either direction, as a fraction of the delay. */
   public static final double JITTER = 0.1;
 
-  private static final int DOUBLINGS_THAT_FIT = 40;
+  private static final int MAX_DOUBLINGS = 40;
 
   public Backoff {
     if (initial.isNegative() || initial.isZero() || cap.compareTo(initial) < 0) {
-      throw new IllegalArgumentException("need 0 < initial <= cap, not " + initial + ", " + cap);
+      throw new IllegalArgumentException(
+          "Expected 0 < initial <= cap, but got " + initial + ", " + cap);
     }
   }
 
-  /** The wait without jitter after {@code failures} in a row (1 and more). */
+  /**
+   * Returns the delay without jitter after the given number of consecutive failures (at least 1).
+   */
   public Duration nominal(int failures) {
-    int doublings = Math.clamp(failures - 1L, 0, DOUBLINGS_THAT_FIT);
+    int doublings = Math.clamp(failures - 1L, 0, MAX_DOUBLINGS);
     return doublings >= Long.numberOfLeadingZeros(Math.max(1, initial.toMillis())) - 1
         ? cap
-        : shorter(initial.multipliedBy(1L << doublings), cap);
+        : min(initial.multipliedBy(1L << doublings), cap);
   }
 
-  /** The wait with jitter, within ±{@link #JITTER} of {@link #nominal} and never above the cap. */
+  /** Returns the delay within ±{@link #JITTER} of {@link #nominal}, and never above the cap. */
   public Duration jittered(int failures, String seed) {
     long nominal = nominal(failures).toMillis();
     long draw = Long.parseLong(JsonDigest.of(seed + failures).substring(0, 8), 16);
-    double share = (2.0 * draw / 0xFFFFFFFFL - 1.0) * JITTER;
-    return shorter(Duration.ofMillis(Math.max(1, Math.round(nominal * (1 + share)))), cap);
+    double jitter = (2.0 * draw / 0xFFFFFFFFL - 1.0) * JITTER;
+    return min(Duration.ofMillis(Math.max(1, Math.round(nominal * (1 + jitter)))), cap);
   }
 
-  private static Duration shorter(Duration one, Duration other) {
+  private static Duration min(Duration one, Duration other) {
     return one.compareTo(other) <= 0 ? one : other;
   }
 }

@@ -5,49 +5,51 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides whether a pass may try, from what earlier passes met.
+ * Decides from earlier failures whether a reconcile may apply the spec.
  *
- * @param state closed, open or half open
- * @param input the input that the failures belong to; {@link InputFingerprint#NONE} without any
- * @param openings how often it has opened in its life; numbers its events
+ * @param state closed, open or half-open
+ * @param input the input that failed; {@link InputFingerprint#NONE} without failures
+ * @param openings how often the breaker has opened; used to deduplicate its events
  */
 public record CircuitBreaker(CircuitBreakerState state, InputFingerprint input, int openings) {
 
-  /** The breaker of a cluster that was never reconciled. */
+  /** The breaker of a cluster that has never been reconciled. */
   public static final CircuitBreaker NEW =
       new CircuitBreaker(Closed.CLEAN, InputFingerprint.NONE, 0);
 
-  /** Whether a pass over {@code current} may try at {@code at}. */
+  /**
+   * Decides whether a reconcile may run. A force annotation or a changed input resets the breaker.
+   */
   public ReconcilePermit permit(
       InputFingerprint current,
-      Optional<ForceRetryAnnotation> asked,
+      Optional<ForceRetryAnnotation> force,
       Instant at,
-      CircuitBreakerConfig policy) {
-    if (asked.isPresent()) {
-      return startAfresh(current, CloseCause.FORCED);
+      CircuitBreakerConfig config) {
+    if (force.isPresent()) {
+      return reset(current, CloseCause.FORCED);
     }
     if (!current.equals(input)) {
-      return startAfresh(current, CloseCause.INPUT_CHANGED);
+      return reset(current, CloseCause.INPUT_CHANGED);
     }
-    return state.permit(this, at, policy);
+    return state.permit(this, at, config);
   }
 
-  /** A pass did all it wanted. */
+  /** Records a successful reconcile. */
   public CircuitBreakerTransition succeeded() {
     return state.succeeded(this);
   }
 
-  /** A pass failed. */
-  public CircuitBreakerTransition failed(Failure failure, Instant at, CircuitBreakerConfig policy) {
-    return state.failed(this, failure, at, policy);
+  /** Records a failed reconcile. */
+  public CircuitBreakerTransition failed(Failure failure, Instant at, CircuitBreakerConfig config) {
+    return state.failed(this, failure, at, config);
   }
 
-  /** Whether nothing is remembered against the cluster. */
+  /** Returns whether the breaker is closed and has no recorded failures. */
   public boolean isClean() {
     return state.equals(Closed.CLEAN);
   }
 
-  /** The next count; one that a hand wrote into the status may leave no room for it. */
+  /** Increments without overflow, because a user can write any count into the status. */
   static int next(int count) {
     return count == Integer.MAX_VALUE ? count : count + 1;
   }
@@ -56,7 +58,7 @@ public record CircuitBreaker(CircuitBreakerState state, InputFingerprint input, 
     return new CircuitBreaker(next, input, openings);
   }
 
-  private ReconcilePermit startAfresh(InputFingerprint current, CloseCause cause) {
+  private ReconcilePermit reset(InputFingerprint current, CloseCause cause) {
     CircuitBreaker fresh = new CircuitBreaker(Closed.CLEAN, current, openings);
     return switch (state) {
       case Closed _ -> new ReconcilePermit.Proceed(CircuitBreakerTransition.to(fresh));

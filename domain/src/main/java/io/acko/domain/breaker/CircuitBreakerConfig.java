@@ -3,17 +3,17 @@ package io.acko.domain.breaker;
 import java.time.Duration;
 
 /**
- * The numbers of a breaker.
+ * The settings of a circuit breaker.
  *
- * @param threshold transient failures in a row that open it, 1 and more
- * @param backoff waits between transient failures while closed
- * @param openDuration wait until the first trial once open
- * @param maxOpenDuration longest wait between trials; each failed trial doubles the wait up to this
+ * @param threshold the number of consecutive transient failures that opens it; at least 1
+ * @param backoff the delay between retries while it is closed
+ * @param openDuration the delay before the first trial
+ * @param maxOpenDuration the longest delay between trials; each failed trial doubles the delay
  */
 public record CircuitBreakerConfig(
     int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 
-  /** Ten failures; 1 s doubling to 5 min; a trial after 30 min, later at most 4 h apart. */
+  /** Opens after 10 failures, backs off from 1 s to 5 min, and runs trials 30 min to 4 h apart. */
   public static final CircuitBreakerConfig DEFAULT =
       new CircuitBreakerConfig(
           10,
@@ -24,12 +24,12 @@ public record CircuitBreakerConfig(
   public CircuitBreakerConfig {
     if (threshold < 1 || openDuration.isNegative() || openDuration.isZero()) {
       throw new IllegalArgumentException(
-          "need a threshold of 1 or more and a positive openDuration");
+          "threshold must be at least 1 and openDuration must be positive");
     }
     maxOpenDuration = maxOpenDuration.compareTo(openDuration) < 0 ? openDuration : maxOpenDuration;
   }
 
-  /** The wait before the next trial when {@code failedTrials} trials have failed since opening. */
+  /** Returns the delay before the next trial, given the number of failed trials since opening. */
   public Duration trialWait(int failedTrials) {
     return new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
   }

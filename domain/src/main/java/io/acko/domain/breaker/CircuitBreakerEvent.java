@@ -4,24 +4,24 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import java.time.Instant;
 
-/** What a breaker has to tell; each is told once, at a transition. */
+/** A circuit breaker transition that is reported once as a Kubernetes Event. */
 public sealed interface CircuitBreakerEvent {
 
-  /** A transient failure whose reason was not told since the last success. */
+  /** The first transient failure with this reason since the last success. */
   record Failed(Failure failure, int failures, Instant nextAttempt)
       implements CircuitBreakerEvent {}
 
-  /** Automatic retries stopped. */
+  /** The breaker opened, so automatic retries have stopped. */
   record Opened(
       OpenCause cause, FailureReason reason, String message, Instant nextTrial, int openings)
       implements CircuitBreakerEvent {}
 
-  /** The one trial of an open breaker begins. */
+  /** A trial reconcile has started. */
   record HalfOpened(OpenCause cause, int openings) implements CircuitBreakerEvent {}
 
-  /** Retries go on. */
+  /** The breaker closed, so automatic retries resume. */
   record Reset(CloseCause cause, int openings) implements CircuitBreakerEvent {}
 
-  /** A pass succeeded after failures that had not opened the breaker. */
+  /** A reconcile succeeded after failures that had not opened the breaker. */
   record Recovered(int failures) implements CircuitBreakerEvent {}
 }

@@ -3,19 +3,19 @@ package io.acko.domain.breaker;
 import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
-/** The three states of a breaker; each answers for itself, one file each. */
+/** The state of a circuit breaker. Each implementation defines its own transitions. */
 public sealed interface CircuitBreakerState permits Closed, Open, HalfOpen {
 
-  /** Failures in a row as {@code status.failedReconcileCount} shows them. */
+  /** Returns the consecutive failures, as shown in {@code status.failedReconcileCount}. */
   int failures();
 
-  /** Whether a pass with unchanged input and without a force may try. */
-  ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy);
+  /** Decides whether a reconcile may run if the input is unchanged and no retry is forced. */
+  ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config);
 
-  /** What a successful pass makes of this state. */
+  /** Returns the transition after a successful reconcile. */
   CircuitBreakerTransition succeeded(CircuitBreaker breaker);
 
-  /** What a failed pass makes of this state. */
+  /** Returns the transition after a failed reconcile. */
   CircuitBreakerTransition failed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy);
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config);
 }

@@ -2,7 +2,7 @@ package io.acko.domain.breaker;
 
 import java.util.List;
 
-/** The breaker after an input, and what is to be told about it. */
+/** The next state of a circuit breaker and the events to report. */
 public record CircuitBreakerTransition(CircuitBreaker next, List<CircuitBreakerEvent> events) {
   public CircuitBreakerTransition {
     events = List.copyOf(events);

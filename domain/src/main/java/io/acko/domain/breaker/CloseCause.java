@@ -1,6 +1,6 @@
 package io.acko.domain.breaker;
 
-/** Why a breaker closed. */
+/** Why a circuit breaker closed. */
 public enum CloseCause {
   INPUT_CHANGED("InputChanged"),
   FORCED("Forced"),
@@ -12,7 +12,7 @@ public enum CloseCause {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }

@@ -12,21 +12,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Passes may try; after a transient failure only once the backoff has passed.
+ * The state in which reconciles run, with a backoff after each transient failure.
  *
- * @param failures transient failures in a row
- * @param nextAttempt when the backoff ends; absent without failures
- * @param told reasons that were already told since the last success
- * @param message the last failure's message, empty without failures
+ * @param failures the number of consecutive transient failures
+ * @param nextAttempt when the backoff ends; empty without failures
+ * @param told the failure reasons already reported since the last success
+ * @param message the message of the last failure; empty without failures
  */
 public record Closed(
     int failures, Optional<Instant> nextAttempt, SortedSet<FailureReason> told, String message)
     implements CircuitBreakerState {
 
-  /** The other side's wish for patience counts up to this. */
-  static final Duration LONGEST_ASKED = Duration.ofHours(1);
+  /** The longest {@code Retry-After} delay that is honored. */
+  static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
-  /** No failures. */
+  /** The state without failures. */
   public static final Closed CLEAN =
       new Closed(0, Optional.empty(), Collections.emptySortedSet(), "");
 
@@ -34,18 +34,18 @@ public record Closed(
     told = Collections.unmodifiableSortedSet(new TreeSet<>(told));
   }
 
-  /** Closed with failures, as read back from a status. */
+  /** Restores the state from a status. */
   public static Closed after(
       int failures, Optional<Instant> nextAttempt, Set<FailureReason> told, String message) {
     return new Closed(failures, nextAttempt, new TreeSet<>(told), message);
   }
 
   @Override
-  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
-    // A longer wait can only come from a clock that was wrong when it was written.
-    Instant latest = at.plus(longer(policy.backoff().cap(), LONGEST_ASKED));
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+    // A later time can only have been written with a wrong clock.
+    Instant latest = at.plus(max(config.backoff().cap(), MAX_RETRY_AFTER));
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
-      return new ReconcilePermit.Proceed(CircuitBreakerTransition.to(breaker.in(withoutWait())));
+      return new ReconcilePermit.Proceed(CircuitBreakerTransition.to(breaker.in(withoutBackoff())));
     }
     CircuitBreakerTransition unchanged = CircuitBreakerTransition.to(breaker);
     return nextAttempt
@@ -54,8 +54,8 @@ public record Closed(
         .orElseGet(() -> new ReconcilePermit.Proceed(unchanged));
   }
 
-  /** So that nobody else waits for that time either, or tells of it. */
-  private Closed withoutWait() {
+  /** Clears the backoff, so that it is neither requeued for nor reported. */
+  private Closed withoutBackoff() {
     return new Closed(failures, Optional.empty(), told, message);
   }
 
@@ -69,7 +69,7 @@ public record Closed(
 
   @Override
   public CircuitBreakerTransition failed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
     int count = CircuitBreaker.next(failures);
     if (failure.kind() == FailureKind.PERMANENT) {
       return Open.opened(
@@ -77,31 +77,31 @@ public record Closed(
           OpenCause.PERMANENT_ERROR,
           failure,
           at,
-          policy,
-          Math.max(count, policy.threshold()));
+          config,
+          Math.max(count, config.threshold()));
     }
-    if (count >= policy.threshold()) {
-      return Open.opened(breaker, OpenCause.CONSECUTIVE_FAILURES, failure, at, policy, count);
+    if (count >= config.threshold()) {
+      return Open.opened(breaker, OpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
     }
-    return backOff(breaker, failure, at, policy, count);
+    return backOff(breaker, failure, at, config, count);
   }
 
   private CircuitBreakerTransition backOff(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy, int count) {
-    Duration wait = policy.backoff().jittered(count, breaker.input().text());
-    Duration asked = failure.retryAfter().orElse(Duration.ZERO);
-    Duration patience = asked.compareTo(LONGEST_ASKED) > 0 ? LONGEST_ASKED : asked;
-    Instant next = at.plus(longer(wait, patience));
-    TreeSet<FailureReason> nowTold = new TreeSet<>(told);
-    boolean news = nowTold.add(failure.reason());
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config, int count) {
+    Duration wait = config.backoff().jittered(count, breaker.input().text());
+    Duration requested = failure.retryAfter().orElse(Duration.ZERO);
+    Duration retryAfter = requested.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : requested;
+    Instant next = at.plus(max(wait, retryAfter));
+    TreeSet<FailureReason> reported = new TreeSet<>(told);
+    boolean isNewReason = reported.add(failure.reason());
     CircuitBreaker after =
-        breaker.in(new Closed(count, Optional.of(next), nowTold, failure.message()));
-    return news
+        breaker.in(new Closed(count, Optional.of(next), reported, failure.message()));
+    return isNewReason
         ? CircuitBreakerTransition.to(after, new CircuitBreakerEvent.Failed(failure, count, next))
         : CircuitBreakerTransition.to(after);
   }
 
-  private static Duration longer(Duration one, Duration other) {
+  private static Duration max(Duration one, Duration other) {
     return one.compareTo(other) >= 0 ? one : other;
   }
 }

@@ -4,9 +4,9 @@ import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
 /**
- * The one trial of an open breaker is under way.
+ * The state in which a trial reconcile is running.
  *
- * @param opened the open state that the trial may end or prolong
+ * @param opened the open state that the trial ends or extends
  */
 public record HalfOpen(Open opened) implements CircuitBreakerState {
 
@@ -15,9 +15,9 @@ public record HalfOpen(Open opened) implements CircuitBreakerState {
     return opened.failures();
   }
 
-  /** Still the same trial: a pass that was superseded or held has not decided it. */
+  /** Continues the trial, because a reconcile that ended in a conflict has not decided it. */
   @Override
-  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     return new ReconcilePermit.Trial(CircuitBreakerTransition.to(breaker));
   }
 
@@ -30,7 +30,7 @@ public record HalfOpen(Open opened) implements CircuitBreakerState {
 
   @Override
   public CircuitBreakerTransition failed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
-    return opened.trialFailed(breaker, failure, at, policy);
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
+    return opened.trialFailed(breaker, failure, at, config);
   }
 }

@@ -3,15 +3,15 @@ package io.acko.domain.breaker;
 import io.acko.domain.json.JsonDigest;
 
 /**
- * A digest of everything whose change makes another try worth while: the spec's generation, what it
- * refers to, and the operator's version, keyed with the UID.
+ * A hash of the inputs whose change resets the circuit breaker: the UID, the generation, the
+ * referenced template and the operator version.
  *
- * <p>Never a resourceVersion and nothing that the operator writes itself: else its own status write
- * would close the breaker that it reports.
+ * <p>It excludes the resourceVersion and everything that the operator writes. Otherwise the status
+ * write that reports an open breaker would close it.
  */
 public record InputFingerprint(String text) {
 
-  /** No input has been judged yet. */
+  /** No input has failed. */
   public static final InputFingerprint NONE = new InputFingerprint("");
 
   public static InputFingerprint of(

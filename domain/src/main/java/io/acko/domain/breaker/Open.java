@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Automatic retries have stopped until the trial, a change of the input, or a force.
+ * The state in which retries have stopped until the next trial, an input change or a forced retry.
  *
- * @param cause why it opened
+ * @param cause why the breaker opened
  * @param reason the reason of the last failure
  * @param message the message of the last failure
- * @param since when it opened first; failed trials keep it
- * @param nextTrial when one trial is allowed
- * @param failures failures in a row
- * @param failedTrials trials that failed since it opened; each lengthens the wait
+ * @param since when the breaker opened; failed trials do not change it
+ * @param nextTrial when the next trial reconcile may run
+ * @param failures the number of consecutive failures
+ * @param failedTrials the number of failed trials since opening; each doubles the delay
  */
 public record Open(
     OpenCause cause,
@@ -31,18 +31,18 @@ public record Open(
       OpenCause cause,
       Failure failure,
       Instant at,
-      CircuitBreakerConfig policy,
+      CircuitBreakerConfig config,
       int failures) {
     return enter(
         breaker,
         new Open(cause, failure.reason(), failure.message(), at, at, failures, 0),
         at,
-        policy);
+        config);
   }
 
-  /** Open again after a failed trial, with a longer wait. */
+  /** Reopens the breaker after a failed trial, with a longer delay. */
   CircuitBreakerTransition trialFailed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
     return enter(
         breaker,
         new Open(
@@ -54,12 +54,12 @@ public record Open(
             CircuitBreaker.next(failures),
             CircuitBreaker.next(failedTrials)),
         at,
-        policy);
+        config);
   }
 
   private static CircuitBreakerTransition enter(
-      CircuitBreaker breaker, Open open, Instant at, CircuitBreakerConfig policy) {
-    Duration wait = policy.trialWait(open.failedTrials);
+      CircuitBreaker breaker, Open open, Instant at, CircuitBreakerConfig config) {
+    Duration wait = config.trialWait(open.failedTrials);
     Open waiting = open.withTrial(at.plus(wait));
     int openings = CircuitBreaker.next(breaker.openings());
     return CircuitBreakerTransition.to(
@@ -73,10 +73,10 @@ public record Open(
   }
 
   @Override
-  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig policy) {
-    // A trial further away than the longest wait comes from a clock that was wrong when it was
-    // written, or from a policy that was shortened: waiting it out could mean waiting for ever.
-    boolean due = !at.isBefore(nextTrial) || at.plus(policy.maxOpenDuration()).isBefore(nextTrial);
+  public ReconcilePermit permit(CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
+    // A trial time beyond the maximum delay comes from a wrong clock or from a setting that has
+    // since been shortened. Waiting for it could take indefinitely.
+    boolean due = !at.isBefore(nextTrial) || at.plus(config.maxOpenDuration()).isBefore(nextTrial);
     return due
         ? new ReconcilePermit.Trial(
             CircuitBreakerTransition.to(
@@ -85,7 +85,7 @@ public record Open(
         : new ReconcilePermit.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
 
-  /** A pass that ran although this was open can only have been a trial. */
+  /** A reconcile that ran while the breaker was open counts as a trial. */
   @Override
   public CircuitBreakerTransition succeeded(CircuitBreaker breaker) {
     return new HalfOpen(this).succeeded(breaker);
@@ -93,7 +93,7 @@ public record Open(
 
   @Override
   public CircuitBreakerTransition failed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig policy) {
-    return trialFailed(breaker, failure, at, policy);
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
+    return trialFailed(breaker, failure, at, config);
   }
 }

@@ -2,7 +2,7 @@ package io.acko.domain.breaker;
 
 import io.acko.domain.failure.Failure;
 
-/** Why a breaker opened, in the form the condition {@code CircuitBreakerOpen} carries as reason. */
+/** Why a circuit breaker opened. It is the reason of the {@code CircuitBreakerOpen} condition. */
 public enum OpenCause {
   PERMANENT_ERROR("PermanentError"),
   CONSECUTIVE_FAILURES("ConsecutiveFailures");
@@ -13,12 +13,12 @@ public enum OpenCause {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }
 
-  /** The cause that a failed trial gives. */
+  /** Returns the cause after a trial that ended with this failure. */
   static OpenCause of(Failure failure) {
     return switch (failure.kind()) {
       case PERMANENT -> PERMANENT_ERROR;

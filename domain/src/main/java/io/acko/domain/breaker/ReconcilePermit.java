@@ -2,22 +2,22 @@ package io.acko.domain.breaker;
 
 import java.time.Instant;
 
-/** Whether a pass may try, and the breaker to go on with. */
+/** The circuit breaker's decision on whether a reconcile may apply the spec. */
 public sealed interface ReconcilePermit {
 
-  /** The breaker after the question was put. */
+  /** Returns the transition that the decision caused. */
   CircuitBreakerTransition transition();
 
   default CircuitBreaker breaker() {
     return transition().next();
   }
 
-  /** The pass may try. */
+  /** The reconcile may run. */
   record Proceed(CircuitBreakerTransition transition) implements ReconcilePermit {}
 
-  /** The pass may try once; its result decides whether the breaker closes. */
+  /** The reconcile may run once, and its result decides whether the breaker closes. */
   record Trial(CircuitBreakerTransition transition) implements ReconcilePermit {}
 
-  /** The pass may not try before {@code until}; nothing is written and no node is called. */
+  /** The spec must not be applied before {@code until}. */
   record Deny(CircuitBreakerTransition transition, Instant until) implements ReconcilePermit {}
 }

@@ -1,10 +1,10 @@
 /**
- * The reconcile circuit breaker: tells permanent from transient failures, and decides whether a
- * pass may try at all.
+ * The reconcile circuit breaker. It stops retries at once after a permanent failure, and after
+ * repeated transient failures.
  *
- * <p>Without it an operator either hammers the API server with a mistake that cannot heal, or, like
- * the peer, locks a cluster out for ever. Its whole state lives in {@code status.circuitBreaker},
- * so a restart or a new leader goes on where the last one stopped.
+ * <p>This protects the API server from requests that cannot succeed, and timed trials ensure that
+ * no cluster stays blocked. The state is stored in {@code status.circuitBreaker}, so it survives an
+ * operator restart or a leader change.
  */
 @NullMarked
 package io.acko.domain.breaker;

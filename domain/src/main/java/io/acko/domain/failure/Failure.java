@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Everything a pass can fail with; one file lists all. */
+/** The cause of a failed reconcile. */
 public sealed interface Failure {
 
   FailureReason reason();
 
-  /** What happened, for a person; never carries a secret. */
+  /** Returns a human-readable description. It never contains a secret. */
   String message();
 
   default FailureKind kind() {
     return reason().kind();
   }
 
-  /** How long the other side asked to be left alone, if it did. */
+  /** Returns the {@code Retry-After} delay, if the server sent one. */
   default Optional<Duration> retryAfter() {
     return Optional.empty();
   }
 
-  /** The desired state contradicts itself, the server's limits or its edition. */
+  /** The spec failed validation. */
   record InvalidSpec(List<Finding> violations) implements Failure {
-    private static final int TOLD = 20;
+    private static final int MAX_LISTED = 20;
 
     public InvalidSpec {
       violations = List.copyOf(violations);
@@ -35,19 +35,22 @@ public sealed interface Failure {
       return FailureReason.INVALID_SPEC;
     }
 
-    /** The first of them: a status with thousands would be too large to be stored. */
+    /** Lists only the first violations, because the size of a status is limited. */
     @Override
     public String message() {
-      int more = violations.size() - TOLD;
-      return violations.stream().limit(TOLD).map(Finding::text).collect(Collectors.joining(" | "))
+      int more = violations.size() - MAX_LISTED;
+      return violations.stream()
+              .limit(MAX_LISTED)
+              .map(Finding::text)
+              .collect(Collectors.joining(" | "))
           + (more > 0 ? " | and " + more + " more" : "");
     }
   }
 
-  /** The API server answered to a call, and the answer was no. */
+  /** The API server rejected a request. */
   record Rejected(FailureReason reason, String message) implements Failure {}
 
-  /** The API server or a quota asked for patience. */
+  /** The API server throttled a request. */
   record Throttled(String message, Optional<Duration> retryAfter) implements Failure {
     @Override
     public FailureReason reason() {
@@ -55,10 +58,10 @@ public sealed interface Failure {
     }
   }
 
-  /** No answer came: refused, reset, timed out. Whether the call took effect is unknown. */
+  /** The connection was refused, reset or timed out. The request may have taken effect. */
   record NoResponse(FailureReason reason, String message) implements Failure {}
 
-  /** Something nobody foresaw; transient, because unknown is never permanent. */
+  /** An unexpected error. It is transient, because an unknown cause is never permanent. */
   record Unexpected(String message) implements Failure {
     @Override
     public FailureReason reason() {

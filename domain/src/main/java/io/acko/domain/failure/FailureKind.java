@@ -1,14 +1,13 @@
 package io.acko.domain.failure;
 
 /**
- * Whether a failure can heal without a change of the input.
+ * Whether a failure can resolve without a change of the input.
  *
- * <p>There are two kinds and no third: a finer scheme was put off in the field as unproven, and a
- * kind never changes by repetition, so ten timeouts stay transient.
+ * <p>Repetition never changes the kind: ten timeouts are still transient.
  */
 public enum FailureKind {
-  /** Follows from the desired state alone; only a change of the input can heal it. */
+  /** Caused by the desired state alone, so only a change of the input resolves it. */
   PERMANENT,
-  /** May heal by itself. Everything unknown is of this kind. */
+  /** May resolve by itself. Failures of unknown cause are transient. */
   TRANSIENT
 }

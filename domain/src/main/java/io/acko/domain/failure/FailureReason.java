@@ -1,6 +1,6 @@
 package io.acko.domain.failure;
 
-/** Why a pass failed, in the CamelCase form that conditions, events and metrics carry. */
+/** Why a reconcile failed, as shown in conditions, events and metrics. */
 public enum FailureReason {
   INVALID_SPEC("InvalidSpec", FailureKind.PERMANENT),
   REFUSED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),
@@ -26,17 +26,17 @@ public enum FailureReason {
     this.kind = kind;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }
 
-  /** The kind of every failure with this reason. */
+  /** Returns whether failures with this reason are permanent or transient. */
   public FailureKind kind() {
     return kind;
   }
 
-  /** The reason with this text; {@link #UNEXPECTED} for a text this version does not know. */
+  /** Parses a reason. Returns {@link #UNEXPECTED} for unknown text. */
   public static FailureReason of(String text) {
     for (FailureReason reason : values()) {
       if (reason.text.equals(text)) {

@@ -4,16 +4,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Something asked of the world: an answer, or the reason why there is none.
+ * A value read from an external system, or the reason why it is unknown.
  *
- * <p>Unknown is not no and not yes. Nothing that is unknown ever permits a disruption.
+ * <p>An unknown value never permits a disruption.
  */
 public sealed interface Reading<T> {
 
-  /** The world answered. */
+  /** The value was read. */
   record Known<T>(T value) implements Reading<T> {}
 
-  /** The world gave no usable answer. */
+  /** There was no usable response. */
   record Unknown<T>(String why) implements Reading<T> {}
 
   default Optional<T> known() {
@@ -23,7 +23,7 @@ public sealed interface Reading<T> {
     };
   }
 
-  /** Why there is no answer, if there is none. */
+  /** Returns the reason if the value is unknown. */
   default Optional<String> unknown() {
     return switch (this) {
       case Known<T> _ -> Optional.empty();
@@ -31,12 +31,12 @@ public sealed interface Reading<T> {
     };
   }
 
-  /** Whether the answer is known to be this one. */
+  /** Returns whether the value is known and equals the expected one. */
   default boolean is(T expected) {
     return known().filter(expected::equals).isPresent();
   }
 
-  /** What follows from the answer, which may be unknown again. */
+  /** Applies a function whose result may be unknown. An unknown value stays unknown. */
   default <R> Reading<R> then(Function<T, Reading<R>> next) {
     return switch (this) {
       case Known<T>(T value) -> next.apply(value);
@@ -44,16 +44,16 @@ public sealed interface Reading<T> {
     };
   }
 
-  /** The answer in another form. */
-  default <R> Reading<R> map(Function<T, R> form) {
-    return then(value -> new Known<>(form.apply(value)));
+  /** Transforms the value if it is known. */
+  default <R> Reading<R> map(Function<T, R> mapper) {
+    return then(value -> new Known<>(mapper.apply(value)));
   }
 
-  /** The same; a reason begins with what it is about. */
-  default Reading<T> because(String about) {
+  /** Prefixes the reason of an unknown value with the given subject. */
+  default Reading<T> because(String subject) {
     return switch (this) {
       case Known<T> known -> known;
-      case Unknown<T>(String why) -> new Unknown<>(about + " " + why);
+      case Unknown<T>(String why) -> new Unknown<>(subject + " " + why);
     };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What can go wrong with a pass, as values. A failure has a kind, a reason and a message; nothing
- * else decides whether automatic retries make sense.
+ * Failures, validation findings and unknown readings as values. The kind of a failure decides
+ * whether the operator retries automatically.
  */
 @NullMarked
 package io.acko.domain.failure;

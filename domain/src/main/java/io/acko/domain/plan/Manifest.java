@@ -13,17 +13,17 @@ import io.acko.domain.spec.Uid;
 import java.util.Map;
 
 /**
- * A whole object as it is to be: every field that the operator owns, and no other.
+ * The desired state of an object: exactly the fields that the operator owns.
  *
- * <p>It bears a digest of itself, so that a field dropped from it is noticed although the object in
- * the API server still holds every field that is left.
+ * <p>It is annotated with its own hash. This detects a field that was removed from the manifest,
+ * although the stored object still matches all remaining fields.
  */
 public record Manifest(ObjectRef ref, JsonObject body) {
 
-  /** The annotation that bears the digest. */
+  /** The annotation that contains the hash. */
   public static final String DIGEST = "acko.io/manifest-digest";
 
-  /** Builds an object owned by the cluster, with its digest. */
+  /** Builds the manifest of an object that the cluster owns, including the hash annotation. */
   public static Manifest owned(
       ClusterResource owner,
       ObjectRef ref,
@@ -38,32 +38,32 @@ public record Manifest(ObjectRef ref, JsonObject body) {
             .put("ownerReferences", JsonArray.of(reference(owner.key(), owner.uid())))
             .put("annotations", annotations)
             .build();
-    JsonObject whole =
+    JsonObject object =
         content
             .with("apiVersion", JsonValue.of(ref.kind().apiVersion()))
             .with("kind", JsonValue.of(ref.kind().kind()))
             .with("metadata", metadata);
-    JsonObject signed =
-        annotations.with(DIGEST, JsonValue.of(JsonDigest.of(withoutReplicas(whole))));
-    return new Manifest(ref, whole.with("metadata", metadata.with("annotations", signed)));
+    JsonObject withDigest =
+        annotations.with(DIGEST, JsonValue.of(JsonDigest.of(withoutReplicas(object))));
+    return new Manifest(ref, object.with("metadata", metadata.with("annotations", withDigest)));
   }
 
   /**
-   * A number of pods is always told and compared by itself, and changed by itself when a set
-   * shrinks: it would cost a second write to bring the digest after it.
+   * The hash excludes the replica count. A scale-down patches only that field, and updating the
+   * hash would need a second write.
    */
-  private static JsonObject withoutReplicas(JsonObject whole) {
-    return whole.get("spec").isPresent()
-        ? whole.with("spec", whole.map("spec").without("replicas"))
-        : whole;
+  private static JsonObject withoutReplicas(JsonObject object) {
+    return object.get("spec").isPresent()
+        ? object.with("spec", object.map("spec").without("replicas"))
+        : object;
   }
 
-  /** Whether an object already is as this says; what others added to it does not matter. */
+  /** Returns whether the object has every field of this manifest. Additional fields are ignored. */
   public boolean isHeldBy(ObservedObject object) {
     return ManifestMatcher.holds(object.body(), body);
   }
 
-  /** The digest that it bears. */
+  /** Returns the value of the hash annotation. */
   public String digest() {
     return body.text("metadata", "annotations", DIGEST).orElse("");
   }

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether an object from the API server holds every value of a wanted one.
+ * Checks whether an object from the API server contains every value of a desired object.
  *
- * <p>The server adds defaults, rewrites quantities ({@code 1024Mi} to {@code 1Gi}) and drops zero
- * values ({@code value: ""}), and others add list items; comparing for equality would write at
- * every pass for ever.
+ * <p>The API server adds defaults, normalizes quantities ({@code 1024Mi} to {@code 1Gi}) and drops
+ * zero values ({@code value: ""}), and other controllers add list items. An equality check would
+ * therefore cause a write in every reconcile.
  */
 final class ManifestMatcher {
 
-  /** Fields in which the server takes a zero value for none and puts its default there. */
-  private static final Set<String> FILLED_WHEN_UNSET =
+  /** Fields in which the API server replaces a zero value with a default. */
+  private static final Set<String> DEFAULTED_FIELDS =
       Set.of(
           "apiVersion",
           "failureThreshold",
@@ -40,36 +40,40 @@ final class ManifestMatcher {
 
   private ManifestMatcher() {}
 
-  static boolean holds(JsonValue observed, JsonValue wanted) {
-    return observed.equals(wanted)
-        || switch (wanted) {
-          case JsonObject map -> observed instanceof JsonObject seen && holdsAll(seen, map);
+  static boolean holds(JsonValue observed, JsonValue desired) {
+    return observed.equals(desired)
+        || switch (desired) {
+          case JsonObject map ->
+              observed instanceof JsonObject actual && matchesObject(actual, map);
           case JsonArray list ->
-              observed instanceof JsonArray seen && holdsEach(seen.items(), list.items());
+              observed instanceof JsonArray actual && matchesList(actual.items(), list.items());
           case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ ->
-              sameScalar(observed, wanted);
+              sameScalar(observed, desired);
         };
   }
 
-  private static boolean holdsAll(JsonObject observed, JsonObject wanted) {
-    for (Map.Entry<String, JsonValue> entry : wanted.entries().entrySet()) {
-      if (!holdsField(observed, entry.getKey(), entry.getValue())) {
+  private static boolean matchesObject(JsonObject observed, JsonObject desired) {
+    for (Map.Entry<String, JsonValue> entry : desired.entries().entrySet()) {
+      if (!matchesField(observed, entry.getKey(), entry.getValue())) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean holdsField(JsonObject observed, String name, JsonValue wanted) {
-    if (FILLED_WHEN_UNSET.contains(name) && isUnset(wanted)) {
+  private static boolean matchesField(JsonObject observed, String name, JsonValue desired) {
+    if (DEFAULTED_FIELDS.contains(name) && isUnset(desired)) {
       return true;
     }
-    return observed.get(name).map(seen -> holds(seen, wanted)).orElseGet(() -> isUnset(wanted));
+    return observed
+        .get(name)
+        .map(actual -> holds(actual, desired))
+        .orElseGet(() -> isUnset(desired));
   }
 
-  /** Whether the server may drop this: Go leaves out zero values, and what holds nothing else. */
-  private static boolean isUnset(JsonValue wanted) {
-    return switch (wanted) {
+  /** Returns whether the API server may omit the value, as Go does for zero values. */
+  private static boolean isUnset(JsonValue desired) {
+    return switch (desired) {
       case JsonObject map -> map.entries().values().stream().allMatch(ManifestMatcher::isUnset);
       case JsonArray list -> list.items().isEmpty();
       case JsonString(String text) -> text.isEmpty();
@@ -79,24 +83,24 @@ final class ManifestMatcher {
     };
   }
 
-  private static boolean holdsEach(List<JsonValue> observed, List<JsonValue> wanted) {
-    for (int i = 0; i < wanted.size(); i++) {
-      JsonValue item = wanted.get(i);
+  private static boolean matchesList(List<JsonValue> observed, List<JsonValue> desired) {
+    for (int i = 0; i < desired.size(); i++) {
+      JsonValue item = desired.get(i);
       Optional<JsonValue> counterpart = counterpart(observed, item, i);
       if (counterpart.isEmpty() || !holds(counterpart.get(), item)) {
         return false;
       }
     }
-    // Items that can be told apart by a name may have company; bare values may not.
-    return wanted.stream().allMatch(item -> name(item).isPresent())
-        || observed.size() == wanted.size();
+    // A list of named items may contain additional items. Other lists must have the same size.
+    return desired.stream().allMatch(item -> name(item).isPresent())
+        || observed.size() == desired.size();
   }
 
   private static Optional<JsonValue> counterpart(
       List<JsonValue> observed, JsonValue item, int index) {
     Optional<String> name = name(item);
     if (name.isPresent()) {
-      return observed.stream().filter(seen -> name(seen).equals(name)).findFirst();
+      return observed.stream().filter(actual -> name(actual).equals(name)).findFirst();
     }
     return index < observed.size() ? Optional.of(observed.get(index)) : Optional.empty();
   }
@@ -107,14 +111,14 @@ final class ManifestMatcher {
         .or(() -> map.text("uid"))
         .or(() -> map.text("name"))
         .or(() -> map.text("metadata", "name"))
-        // The server drops an empty one.
+        // The API server drops an empty name.
         .filter(name -> !name.isEmpty());
   }
 
-  private static boolean sameScalar(JsonValue observed, JsonValue wanted) {
-    Optional<String> seen = observed.asText();
-    Optional<String> text = wanted.asText();
-    return seen.equals(text)
-        || (seen.isPresent() && text.isPresent() && Quantity.same(seen.get(), text.get()));
+  private static boolean sameScalar(JsonValue observed, JsonValue desired) {
+    Optional<String> actual = observed.asText();
+    Optional<String> text = desired.asText();
+    return actual.equals(text)
+        || (actual.isPresent() && text.isPresent() && Quantity.same(actual.get(), text.get()));
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.domain.plan;
 
-/** What can be changed of the cluster resource's metadata. */
+/** A change to the metadata of the cluster resource. */
 public sealed interface MetadataPatch {
   record AddFinalizer(String finalizer) implements MetadataPatch {}
 

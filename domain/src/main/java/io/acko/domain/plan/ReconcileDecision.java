@@ -9,14 +9,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A pass before its steps run.
+ * The result of planning a reconcile, before its steps run.
  *
- * @param observed what it was decided on
- * @param breaker the breaker after its permit
- * @param events what the breaker has to tell so far
- * @param ledger what is to be remembered whatever comes of the plan
- * @param accomplished what is to be remembered once every step has come through
- * @param warnings what rules say of the spec that keeps nothing from going on
+ * @param observed the state that the plan is based on
+ * @param breaker the circuit breaker after its permit decision
+ * @param events the circuit breaker events so far
+ * @param ledger the state to persist whatever the outcome of the steps
+ * @param accomplished the state to persist if every step succeeds
+ * @param warnings the validation warnings for the spec
  */
 public record ReconcileDecision(
     ObservedCluster observed,

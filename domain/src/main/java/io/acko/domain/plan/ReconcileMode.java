@@ -4,26 +4,26 @@ import io.acko.domain.failure.Failure;
 import java.time.Instant;
 import java.util.List;
 
-/** Which way a pass goes. */
+/** Whether a reconcile applies the spec, and if not, why. */
 public sealed interface ReconcileMode {
 
-  /** The resource is being deleted: only what deletion needs is done, and what it awaits told. */
+  /** The resource is being deleted. Only the deletion steps run. */
   record Deleting(List<WaitReason> awaited) implements ReconcileMode {
     public Deleting {
       awaited = List.copyOf(awaited);
     }
   }
 
-  /** The user asked for a pause: nothing is changed. */
+  /** {@code spec.paused} is true, so the spec is not applied. */
   record Paused() implements ReconcileMode {}
 
-  /** The breaker said no. */
+  /** The circuit breaker is open or backing off, so the spec is not applied. */
   record BreakerBlocked(Instant until) implements ReconcileMode {}
 
-  /** The desired state cannot be reached; nothing is written. */
+  /** The spec failed validation and is not applied. */
   record Invalid(Failure failure) implements ReconcileMode {}
 
-  /** The plan is run; what is awaited is told and does not count as failure. */
+  /** The spec is applied. Waits are reported and do not count as failures. */
   record Active(List<WaitReason> awaited) implements ReconcileMode {
     public Active {
       awaited = List.copyOf(awaited);

@@ -21,8 +21,8 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
     independent = List.copyOf(independent);
     boolean disrupted = false;
     for (Step step : steps) {
-      if (disrupted && !step.disrupts() && !isOfAClaim(step)) {
-        throw new IllegalArgumentException("what disrupts comes last in its plan: " + steps);
+      if (disrupted && !step.disrupts() && !deletesPvc(step)) {
+        throw new IllegalArgumentException("Disruptive steps must come last in a plan: " + steps);
       }
       disrupted = disrupted || step.disrupts();
     }
@@ -62,7 +62,7 @@ public record ReconcilePlan(List<Step> steps, List<Step> independent) {
         .findFirst();
   }
 
-  private static boolean isOfAClaim(Step step) {
+  private static boolean deletesPvc(Step step) {
     return step instanceof Step.Delete
         && step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM;
   }

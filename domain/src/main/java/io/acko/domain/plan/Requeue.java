@@ -3,17 +3,17 @@ package io.acko.domain.plan;
 import java.time.Instant;
 import java.util.Optional;
 
-/** When the cluster is to be looked at again although nothing about it changed. */
+/** When to reconcile the cluster again without a watch event. */
 public record Requeue(Optional<Instant> at) {
 
-  /** Not before something changes. */
+  /** No timed reconcile; only a watch event starts the next one. */
   public static final Requeue ON_CHANGE = new Requeue(Optional.empty());
 
   public static Requeue at(Instant time) {
     return new Requeue(Optional.of(time));
   }
 
-  /** The earlier of two. */
+  /** Returns the earlier of the two. */
   public Requeue or(Requeue other) {
     return at.isEmpty() || other.at.filter(time -> time.isBefore(at.get())).isPresent()
         ? other

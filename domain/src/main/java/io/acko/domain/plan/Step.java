@@ -12,29 +12,29 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One step of a plan. */
+/** A write to the API server or a command to Aerospike nodes, as part of a plan. */
 public sealed interface Step {
 
-  /** What it is done to, or what it is about. */
+  /** Returns the object that the step changes or concerns. */
   ObjectRef target();
 
-  /** Whether it takes a node away from the cluster. */
+  /** Returns whether the step takes an Aerospike node out of the cluster. */
   default boolean disrupts() {
     return false;
   }
 
   /**
-   * Whether it is done only while what was seen is what is stored: it takes a pod, removes an
-   * object for good, changes the file of servers or gives them orders (ADR 0036). Of a rack that
-   * grows only the view can tell.
+   * Returns whether an uncached read must confirm the observation before the step runs (ADR 0036).
+   * This applies to steps that disrupt a pod, delete an object, change {@code aerospike.conf} or
+   * send commands. A scale-up cannot be recognized from the step alone.
    */
   default boolean restsOnTheView() {
     return disrupts();
   }
 
   /**
-   * Whether nothing rests on it: it keeps no other step from running, and its failure is told and
-   * counts as none of the cluster's.
+   * Returns whether the step is best effort. Its failure is reported, but blocks no other step and
+   * is not counted by the circuit breaker.
    */
   default boolean isAside() {
     return target().kind().isLookedUp();
@@ -53,14 +53,14 @@ public sealed interface Step {
   sealed interface OnObject extends Step {}
 
   /**
-   * Server-side apply of a whole object.
+   * Applies an object with server-side apply.
    *
-   * @param expected the UID of the object that is to be changed; absent when it is to be created
-   * @param version the one it has to be in still, where the manifest repeats what was seen of it
+   * @param expected the UID of the object to update; empty to create it
+   * @param version the required resourceVersion, if the manifest repeats observed values
    */
   record Apply(Manifest manifest, Optional<Uid> expected, Optional<ResourceVersion> version)
       implements OnObject {
-    /** In whatever version the object is. */
+    /** Creates the step without a resourceVersion precondition. */
     public Apply(Manifest manifest, Optional<Uid> expected) {
       this(manifest, expected, Optional.empty());
     }
@@ -70,17 +70,17 @@ public sealed interface Step {
       return manifest.ref();
     }
 
-    /** A pod that starts with the file of an old view would have to be restarted once more. */
+    /** A pod that starts with a configuration from a stale cache would need another restart. */
     @Override
     public boolean restsOnTheView() {
       return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
     }
   }
 
-  /** A small change of the cluster resource's own metadata. */
+  /** Patches the metadata of the cluster resource. */
   record PatchMetadata(ObjectRef target, MetadataPatch amendment, WritePrecondition precondition)
       implements OnObject {
-    /** Without its finalizer a cluster is gone, and nobody deletes a claim that was not seen. */
+    /** Once the finalizer is gone, a PVC that the cache missed would never be deleted. */
     @Override
     public boolean restsOnTheView() {
       return amendment instanceof MetadataPatch.RemoveFinalizer;
@@ -88,8 +88,8 @@ public sealed interface Step {
   }
 
   /**
-   * Deletion of an object whose loss disrupts nothing more: a PodDisruptionBudget, an empty
-   * StatefulSet, a pod whose server does not run, the claim of a pod that was just taken.
+   * Deletes an object without causing a further disruption: a PDB, an empty StatefulSet, a pod
+   * whose Aerospike node is down, or the PVC of a pod that was just deleted.
    */
   record Delete(ObjectRef target, WritePrecondition precondition, String why) implements OnObject {
     @Override
@@ -99,9 +99,9 @@ public sealed interface Step {
   }
 
   /**
-   * Another number of pods for a StatefulSet, of which nothing else is changed.
+   * Changes only the replica count of a StatefulSet.
    *
-   * @param from how many it has
+   * @param from the current replica count
    */
   record Scale(ObjectRef target, int from, int replicas, WritePrecondition precondition, String why)
       implements OnObject {
@@ -112,9 +112,9 @@ public sealed interface Step {
   }
 
   /**
-   * Taking a pod away, so that its StatefulSet makes it anew.
+   * Removes a pod, so that its StatefulSet recreates it.
    *
-   * @param manner who is asked besides the gate
+   * @param manner whether the pod is evicted or deleted
    */
   record RestartPod(String pod, WritePrecondition precondition, String why, Method manner)
       implements OnObject {
@@ -129,22 +129,21 @@ public sealed interface Step {
     }
   }
 
-  /** How a pod is taken. */
+  /** How a pod is removed. */
   enum Method {
-    /** Through the eviction API: somebody else's budget may guard the pod. */
+    /** Uses the eviction API, which respects a PDB that the user manages. */
     EVICTED,
-    /**
-     * By deletion: the budget is the operator's own, and closed to all others by now. The eviction
-     * API knows one budget for a pod and no other.
-     */
+    /** Deletes the pod directly, because the operator's own PDB blocks all evictions by then. */
     DELETED
   }
 
   /**
-   * A pod is recorded to run with a configuration, after its server was read to have taken it.
+   * Annotates a pod with the configuration hash after its Aerospike node has applied a dynamic
+   * change.
    *
-   * @param configHash of that configuration
-   * @param process in which it was: the next run of the container starts with its file again
+   * @param configHash the hash of the new configuration
+   * @param process the container run that has the change; the next run starts from the old file
+   *     again
    */
   record RecordConfigHash(
       String pod, String configHash, String process, WritePrecondition precondition)
@@ -156,27 +155,27 @@ public sealed interface Step {
   }
 
   /**
-   * One annotation of a pod, a claim or a StatefulSet, of the very object in the very version that
-   * was seen: whoever changed it meanwhile may have written what this rests on.
+   * Sets an annotation on a pod, PVC or StatefulSet. It requires the observed UID and
+   * resourceVersion, because a concurrent change may invalidate the value.
    */
   record Annotate(ObjectRef target, String annotation, String value, WritePrecondition precondition)
       implements OnObject {
 
-    /** Whether it is written only to end that version (ADR 0047). */
+    /** Returns whether the only purpose is to bump the resourceVersion as a fence (ADR 0047). */
     public boolean revokes() {
       return annotation.equals(ObjectNames.REVOKED_VERSION);
     }
   }
 
   /**
-   * The word for which Kubernetes waits, or which it has, before it calls a pod ready. It is the
-   * operator's own condition in the pod's status: nothing is taken and nothing else is changed.
+   * Sets the pod's {@code acko.io/aerospike-ready} readiness gate condition.
    *
-   * @param holds whether the pod may be called ready
-   * @param why CamelCase, for the condition
-   * @param message for a person; empty where the reason says all
-   * @param at since when, in whole seconds as Kubernetes tells times
-   * @param uid of the very pod; its version moves with each word of its kubelet
+   * @param holds whether the gate is satisfied
+   * @param why the CamelCase condition reason
+   * @param message the condition message; may be empty
+   * @param at the transition time, in whole seconds
+   * @param uid the pod's UID. There is no resourceVersion precondition, because the kubelet updates
+   *     the pod often
    */
   record SetReadinessGate(
       String pod, boolean holds, String why, String message, Instant at, Uid uid)
@@ -193,9 +192,9 @@ public sealed interface Step {
   }
 
   /**
-   * Orders given to running servers, of which nothing is stored.
+   * Sends info commands to running Aerospike nodes.
    *
-   * @param target the cluster resource on whose behalf
+   * @param target the cluster resource that the nodes belong to
    */
   record SendInfoCommands(
       ObjectRef target, List<AerospikeEndpoint> nodes, List<AdminCommand> orders) implements Step {

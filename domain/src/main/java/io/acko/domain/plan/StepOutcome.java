@@ -4,26 +4,26 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
 
-/** What became of a step. */
+/** The result of running a step. */
 public sealed interface StepOutcome {
 
-  /** Written; the object has this version now. */
+  /** The write succeeded, and the object now has this resourceVersion. */
   record Done(ResourceVersion version) implements StepOutcome {}
 
-  /** It came through, and nothing had to be written. */
+  /** The step succeeded without a write. */
   record Unchanged() implements StepOutcome {}
 
-  /** Somebody else was first, or this operator no longer leads. Never counts as a failure. */
+  /** The object changed concurrently, or this replica lost leadership. Not counted as a failure. */
   record Conflict(String why) implements StepOutcome {}
 
   /**
-   * Something that protects said not now, or nobody answered who may later. Never counts as a
-   * failure.
+   * The step must be retried later, for example because a PDB denied an eviction or an Aerospike
+   * node did not respond. Not counted as a failure.
    *
-   * @param pause how soon it may be tried again
+   * @param pause the delay before the retry
    */
   record Deferred(String why, Duration pause) implements StepOutcome {}
 
-  /** Not written, or not known to be. */
+  /** The write failed, or its result is unknown. */
   record Failed(Failure failure) implements StepOutcome {}
 }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a pass waits for, without having failed.
+ * Something that a reconcile waits for. A wait is not a failure.
  *
- * @param reason CamelCase, for a condition
- * @param message what is awaited, for a person
- * @param recheck how soon to look again when no watch will tell
+ * @param reason the CamelCase condition reason
+ * @param message the human-readable description
+ * @param recheck the delay before the next reconcile; empty if a watch event ends the wait
  */
 public record WaitReason(String reason, String message, Optional<Duration> recheck) {}

@@ -3,5 +3,5 @@ package io.acko.domain.plan;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 
-/** The object as it was when the decision fell; a write that finds another is superseded. */
+/** The observed UID and resourceVersion of an object. A write conflicts if either has changed. */
 public record WritePrecondition(Uid uid, ResourceVersion version) {}

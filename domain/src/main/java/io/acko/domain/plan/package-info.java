@@ -1,4 +1,4 @@
-/** What a pass decides: a plan of steps, what became of them, and what is settled afterwards. */
+/** The plan of a reconcile: its steps, their outcomes and the final result. */
 @NullMarked
 package io.acko.domain.plan;
 

@@ -36,19 +36,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The second half of a pass: what the outcomes mean for breaker, status, notices and the next pass.
- */
+/** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
-  private final StatusCalculator statusPolicy;
-  private final CircuitBreakerConfig operatorPolicy;
+  private final StatusCalculator statusCalculator;
+  private final CircuitBreakerConfig defaultConfig;
   private final ReconcileDelays delays;
 
   OutcomeEvaluator(
-      String operatorVersion, CircuitBreakerConfig operatorPolicy, ReconcileDelays delays) {
+      String operatorVersion, CircuitBreakerConfig defaultConfig, ReconcileDelays delays) {
     this.delays = delays;
-    this.statusPolicy = new StatusCalculator(operatorVersion);
-    this.operatorPolicy = operatorPolicy;
+    this.statusCalculator = new StatusCalculator(operatorVersion);
+    this.defaultConfig = defaultConfig;
   }
 
   ReconcileResult settle(ReconcileDecision decision, List<StepOutcome> outcomes, Instant time) {
@@ -56,23 +54,24 @@ final class OutcomeEvaluator {
     ClusterResource resource = decision.observed().resource();
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
     List<ClusterEvent> events = events(decision, outcomes, transition);
-    if (decision.course() instanceof ReconcileMode.Deleting(List<WaitReason> awaited)) {
-      Optional<ClusterStatus> told = StatusCalculator.leaving(resource.status(), awaited, now);
-      return new ReconcileResult(events, told, List.of(), RequeuePolicy.ofDeletion(outcomes, now));
+    if (decision.course() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
+      Optional<ClusterStatus> deleting = StatusCalculator.leaving(resource.status(), waits, now);
+      return new ReconcileResult(
+          events, deleting, List.of(), RequeuePolicy.ofDeletion(outcomes, now));
     }
     StatusInput result = result(decision, outcomes, transition, now);
-    ClusterStatus status = statusPolicy.compose(result);
+    ClusterStatus status = statusCalculator.compose(result);
     events.addAll(EventFactory.of(resource, status));
     Requeue requeue =
         RequeuePolicy.of(decision, outcomes, transition.next(), status, now, delays)
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
-    Duration patience = StatusCalculator.patience(resource.status(), status, result);
-    boolean later = !status.equals(resource.status()) && patience.isPositive();
+    Duration debounce = StatusCalculator.patience(resource.status(), status, result);
+    boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
     return new ReconcileResult(
         events,
-        later ? Optional.empty() : Optional.of(status),
-        handledForce(decision),
-        later ? requeue.or(Requeue.at(now.plus(patience))) : requeue);
+        postpone ? Optional.empty() : Optional.of(status),
+        removeForceAnnotations(decision),
+        postpone ? requeue.or(Requeue.at(now.plus(debounce))) : requeue);
   }
 
   private static StatusInput result(
@@ -81,17 +80,18 @@ final class OutcomeEvaluator {
       CircuitBreakerTransition transition,
       Instant now) {
     return new StatusInput(
-        told(decision, transition),
-        waiting(decision.course(), outcomes),
-        changes(decision, outcomes),
+        reportedObservation(decision, transition),
+        withDeferredSteps(decision.course(), outcomes),
+        hasChanges(decision, outcomes),
         transition.next(),
-        ledger(decision, outcomes),
+        stateToPersist(decision, outcomes),
         decision.warnings(),
         now);
   }
 
-  /** Servers that were told nothing have refused nothing, however often the API server fails. */
-  private static OperatorState ledger(ReconcileDecision decision, List<StepOutcome> outcomes) {
+  /** Returns the state to persist. A set-config command that was never sent is not an attempt. */
+  private static OperatorState stateToPersist(
+      ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes)) {
       return decision.accomplished();
     }
@@ -103,10 +103,11 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * What the status may tell of. Servers are not asked while the breaker is open, so what they said
-   * just before is left out at once: else the first pass after it would write a second time.
+   * Returns the observation to report. Aerospike nodes are not queried while the breaker is open,
+   * so their answers are dropped as soon as it opens. Otherwise the next reconcile would write the
+   * status again.
    */
-  private static ObservedCluster told(
+  private static ObservedCluster reportedObservation(
       ReconcileDecision decision, CircuitBreakerTransition transition) {
     return transition.next().state() instanceof Open
         ? decision.observed().withNodes(Collections.emptySortedMap())
@@ -114,57 +115,58 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Whether anything was brought nearer to the wish, or is still to be after a lost race; whom
-   * others may evict is none of it, nor is who may be called ready.
+   * Returns whether the reconcile changed an object, or must retry a change after a conflict. PDB
+   * and readiness gate updates do not count.
    */
-  private static boolean changes(ReconcileDecision decision, List<StepOutcome> outcomes) {
+  private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().inRunOrder(outcomes);
-    // Then a budget has its pass for itself, and other writes may be left for the next.
-    boolean announced = decision.ledger().disruption().current().isPresent();
-    boolean lost = StepOutcomes.isSuperseded(outcomes);
+    // Before a disruption the PDB is updated alone, so other writes may still be pending.
+    boolean disruptionRecorded = decision.ledger().disruption().current().isPresent();
+    boolean conflicted = StepOutcomes.isSuperseded(outcomes);
     return IntStream.range(0, steps.size())
-        .filter(i -> i >= outcomes.size() ? lost : isChange(outcomes.get(i)))
+        .filter(i -> i >= outcomes.size() ? conflicted : isChange(outcomes.get(i)))
         .mapToObj(steps::get)
         .filter(step -> !(step instanceof Step.SetReadinessGate))
-        .anyMatch(step -> announced || step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
+        .anyMatch(
+            step -> disruptionRecorded || step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET);
   }
 
   private static boolean isChange(StepOutcome outcome) {
     return outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Conflict;
   }
 
-  /** What a protector put off is awaited like everything else. */
-  private static ReconcileMode waiting(ReconcileMode course, List<StepOutcome> outcomes) {
-    List<WaitReason> postponed =
+  /** Adds deferred steps to the wait reasons. */
+  private static ReconcileMode withDeferredSteps(ReconcileMode course, List<StepOutcome> outcomes) {
+    List<WaitReason> deferred =
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
             .map(one -> new WaitReason("Deferred", one.why(), Optional.of(one.pause())))
             .toList();
-    return course instanceof ReconcileMode.Active(List<WaitReason> awaited)
-        ? new ReconcileMode.Active(Stream.concat(awaited.stream(), postponed.stream()).toList())
+    return course instanceof ReconcileMode.Active(List<WaitReason> waits)
+        ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred.stream()).toList())
         : course;
   }
 
   private CircuitBreakerTransition transition(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
     CircuitBreaker breaker = decision.breaker();
-    CircuitBreakerConfig policy = Reconciler.policy(decision.observed().resource(), operatorPolicy);
+    CircuitBreakerConfig config = Reconciler.policy(decision.observed().resource(), defaultConfig);
     return switch (decision.course()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           unchanged(breaker);
-      case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, policy);
-      case ReconcileMode.Active(List<WaitReason> awaited) -> {
+      case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
+      case ReconcileMode.Active(List<WaitReason> waits) -> {
         Optional<Failure> failure = StepOutcomes.failure(outcomes);
         if (failure.isPresent()) {
-          yield breaker.failed(failure.get(), now, policy);
+          yield breaker.failed(failure.get(), now, config);
         }
-        // A trial that is held came through all it may do: only what waits for more is left, and to
-        // go on calling that a trial would say for as long as the wait that nothing is tried.
-        boolean through =
-            (awaited.isEmpty() && decision.plan().succeeded(outcomes))
+        // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
+        // open for as long as the wait lasts.
+        boolean succeeded =
+            (waits.isEmpty() && decision.plan().succeeded(outcomes))
                 || breaker.state() instanceof HalfOpen;
-        yield through && !StepOutcomes.isSuperseded(outcomes)
+        yield succeeded && !StepOutcomes.isSuperseded(outcomes)
             ? breaker.succeeded()
             : unchanged(breaker);
       }
@@ -177,28 +179,26 @@ final class OutcomeEvaluator {
 
   private static List<ClusterEvent> events(
       ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreakerTransition transition) {
-    List<ClusterEvent> notices = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
     for (CircuitBreakerEvent event : decision.events()) {
-      notices.add(EventFactory.of(event, resource, input));
+      events.add(EventFactory.of(event, resource, input));
     }
     for (int i = 0; i < outcomes.size(); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
         EventFactory.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
-            .ifPresent(notices::add);
+            .ifPresent(events::add);
       }
     }
     for (CircuitBreakerEvent event : transition.events()) {
-      notices.add(EventFactory.of(event, resource, input));
+      events.add(EventFactory.of(event, resource, input));
     }
-    return notices;
+    return events;
   }
 
-  /**
-   * A force is taken away only after its result is recorded: a crash before that keeps the wish.
-   */
-  private static List<Step.OnObject> handledForce(ReconcileDecision decision) {
+  /** Removes the force annotations after the status write, so a crash does not lose the request. */
+  private static List<Step.OnObject> removeForceAnnotations(ReconcileDecision decision) {
     ClusterResource resource = decision.observed().resource();
     return decision.course() instanceof ReconcileMode.Paused
         ? List.of()

@@ -42,14 +42,14 @@ final class PolicyResults {
   private PolicyResults() {}
 
   /** Evaluates the stages that run in the given mode. */
-  static PolicyResults evaluate(List<PipelineStage> stages, Mode mode, ReconcileContext situation) {
+  static PolicyResults evaluate(List<PipelineStage> stages, Mode mode, ReconcileContext context) {
     PolicyResults results = new PolicyResults();
     for (PipelineStage stage : stages) {
       boolean skipped =
           results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
       if (stage.modes().contains(mode) && !skipped) {
         for (ReconcilePolicy policy : stage.policies()) {
-          results.add(stage, policy.examine(situation));
+          results.add(stage, policy.examine(context));
         }
       }
     }
@@ -61,24 +61,24 @@ final class PolicyResults {
       case PolicyResult.InSync _ -> {}
       case PolicyResult.Fail(Failure rejected) -> failure = Optional.of(failure.orElse(rejected));
       case PolicyResult.Wait wait -> waits.add(wait);
-      case PolicyResult.Apply act -> addSteps(stage, act);
+      case PolicyResult.Apply apply -> addSteps(stage, apply);
     }
   }
 
-  private void addSteps(PipelineStage stage, PolicyResult.Apply act) {
+  private void addSteps(PipelineStage stage, PolicyResult.Apply apply) {
     if (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT))) {
       return;
     }
-    if (act.remembered().isPresent() || act.accomplished().isPresent()) {
+    if (apply.remembered().isPresent() || apply.accomplished().isPresent()) {
       planClosed = true;
       if (hasRequiredSteps()) {
         return;
       }
-      exclusive = Optional.of(act);
+      exclusive = Optional.of(apply);
     }
-    steps.addAll(act.steps());
+    steps.addAll(apply.steps());
     if (!stage.blockedBy().contains(BlockedBy.FAILED_STEP)) {
-      independentSteps.addAll(act.steps());
+      independentSteps.addAll(apply.steps());
     }
   }
 

@@ -28,49 +28,51 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A pass as two pure functions.
+ * Reconciles a cluster in two pure functions.
  *
- * <p>{@link #decide} says what to write, {@link #settle} what that came to. Between them only the
- * steps run, so a whole pass can be printed, replayed and simulated.
+ * <p>{@link #decide} plans the writes, and {@link #settle} evaluates their outcomes. The caller
+ * runs the steps in between, so a reconcile can be previewed, replayed and simulated.
  */
 public final class Reconciler {
   private final String operatorVersion;
-  private final CircuitBreakerConfig operatorPolicy;
+  private final CircuitBreakerConfig defaultConfig;
   private final ReconcileDelays delays;
-  private final OutcomeEvaluator settling;
+  private final OutcomeEvaluator outcomeEvaluator;
 
   /** Creates a reconciler with the default delays. */
-  public Reconciler(String operatorVersion, CircuitBreakerConfig operatorPolicy) {
-    this(operatorVersion, operatorPolicy, ReconcileDelays.DEFAULT);
+  public Reconciler(String operatorVersion, CircuitBreakerConfig defaultConfig) {
+    this(operatorVersion, defaultConfig, ReconcileDelays.DEFAULT);
   }
 
   /**
-   * @param operatorVersion part of the input: a new version deserves another try
-   * @param operatorPolicy the breaker's numbers where a spec gives none
+   * Creates a reconciler.
+   *
+   * @param operatorVersion part of the input fingerprint, so an upgrade resets an open circuit
+   *     breaker
+   * @param defaultConfig the circuit breaker settings that apply unless the spec overrides them
    */
   public Reconciler(
-      String operatorVersion, CircuitBreakerConfig operatorPolicy, ReconcileDelays delays) {
+      String operatorVersion, CircuitBreakerConfig defaultConfig, ReconcileDelays delays) {
     this.delays = delays;
     this.operatorVersion = operatorVersion;
-    this.operatorPolicy = operatorPolicy;
-    this.settling = new OutcomeEvaluator(operatorVersion, operatorPolicy, delays);
+    this.defaultConfig = defaultConfig;
+    this.outcomeEvaluator = new OutcomeEvaluator(operatorVersion, defaultConfig, delays);
   }
 
   /**
-   * The servers to ask before deciding; none while the resource goes, or while the breaker is open
-   * and no pod waits for the operator's word.
+   * Returns the Aerospike nodes to query before planning. There are none during deletion, or while
+   * the breaker is open and no pod waits for its readiness gate.
    */
   public List<AerospikeEndpoint> inquiry(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
-    boolean openAndRefused =
+    boolean blocked =
         resource.status().breaker().state() instanceof Open
             && (resource.spec().paused() || permit(resource, now) instanceof ReconcilePermit.Deny);
-    boolean unasked =
-        openAndRefused && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
-    return resource.deleting() || unasked ? List.of() : observed.servers();
+    boolean skipQueries = blocked && observed.pods().stream().noneMatch(ObservedPod::waitsForGate);
+    return resource.deleting() || skipQueries ? List.of() : observed.servers();
   }
 
-  /** What to read of running servers' settings before deciding: nothing unless some change. */
+  /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
   public Optional<GetConfigQuery> settingsInquiry(ObservedCluster observed) {
     return GetConfigQuery.of(observed);
   }
@@ -78,16 +80,16 @@ public final class Reconciler {
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
   public ReconcileDecision decide(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
-    ReconcileContext situation = new ReconcileContext(observed, now, delays);
+    ReconcileContext context = new ReconcileContext(observed, now, delays);
     CircuitBreakerTransition unchanged =
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
-      PolicyResults results = evaluate(Mode.DELETING, situation);
-      return decision(situation, new ReconcileMode.Deleting(results.waits()), results, unchanged);
+      PolicyResults results = evaluate(Mode.DELETING, context);
+      return decision(context, new ReconcileMode.Deleting(results.waits()), results, unchanged);
     }
     if (resource.spec().paused()) {
       return decision(
-          situation, new ReconcileMode.Paused(), evaluate(Mode.PAUSED, situation), unchanged);
+          context, new ReconcileMode.Paused(), evaluate(Mode.PAUSED, context), unchanged);
     }
     ReconcilePermit permit = permit(resource, now);
     if (permit
@@ -99,47 +101,46 @@ public final class Reconciler {
       return decision(
           withoutNodes,
           new ReconcileMode.BreakerBlocked(until),
-          evaluate(Mode.BREAKER_OPEN, situation),
+          evaluate(Mode.BREAKER_OPEN, context),
           transition);
     }
-    PolicyResults results =
-        evaluate(situation.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, situation);
-    ReconcileMode course =
+    PolicyResults results = evaluate(context.isAsleep() ? Mode.HIBERNATED : Mode.ACTIVE, context);
+    ReconcileMode mode =
         results
             .failure()
             .<ReconcileMode>map(ReconcileMode.Invalid::new)
             .orElseGet(() -> new ReconcileMode.Active(results.waits()));
-    return decision(situation, course, results, permit.transition());
+    return decision(context, mode, results, permit.transition());
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
   public ReconcileResult settle(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
-    return settling.settle(decision, outcomes, now);
+    return outcomeEvaluator.settle(decision, outcomes, now);
   }
 
-  private static PolicyResults evaluate(Mode mode, ReconcileContext situation) {
-    return PolicyResults.evaluate(ReconcilePipeline.STAGES, mode, situation);
+  private static PolicyResults evaluate(Mode mode, ReconcileContext context) {
+    return PolicyResults.evaluate(ReconcilePipeline.STAGES, mode, context);
   }
 
   private static ReconcileDecision decision(
-      ReconcileContext situation,
-      ReconcileMode course,
+      ReconcileContext context,
+      ReconcileMode mode,
       PolicyResults results,
       CircuitBreakerTransition breaker) {
-    ObservedCluster observed = situation.observed();
-    OperatorState current = DisruptionStateTracker.withoutIdleWord(situation.ledger(), observed);
+    ObservedCluster observed = context.observed();
+    OperatorState current = DisruptionStateTracker.withoutIdleWord(context.ledger(), observed);
     OperatorState always = results.stateAlways().orElse(current);
     return new ReconcileDecision(
         observed,
-        course,
+        mode,
         results.plan(),
         breaker.next(),
         breaker.events(),
         DisruptionStateTracker.withWhatIsGivenUp(always, observed),
         DisruptionStateTracker.withWhatIsGivenUp(results.stateOnSuccess().orElse(always), observed),
-        situation.judged().warnings(),
-        situation.now());
+        context.judged().warnings(),
+        context.now());
   }
 
   private ReconcilePermit permit(ClusterResource resource, Instant now) {
@@ -154,21 +155,20 @@ public final class Reconciler {
                 operatorVersion),
             resource.retryToken(),
             now,
-            policy(resource, operatorPolicy));
+            policy(resource, defaultConfig));
   }
 
-  /** What the spec refers to, as far as a change of it deserves another try. */
+  /** Identifies the referenced template, so that a template change resets the circuit breaker. */
   private static String references(TemplateResolution template) {
     return switch (template) {
       case TemplateResolution.None _ -> "";
-      case TemplateResolution.Applied(TemplateSnapshot copy) ->
-          copy.name() + ' ' + JsonDigest.of(copy.spec());
+      case TemplateResolution.Applied(TemplateSnapshot snapshot) ->
+          snapshot.name() + ' ' + JsonDigest.of(snapshot.spec());
       case TemplateResolution.Unavailable(String name, var _) -> name + " awaited";
     };
   }
 
-  static CircuitBreakerConfig policy(
-      ClusterResource resource, CircuitBreakerConfig operatorPolicy) {
-    return resource.spec().circuitBreaker().over(operatorPolicy);
+  static CircuitBreakerConfig policy(ClusterResource resource, CircuitBreakerConfig defaultConfig) {
+    return resource.spec().circuitBreaker().over(defaultConfig);
   }
 }

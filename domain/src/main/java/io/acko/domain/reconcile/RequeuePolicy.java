@@ -19,21 +19,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** When a cluster is to be looked at again, unless a watch tells of a change before. */
+/** Computes when to reconcile a cluster again if no watch event arrives earlier. */
 final class RequeuePolicy {
-  /** How soon a pass that lost a race is repeated. */
-  static final Duration AFTER_SUPERSEDED = Duration.ofMillis(500);
+  /** The first retry delay after a write conflict. */
+  static final Duration MIN_CONFLICT_DELAY = Duration.ofMillis(500);
 
-  private static final Duration AFTER_MANY_SUPERSEDED = Duration.ofSeconds(8);
+  private static final Duration MAX_CONFLICT_DELAY = Duration.ofSeconds(8);
 
-  /** How soon a pod that waits for its volumes is tried again while nothing else is. */
-  private static final Duration AFTER_FAILED_START = Duration.ofSeconds(5);
+  /** The retry delay after a failed pod startup step while the cluster is paused or backing off. */
+  private static final Duration STARTUP_RETRY_DELAY = Duration.ofSeconds(5);
 
-  /** How often the servers of a settled cluster are asked. */
-  static final Duration SERVERS_SETTLED = Duration.ofMinutes(1);
+  /** The interval between queries to the Aerospike nodes of a stable cluster. */
+  static final Duration STABLE_POLL_INTERVAL = Duration.ofMinutes(1);
 
-  /** Settled clusters are looked at together, at multiples of this. */
-  private static final Duration ROUND = Duration.ofSeconds(15);
+  /** Reconciles of stable clusters are aligned to multiples of this interval. */
+  private static final Duration BATCH_INTERVAL = Duration.ofSeconds(15);
 
   private RequeuePolicy() {}
 
@@ -54,34 +54,32 @@ final class RequeuePolicy {
       case ReconcileMode.Deleting _, ReconcileMode.Invalid _ -> byBreaker;
       case ReconcileMode.BreakerBlocked _, ReconcileMode.Paused _
           when !decision.plan().succeeded(outcomes) ->
-          Requeue.at(now.plus(AFTER_FAILED_START));
+          Requeue.at(now.plus(STARTUP_RETRY_DELAY));
       case ReconcileMode.BreakerBlocked(Instant until) ->
-          Requeue.at(until).or(gates(decision, now, delays));
+          Requeue.at(until).or(readinessGatePoll(decision, now, delays));
       case ReconcileMode.Paused _ ->
           (breaker.state() instanceof Open open && now.isBefore(open.nextTrial())
                   ? byBreaker
-                  : Requeue.at(now.plus(SERVERS_SETTLED)))
-              .or(gates(decision, now, delays));
-      case ReconcileMode.Active(List<WaitReason> awaited) -> {
+                  : Requeue.at(now.plus(STABLE_POLL_INTERVAL)))
+              .or(readinessGatePoll(decision, now, delays));
+      case ReconcileMode.Active(List<WaitReason> waits) -> {
         if (StepOutcomes.isSuperseded(outcomes)) {
-          yield Requeue.at(now.plus(afterLostRace(status, now)));
+          yield Requeue.at(now.plus(conflictDelay(status, now)));
         }
         if (breaker.state() instanceof Open || StepOutcomes.failure(outcomes).isPresent()) {
           yield byBreaker;
         }
-        yield recheck(awaited, now)
-            .or(postponed(outcomes, now))
-            .or(servers(decision, status, now, delays))
-            .or(secondLook(status, now, delays));
+        yield recheck(waits, now)
+            .or(deferredSteps(outcomes, now))
+            .or(nodePoll(decision, status, now, delays))
+            .or(stabilityConfirmation(status, now, delays));
       }
     };
   }
 
-  /**
-   * Pods that wait for the operator's word are looked after while nothing else is, less and less
-   * often the longer they do.
-   */
-  private static Requeue gates(ReconcileDecision decision, Instant now, ReconcileDelays delays) {
+  /** Polls pods that wait for their readiness gate, less often the longer they have waited. */
+  private static Requeue readinessGatePoll(
+      ReconcileDecision decision, Instant now, ReconcileDelays delays) {
     return new Requeue(
         decision.observed().pods().stream()
             .filter(ObservedPod::waitsForGate)
@@ -91,34 +89,36 @@ final class RequeuePolicy {
   }
 
   /**
-   * Who loses again and again has a view that is far behind, and is woken when that catches up. So
-   * it tries the less often the longer there has been nothing to tell.
+   * Repeated conflicts indicate a stale cache, and a watch event follows when it catches up. The
+   * delay therefore grows with the time since the last status write.
    */
-  private static Duration afterLostRace(ClusterStatus status, Instant now) {
-    long silent = Duration.between(status.lastReconcileTime().orElse(now), now).toMillis();
+  private static Duration conflictDelay(ClusterStatus status, Instant now) {
+    long sinceLastWrite = Duration.between(status.lastReconcileTime().orElse(now), now).toMillis();
     return Duration.ofMillis(
-        Math.clamp(silent, AFTER_SUPERSEDED.toMillis(), AFTER_MANY_SUPERSEDED.toMillis()));
+        Math.clamp(sinceLastWrite, MIN_CONFLICT_DELAY.toMillis(), MAX_CONFLICT_DELAY.toMillis()));
   }
 
-  private static Duration clamped(Duration share, ReconcileDelays delays) {
-    Duration atLeast = share.compareTo(delays.pollInterval()) < 0 ? delays.pollInterval() : share;
-    return atLeast.compareTo(SERVERS_SETTLED) > 0 ? SERVERS_SETTLED : atLeast;
+  private static Duration clamped(Duration interval, ReconcileDelays delays) {
+    Duration atLeast =
+        interval.compareTo(delays.pollInterval()) < 0 ? delays.pollInterval() : interval;
+    return atLeast.compareTo(STABLE_POLL_INTERVAL) > 0 ? STABLE_POLL_INTERVAL : atLeast;
   }
 
-  /** Rest that was seen once is looked at again, since others wait for it too. */
-  private static Requeue secondLook(ClusterStatus status, Instant now, ReconcileDelays delays) {
+  /** Schedules the stability confirmation, which the PDB waits for before it allows evictions. */
+  private static Requeue stabilityConfirmation(
+      ClusterStatus status, Instant now, ReconcileDelays delays) {
     return new Requeue(PdbMode.untilSecondLook(status.ledger(), now, delays).map(now::plus));
   }
 
-  private static Requeue recheck(List<WaitReason> awaited, Instant now) {
+  private static Requeue recheck(List<WaitReason> waits, Instant now) {
     Requeue earliest = Requeue.ON_CHANGE;
-    for (WaitReason one : awaited) {
+    for (WaitReason one : waits) {
       earliest = earliest.or(new Requeue(one.recheck().map(now::plus)));
     }
     return earliest;
   }
 
-  private static Requeue postponed(List<StepOutcome> outcomes, Instant now) {
+  private static Requeue deferredSteps(List<StepOutcome> outcomes, Instant now) {
     Requeue earliest = Requeue.ON_CHANGE;
     for (StepOutcome outcome : outcomes) {
       if (outcome instanceof StepOutcome.Deferred(var _, Duration pause)) {
@@ -128,42 +128,41 @@ final class RequeuePolicy {
     return earliest;
   }
 
-  private static Requeue servers(
+  private static Requeue nodePoll(
       ReconcileDecision decision, ClusterStatus status, Instant now, ReconcileDelays delays) {
     if (StatusCalculator.isSettled(
         status, decision.observed().resource().spec(), decision.course())) {
-      return Requeue.at(inCompany(now.plus(SERVERS_SETTLED)));
+      return Requeue.at(alignedToBatch(now.plus(STABLE_POLL_INTERVAL)));
     }
-    boolean anyServes =
+    boolean anyReady =
         decision.observed().pods().stream().anyMatch(pod -> pod.ready() || pod.isServerReady());
-    return anyServes ? Requeue.at(now.plus(settlingWait(status, now, delays))) : Requeue.ON_CHANGE;
+    return anyReady ? Requeue.at(now.plus(pollInterval(status, now, delays))) : Requeue.ON_CHANGE;
   }
 
-  /** To wake a processor for one cluster costs several times what its pass does. */
-  private static Instant inCompany(Instant latest) {
+  /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */
+  private static Instant alignedToBatch(Instant latest) {
     long second = latest.getEpochSecond();
-    return Instant.ofEpochSecond(second - Math.floorMod(second, ROUND.toSeconds()));
+    return Instant.ofEpochSecond(second - Math.floorMod(second, BATCH_INTERVAL.toSeconds()));
   }
 
   /**
-   * Servers that have not settled are asked often at first and then less and less, since what waits
-   * for the user's next step, such as a held shrink, may wait for days. While records move, the
-   * next step waits for nothing but their end, which only the servers tell: as long as their number
-   * changes they are asked as often as at first.
+   * Returns the poll interval for a cluster that is not stable. It grows over time, because a
+   * blocked change can wait for days. It stays short while the migration count changes, because no
+   * watch event reports the end of migrations.
    */
-  private static Duration settlingWait(ClusterStatus status, Instant now, ReconcileDelays delays) {
-    Duration share =
+  private static Duration pollInterval(ClusterStatus status, Instant now, ReconcileDelays delays) {
+    Duration interval =
         status
             .migration()
             .filter(MigrationStatus::inProgress)
-            .map(moving -> Duration.between(moving.lastChecked(), now).dividedBy(8))
+            .map(migration -> Duration.between(migration.lastChecked(), now).dividedBy(8))
             .or(
                 () ->
                     status
                         .lastReconcileTime()
                         .map(written -> Duration.between(written, now).dividedBy(4)))
             .orElse(delays.pollInterval());
-    return clamped(share, delays);
+    return clamped(interval, delays);
   }
 
   static Requeue ofDeletion(List<StepOutcome> outcomes, Instant now) {

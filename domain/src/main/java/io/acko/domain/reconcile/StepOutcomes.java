@@ -7,7 +7,7 @@ import io.acko.domain.plan.StepOutcome;
 import java.util.List;
 import java.util.Optional;
 
-/** What the outcomes of the steps of a plan say together. */
+/** Queries over the outcomes of a plan's steps. */
 final class StepOutcomes {
   private StepOutcomes() {}
 
@@ -22,7 +22,7 @@ final class StepOutcomes {
     return outcomes.stream().anyMatch(StepOutcome.Conflict.class::isInstance);
   }
 
-  /** Whether a plan has orders for servers and gave none: one that is given is taken or put off. */
+  /** Returns whether the plan has info commands but failed or conflicted before sending any. */
   static boolean endedBeforeItsOrders(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<Step> steps = decision.plan().inRunOrder(outcomes);
     int first =

@@ -1,4 +1,4 @@
-/** A pass as two pure functions: decide before the steps run, settle after. */
+/** The reconcile as two pure functions: plan the steps, then evaluate their outcomes. */
 @NullMarked
 package io.acko.domain.reconcile;
 

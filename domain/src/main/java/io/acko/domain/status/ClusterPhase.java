@@ -2,7 +2,7 @@ package io.acko.domain.status;
 
 import java.util.Optional;
 
-/** The current activity; the names are the peer's, but for what it does not do. */
+/** The value of {@code status.phase}. All names except {@code Hibernated} come from ACKO. */
 public enum ClusterPhase {
   IN_PROGRESS("InProgress"),
   COMPLETED("Completed"),
@@ -23,7 +23,7 @@ public enum ClusterPhase {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The status of a cluster.
+ * The status of an {@code AerospikeCluster}.
  *
- * @param phase absent before the first pass
- * @param size ready pods, the value of the scale subresource
- * @param aerospikeClusterSize absent while the servers do not agree or do not answer
- * @param appliedSpec the spec that was last wholly reached
- * @param failedReconcileCount failures in a row
- * @param lastReconcileError at most 256 characters; empty after a success
- * @param pendingRestartPods pods that the user wants otherwise, still to be made anew
- * @param ledger what the operator has to remember of the cluster's nodes
- * @param templateSnapshot the copy of the template that the cluster is built on
- * @param seedsEndpoint where clients from elsewhere find a first node
- * @param restarts the latest restarts, the newest first
+ * @param phase empty before the first reconcile
+ * @param size the number of ready pods
+ * @param aerospikeClusterSize empty while the Aerospike nodes disagree or do not respond
+ * @param appliedSpec the last spec that was fully applied
+ * @param failedReconcileCount the number of consecutive failures
+ * @param lastReconcileError at most 256 bytes; empty after a success
+ * @param pendingRestartPods pods that need a restart to match the spec
+ * @param ledger the state that must survive an operator restart
+ * @param templateSnapshot the snapshot of the template that the cluster uses
+ * @param seedsEndpoint the seed address for clients outside the Kubernetes cluster
+ * @param restarts the most recent restarts, newest first
  */
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
@@ -49,7 +49,7 @@ public record ClusterStatus(
     Optional<String> seedsEndpoint,
     List<PodRestart> restarts) {
 
-  /** Nothing was written yet. */
+  /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
 
   public ClusterStatus {
@@ -68,22 +68,24 @@ public record ClusterStatus(
     return condition(type).filter(condition -> condition.truth() == Condition.Status.TRUE);
   }
 
-  /** Whether another operator wrote it: each status of this one tells of its breaker. */
+  /**
+   * Returns whether ACKO wrote this status. This operator always sets {@code CircuitBreakerOpen}.
+   */
   public boolean isForeign() {
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();
   }
 
-  /** This status with another spec that was wholly reached. */
+  /** Returns a copy with the given applied spec. */
   public ClusterStatus applied(JsonObject spec) {
     return toBuilder().appliedSpec(Optional.of(spec)).build();
   }
 
-  /** This status with another time of the last reconcile. */
+  /** Returns a copy with the given last reconcile time. */
   public ClusterStatus reconciledAt(Optional<Instant> time) {
     return toBuilder().lastReconcileTime(time).build();
   }
 
-  /** The conditions in the order they are written. */
+  /** Returns the conditions in the order in which they are written. */
   public List<Condition> conditionList() {
     return List.copyOf(conditions.values());
   }

@@ -3,9 +3,9 @@ package io.acko.domain.status;
 import java.time.Instant;
 
 /**
- * One condition of the cluster.
+ * A status condition of a cluster.
  *
- * @param since when its truth last changed
+ * @param since when its status last changed
  */
 public record Condition(
     ConditionType type,
@@ -15,7 +15,7 @@ public record Condition(
     long observedGeneration,
     Instant since) {
 
-  /** True, false, or not known. */
+  /** The status of a condition. */
   public enum Status {
     TRUE("True"),
     FALSE("False"),
@@ -27,13 +27,13 @@ public record Condition(
       this.text = text;
     }
 
-    /** The text on the wire. */
+    /** Returns the name used in the Kubernetes API. */
     public String text() {
       return text;
     }
 
-    public static Status of(boolean holds) {
-      return holds ? TRUE : FALSE;
+    public static Status of(boolean value) {
+      return value ? TRUE : FALSE;
     }
   }
 }

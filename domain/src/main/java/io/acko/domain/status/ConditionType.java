@@ -2,7 +2,7 @@ package io.acko.domain.status;
 
 import java.util.Optional;
 
-/** The conditions a cluster can have, in the order they are written. */
+/** The condition types of a cluster, in the order in which they are written. */
 public enum ConditionType {
   AVAILABLE("Available"),
   READY("Ready"),
@@ -31,7 +31,7 @@ public enum ConditionType {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }

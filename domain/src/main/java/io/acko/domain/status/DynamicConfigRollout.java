@@ -8,17 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A change of running servers' settings that was begun, until every server was read to have it, or
- * to have again what it had.
+ * A dynamic configuration change, tracked until every Aerospike node has reported the new values or
+ * its previous ones.
  *
- * @param wish names what is wanted: another wish is another trial
- * @param stage how far it has come
- * @param tries how often servers were told in this stage
- * @param servers the pods whose servers are changed; the server of another pod started with a file
- * @param wanted the configuration that each pod is recorded with once its server has it
- * @param before what each server had of each setting, by pod name and the command's beginning
- * @param refused what a server did not take although it was told again, by pod name, in words
- * @param since when it was begun
+ * @param wish the hash of the desired configuration; a different hash starts a new rollout
+ * @param stage the current stage
+ * @param tries how often the commands were sent in this stage
+ * @param servers the pods to change, by name. A recreated pod starts with the new file instead
+ * @param wanted the configuration hash to record on each pod once it has the new values
+ * @param before the previous values, by pod name and set-config command prefix
+ * @param refused a description of the values that a node did not apply after a retry, by pod name
+ * @param since when the rollout started
  */
 public record DynamicConfigRollout(
     String wish,
@@ -30,13 +30,13 @@ public record DynamicConfigRollout(
     SortedMap<String, String> refused,
     Instant since) {
 
-  /** How far a trial has come. */
+  /** The stage of a rollout. */
   public enum Stage {
-    /** What the servers had is written down, and they are told the new values. */
+    /** The previous values are recorded, and the new values are being set. */
     APPLYING,
-    /** Not all took them: those that did are told what they had. */
+    /** The change failed or was withdrawn, and the previous values are being restored. */
     RESTORING,
-    /** All have what they had. It is not tried again for the same wish. */
+    /** All nodes have their previous values. The same configuration is not retried. */
     RESTORED
   }
 
@@ -49,7 +49,7 @@ public record DynamicConfigRollout(
     refused = ImmutableSortedMap.copyOf(refused);
   }
 
-  /** Told once more in this stage. */
+  /** Returns a copy with one more attempt in this stage. */
   public DynamicConfigRollout triedAgain() {
     return new DynamicConfigRollout(
         wish, stage, tries + 1, servers, wanted, before, refused, since);
@@ -59,7 +59,7 @@ public record DynamicConfigRollout(
     return new DynamicConfigRollout(wish, next, 0, servers, wanted, before, refused, since);
   }
 
-  /** These servers did not take this. */
+  /** Returns a copy with the given rejected values, by pod name. */
   public DynamicConfigRollout refusedBy(SortedMap<String, String> servers) {
     return new DynamicConfigRollout(
         wish, stage, tries, this.servers, wanted, before, servers, since);

@@ -3,13 +3,13 @@ package io.acko.domain.status;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How a change of settings of a running server stands; the words are the peer's. */
+/** The state of a dynamic configuration change on one pod. The names come from ACKO. */
 public enum DynamicConfigStatus {
-  /** Its server was read to have what was changed, and has run on since. */
+  /** The Aerospike node has reported the new values and has not restarted since. */
   APPLIED("Applied"),
-  /** It is among those that are told, and not all have it yet. */
+  /** The change is being applied to this pod and others. */
   PENDING("Pending"),
-  /** It did not take it, so all get back, or have back, what they had. */
+  /** The Aerospike node rejected the change, so it is rolled back on all nodes. */
   FAILED("Failed");
 
   private final String text;
@@ -18,7 +18,7 @@ public enum DynamicConfigStatus {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }

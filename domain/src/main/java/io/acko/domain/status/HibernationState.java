@@ -6,15 +6,14 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * A cluster that is put to sleep, from the word that nothing speaks against it until all its
- * servers are one cluster again.
+ * The state of a hibernation, from its approval until the Aerospike cluster has formed again.
  *
- * <p>Who sleeps has not left: its claims are kept, and its pods come back in the same number
- * whatever size is wanted by then.
+ * <p>Hibernated nodes do not count as lost. Their PVCs are kept, and the same number of pods
+ * returns even if {@code spec.size} has changed.
  *
- * @param replicas how many pods each StatefulSet had
- * @param served the pods whose servers were the cluster; none of them is to take clients alone
- * @param since when it was begun
+ * @param replicas the replica count of each StatefulSet before hibernation
+ * @param served the pods that were cluster members; none of them may become ready on its own
+ * @param since when hibernation started
  */
 public record HibernationState(
     SortedMap<String, Integer> replicas, SortedMap<String, Uid> served, Instant since) {
@@ -23,7 +22,7 @@ public record HibernationState(
     served = ImmutableSortedMap.copyOf(served);
   }
 
-  /** How many pods a StatefulSet gets back; none if it had none. */
+  /** Returns the replica count to restore for a StatefulSet; 0 if none is recorded. */
   public int replicasOf(String statefulSet) {
     return replicas.getOrDefault(statefulSet, 0);
   }

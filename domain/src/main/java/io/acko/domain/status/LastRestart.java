@@ -2,5 +2,5 @@ package io.acko.domain.status;
 
 import java.time.Instant;
 
-/** Why and when the operator last made a pod anew. */
+/** The reason and time of the operator's last restart of a pod. */
 public record LastRestart(RestartReason reason, Instant at) {}

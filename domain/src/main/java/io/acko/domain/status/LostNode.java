@@ -4,10 +4,10 @@ import io.acko.domain.spec.Uid;
 import java.time.Instant;
 
 /**
- * A node that left its cluster.
+ * An Aerospike node that has left its cluster.
  *
- * @param pod the pod it was in; the node of another pod of that name is a new one
- * @param clusterKey the key of the cluster it left
- * @param since when it was first missed
+ * @param pod the UID of its pod; a recreated pod with the same name runs a different node
+ * @param clusterKey the key of the cluster that it left
+ * @param since when it was first observed to be missing
  */
 public record LostNode(Uid pod, String clusterKey, Instant since) {}

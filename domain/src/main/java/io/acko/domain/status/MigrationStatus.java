@@ -3,8 +3,8 @@ package io.acko.domain.status;
 import java.time.Instant;
 
 /**
- * Migrations as the servers report them.
+ * The migration progress that the Aerospike nodes report.
  *
- * @param lastChecked when the numbers last changed, so that an idle cluster writes nothing
+ * @param lastChecked when the numbers last changed, so that an idle cluster needs no status write
  */
 public record MigrationStatus(boolean inProgress, long remainingPartitions, Instant lastChecked) {}

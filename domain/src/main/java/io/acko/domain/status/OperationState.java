@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An operation on demand, from the first look at it until its wish is gone.
+ * The progress of an on-demand operation, kept until it is removed from the spec.
  *
- * @param id names the wish: it is done once, whatever else is changed of it
- * @param due pods that are still to be made anew, each as it was at the first look: another pod of
- *     that name is newer than the wish, whoever made it
- * @param completed pods that are done
- * @param failed pods that did not come up again, or that the cluster is not to have
- * @param message what a person has to know of it; empty if nothing
+ * @param id the operation id; each id runs once, even if other fields change
+ * @param due the pods still to restart, with their UIDs at the start. A pod that was recreated for
+ *     any reason counts as restarted
+ * @param completed the pods that were restarted
+ * @param failed the pods that did not start again or do not belong to the cluster
+ * @param message details for the user; may be empty
  */
 public record OperationState(
     String id,
@@ -29,7 +29,7 @@ public record OperationState(
     SortedSet<String> failed,
     String message) {
 
-  /** How far a run has come; the names are the peer's. */
+  /** The phase of an operation. The names come from ACKO. */
   public enum Stage {
     IN_PROGRESS("InProgress"),
     COMPLETED("Completed"),
@@ -41,7 +41,7 @@ public record OperationState(
       this.text = text;
     }
 
-    /** The text on the wire. */
+    /** Returns the name used in the Kubernetes API. */
     public String text() {
       return text;
     }
@@ -62,7 +62,7 @@ public record OperationState(
     failed = Collections.unmodifiableSortedSet(new TreeSet<>(failed));
   }
 
-  /** A run of which nothing is done. */
+  /** Returns the state of an operation that has just started. */
   public static OperationState begun(String id, OperationKind kind) {
     return new OperationState(
         id, kind, Stage.IN_PROGRESS, new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), "");
@@ -72,7 +72,7 @@ public record OperationState(
     return stage == Stage.IN_PROGRESS;
   }
 
-  /** Whether this very pod is still to be made anew. */
+  /** Returns whether the pod with this UID still has to be restarted. */
   public boolean isDue(String pod, Uid uid) {
     return isUnderWay() && uid.equals(due.get(pod));
   }

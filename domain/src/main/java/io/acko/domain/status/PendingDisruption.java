@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * A disruption, written down before it is begun and until it is over.
+ * A disruption that is recorded in the status before it starts, and kept until it ends.
  *
- * <p>What is written down is at the same time the first of the two readings that a disruption
- * needs: it may only begin when some seconds later all servers still answer the same key.
+ * <p>The record is also the first of two stability readings. The disruption starts only if all
+ * Aerospike nodes report the same cluster key some seconds later.
  *
  * @param type the kind of disruption
- * @param pods whom it takes away
- * @param served whether they served, so that the cluster key changes when they go
- * @param clusterKey what all servers answered at the first reading; empty if none had to be asked
- * @param since when that was
+ * @param pods the pods to restart or remove
+ * @param served whether the pods were ready, in which case the cluster key changes when they leave
+ * @param clusterKey the cluster key of the first reading; empty if no reading was required
+ * @param since the time of the first reading
  */
 public record PendingDisruption(
     DisruptionType type,
@@ -28,12 +28,12 @@ public record PendingDisruption(
     pods = ImmutableSortedMap.copyOf(pods);
   }
 
-  /** Whether this is the same but for the time. */
+  /** Returns whether both are equal except for their time. */
   public boolean isSameAs(PendingDisruption other) {
     return takesTheSameAs(other) && served == other.served && clusterKey.equals(other.clusterKey);
   }
 
-  /** Whether both are begun by the same writes. */
+  /** Returns whether both have the same type and pods, and therefore need the same writes. */
   public boolean takesTheSameAs(PendingDisruption other) {
     return type.isSameAs(other.type) && pods.equals(other.pods);
   }

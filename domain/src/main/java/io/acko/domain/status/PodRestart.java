@@ -4,9 +4,9 @@ import io.acko.domain.spec.Uid;
 import java.time.Instant;
 
 /**
- * One restart of a pod or of its server, by whomever.
+ * A restart of a pod or of its Aerospike container, whatever caused it.
  *
- * @param uid of the pod that came of it
- * @param cause the fields that were changed, the operation, or what else is known, for a person
+ * @param uid the UID of the pod after the restart
+ * @param cause the changed fields, the operation or another human-readable cause
  */
 public record PodRestart(Instant at, String pod, Uid uid, String cause) {}

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the status tells of one pod.
+ * An entry of {@code status.pods}.
  *
- * @param liveChange absent unless settings of this very server were changed while it ran
- * @param lastRestart why and when the operator last made the pod anew
- * @param nodeId and the fields after it are absent while the server does not answer
+ * @param liveChange empty unless the running Aerospike node was part of a dynamic change
+ * @param lastRestart why and when the operator last restarted the pod
+ * @param nodeId empty, like the components after it, while the Aerospike node does not respond
  */
 public record PodStatus(
     String podIp,

@@ -3,7 +3,7 @@ package io.acko.domain.status;
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
 
-/** Why a pod is made anew; the names are the peer's, but for what it does not do. */
+/** Why the operator restarts a pod. All names but the last two come from ACKO. */
 public enum RestartReason {
   IMAGE_CHANGED("ImageChanged"),
   CONFIG_CHANGED("ConfigChanged"),
@@ -19,7 +19,7 @@ public enum RestartReason {
     this.text = text;
   }
 
-  /** The text on the wire. */
+  /** Returns the name used in the Kubernetes API. */
   public String text() {
     return text;
   }

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * A removal that has begun, until the others are at rest without the one that left, no record is
- * missing, and they have forgotten it.
+ * A scale-down that has started. It ends when the remaining Aerospike nodes are stable, have all
+ * records and no longer list the removed node.
  *
- * @param pods who leaves
- * @param served whether they served, so that the cluster key changes when they go
- * @param clusterKey of the cluster they leave; empty if none had to be asked
- * @param since when the removal was announced
+ * @param pods the pods being removed
+ * @param served whether the pods were ready, in which case the cluster key changes when they leave
+ * @param clusterKey the cluster key before the scale-down; empty if no reading was required
+ * @param since when the scale-down was recorded
  */
 public record ScaleDownProgress(
     DisruptionType.ScaleDown removal,

@@ -1,11 +1,12 @@
 package io.acko.domain.status;
 
 /**
- * A removal after which records were missing: it is undone, and not tried again for the same wish.
+ * A scale-down that is rolled back because records were missing afterwards. It is not retried for
+ * the same generation.
  *
- * @param replicas how many the StatefulSet had before and is to have again
- * @param missing what was missing, for a person
- * @param generation of the wish that led to it
+ * @param replicas the replica count to restore
+ * @param missing a human-readable description of the missing records
+ * @param generation the generation that requested the scale-down
  */
 public record ScaleDownRollback(
     String statefulSet, int replicas, String missing, long generation) {}

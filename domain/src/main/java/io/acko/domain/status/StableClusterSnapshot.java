@@ -6,18 +6,18 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * All servers seen as one cluster at rest.
+ * An observation in which all Aerospike nodes formed one cluster without migrations.
  *
- * @param clusterKey on which all agreed; it is new after every change of the cluster
- * @param pods who they were
- * @param since when they were first seen so
+ * @param clusterKey the key that all nodes reported; it changes with every membership change
+ * @param pods the UIDs of the member pods, by name
+ * @param since when this state was first observed
  */
 public record StableClusterSnapshot(String clusterKey, SortedMap<String, Uid> pods, Instant since) {
   public StableClusterSnapshot {
     pods = ImmutableSortedMap.copyOf(pods);
   }
 
-  /** Whether this is the same cluster of the same pods. */
+  /** Returns whether both have the same cluster key and pods. */
   public boolean isSameAs(StableClusterSnapshot other) {
     return clusterKey.equals(other.clusterKey) && pods.equals(other.pods);
   }

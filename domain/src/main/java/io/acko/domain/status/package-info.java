@@ -1,4 +1,4 @@
-/** What is told: the status as a pure function of what was observed. */
+/** The status of an {@code AerospikeCluster}, including the state that the operator persists. */
 @NullMarked
 package io.acko.domain.status;
 

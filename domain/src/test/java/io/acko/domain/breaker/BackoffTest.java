@@ -19,8 +19,8 @@ class BackoffTest {
   }
 
   @Test
-  void movesByJitterWithinATenthAndNeverAboveTheCap() {
-    Map<Integer, Long> firsts = new java.util.TreeMap<>();
+  void jitterStaysWithinTenPercentAndBelowTheCap() {
+    Map<Integer, Long> histogram = new java.util.TreeMap<>();
     for (int seed = 0; seed < 2000; seed++) {
       for (int n = 1; n <= 12; n++) {
         Duration nominal = BACKOFF.nominal(n);
@@ -29,13 +29,13 @@ class BackoffTest {
             .isBetween((long) (nominal.toMillis() * 0.89), (long) (nominal.toMillis() * 1.11));
         assertThat(jittered).isLessThanOrEqualTo(BACKOFF.cap());
       }
-      firsts.merge((int) (BACKOFF.jittered(5, "seed" + seed).toMillis() / 100), 1L, Long::sum);
+      histogram.merge((int) (BACKOFF.jittered(5, "seed" + seed).toMillis() / 100), 1L, Long::sum);
     }
-    assertThat(firsts).describedAs("clusters spread").hasSizeGreaterThan(20);
+    assertThat(histogram).describedAs("distinct delays across clusters").hasSizeGreaterThan(20);
   }
 
   @Test
-  void givesTheSameWaitForTheSameFailure() {
+  void jitterIsDeterministic() {
     assertThat(BACKOFF.jittered(3, "input")).isEqualTo(BACKOFF.jittered(3, "input"));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What holds of every life of a breaker; each repetition is one seeded life. */
+/** Invariants of the circuit breaker. Each repetition runs one seeded random sequence. */
 class BreakerPropertiesTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
   private static final int STEPS = 300;
@@ -27,28 +27,28 @@ class BreakerPropertiesTest {
   private InputFingerprint input = new InputFingerprint("0");
 
   @RepeatedTest(200)
-  void staysWithinItsPromisesWhateverHappens(RepetitionInfo repetition) {
+  void keepsItsInvariantsForRandomSequences(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
-    CircuitBreakerConfig policy = policy();
+    CircuitBreakerConfig config = config();
     for (int i = 0; i < STEPS; i++) {
       now = now.plusSeconds(random.nextInt(3000));
       boolean changed = random.nextInt(20) == 0;
       input = changed ? new InputFingerprint(String.valueOf(i)) : input;
       boolean forced = random.nextInt(25) == 0;
-      ReconcilePermit permit = breaker.permit(input, force(forced), now, policy);
-      if (permit instanceof ReconcilePermit.Deny refuse) {
-        assertThat(forced || changed).describedAs("a force or change was refused").isFalse();
-        assertThat(refuse.until())
-            .isAfter(now)
-            .isBeforeOrEqualTo(now.plus(policy.maxOpenDuration()));
-        assertThat(refuse.breaker()).isEqualTo(breaker);
+      ReconcilePermit permit = breaker.permit(input, force(forced), now, config);
+      if (permit instanceof ReconcilePermit.Deny deny) {
+        assertThat(forced || changed)
+            .describedAs("denied despite a forced retry or changed input")
+            .isFalse();
+        assertThat(deny.until()).isAfter(now).isBeforeOrEqualTo(now.plus(config.maxOpenDuration()));
+        assertThat(deny.breaker()).isEqualTo(breaker);
       } else {
-        attempt(permit, policy);
+        attempt(permit, config);
       }
     }
   }
 
-  private void attempt(ReconcilePermit permit, CircuitBreakerConfig policy) {
+  private void attempt(ReconcilePermit permit, CircuitBreakerConfig config) {
     CircuitBreaker trying = permit.breaker();
     int draw = random.nextInt(4);
     if (draw == 0) {
@@ -57,12 +57,12 @@ class BreakerPropertiesTest {
       return;
     }
     if (draw == 1) {
-      breaker = trying; // superseded or held: nothing counts
+      breaker = trying; // a conflict or a wait is not counted
       assertThat(breaker.state().failures()).isEqualTo(trying.state().failures());
       return;
     }
     Failure failure = failure();
-    CircuitBreaker after = trying.failed(failure, now, policy).next();
+    CircuitBreaker after = trying.failed(failure, now, config).next();
     assertThat(after.state().failures()).isGreaterThan(0);
     if (failure.kind() == FailureKind.PERMANENT || permit instanceof ReconcilePermit.Trial) {
       assertThat(after.state()).isInstanceOf(Open.class);
@@ -70,7 +70,7 @@ class BreakerPropertiesTest {
     if (after.state() instanceof Open open) {
       assertThat(open.nextTrial())
           .isAfter(now)
-          .isBeforeOrEqualTo(now.plus(policy.maxOpenDuration()));
+          .isBeforeOrEqualTo(now.plus(config.maxOpenDuration()));
       assertThat(open.since()).isBeforeOrEqualTo(now);
       assertThat(open.failures()).isGreaterThanOrEqualTo(trying.state().failures());
     }
@@ -83,28 +83,28 @@ class BreakerPropertiesTest {
   @Tag("F001")
   void neverStaysOpenOnceTheCauseIsGone(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
-    CircuitBreakerConfig policy = policy();
+    CircuitBreakerConfig config = config();
     for (int i = 0; i < random.nextInt(1, 60); i++) {
-      now = now.plus(policy.maxOpenDuration());
+      now = now.plus(config.maxOpenDuration());
       breaker =
           breaker
-              .permit(input, Optional.empty(), now, policy)
+              .permit(input, Optional.empty(), now, config)
               .breaker()
-              .failed(failure(), now, policy)
+              .failed(failure(), now, config)
               .next();
     }
     // The clock may even have been wrong when the state was written.
     now = random.nextBoolean() ? now.minus(Duration.ofDays(400)) : now;
-    Instant deadline = now.plus(policy.maxOpenDuration());
-    ReconcilePermit permit = breaker.permit(input, Optional.empty(), deadline, policy);
+    Instant deadline = now.plus(config.maxOpenDuration());
+    ReconcilePermit permit = breaker.permit(input, Optional.empty(), deadline, config);
     assertThat(permit).isNotInstanceOf(ReconcilePermit.Deny.class);
     assertThat(permit.breaker().succeeded().next().isClean()).isTrue();
   }
 
   @Test
-  void opensAtOnceOnAPermanentFailureWhateverTheThreshold() {
+  void permanentFailureOpensImmediatelyAtAnyThreshold() {
     for (int threshold = 1; threshold <= 100; threshold++) {
-      CircuitBreakerConfig policy =
+      CircuitBreakerConfig config =
           new CircuitBreakerConfig(
               threshold,
               CircuitBreakerConfig.DEFAULT.backoff(),
@@ -112,7 +112,7 @@ class BreakerPropertiesTest {
               Duration.ofHours(4));
       CircuitBreaker after =
           CircuitBreaker.NEW
-              .failed(new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "422"), T0, policy)
+              .failed(new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, "422"), T0, config)
               .next();
       assertThat(after.state()).isInstanceOf(Open.class);
       assertThat(after.state().failures()).isGreaterThanOrEqualTo(threshold);
@@ -120,7 +120,7 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void countsNoFurtherThanANumberCanHold() {
+  void countersDoNotOverflow() {
     CircuitBreaker full =
         new CircuitBreaker(
             Closed.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
@@ -137,7 +137,7 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void waitsAsLongAsTheServerAsked() {
+  void honorsRetryAfter() {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofSeconds(90)));
     CircuitBreaker after =
         CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
@@ -145,7 +145,7 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void waitsAsLongAsTheServerAskedAlthoughItsOwnWaitsAreShorter() {
+  void honorsRetryAfterAboveTheBackoffCap() {
     Failure throttled = new Failure.Throttled("429", Optional.of(Duration.ofMinutes(10)));
     CircuitBreaker after =
         CircuitBreaker.NEW.failed(throttled, T0, CircuitBreakerConfig.DEFAULT).next();
@@ -156,23 +156,23 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void tellsEachReasonOnceUntilASuccess() {
+  void reportsEachFailureReasonOnce() {
     CircuitBreaker current = CircuitBreaker.NEW;
-    int told = 0;
+    int events = 0;
     FailureReason[] reasons = {
       FailureReason.TIMEOUT, FailureReason.FORBIDDEN, FailureReason.TIMEOUT, FailureReason.FORBIDDEN
     };
     for (FailureReason reason : reasons) {
       CircuitBreakerTransition transition =
           current.failed(new Failure.Rejected(reason, "x"), T0, CircuitBreakerConfig.DEFAULT);
-      told += transition.events().size();
+      events += transition.events().size();
       current = transition.next();
     }
-    assertThat(told).isEqualTo(2);
+    assertThat(events).isEqualTo(2);
   }
 
   @Test
-  void lengthensTheWaitWithEveryFailedTrialUpToFourHours() {
+  void doublesTheTrialDelayUpToFourHours() {
     Failure failure = new Failure.NoResponse(FailureReason.TIMEOUT, "slow");
     CircuitBreaker current =
         CircuitBreaker.NEW
@@ -196,7 +196,7 @@ class BreakerPropertiesTest {
     assertThat(((Open) current.state()).since()).isEqualTo(T0);
   }
 
-  private CircuitBreakerConfig policy() {
+  private CircuitBreakerConfig config() {
     return new CircuitBreakerConfig(
         random.nextInt(1, 15),
         new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(random.nextInt(1, 600))),
@@ -209,8 +209,8 @@ class BreakerPropertiesTest {
     return new Failure.Rejected(reasons[random.nextInt(reasons.length)], "seeded");
   }
 
-  private static Optional<ForceRetryAnnotation> force(boolean asked) {
-    return asked
+  private static Optional<ForceRetryAnnotation> force(boolean requested) {
+    return requested
         ? Optional.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"))
         : Optional.empty();
   }

@@ -24,21 +24,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The whole transition table of the breaker, one row each. */
+/** The transition table of the circuit breaker. */
 class BreakerTransitionsTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
-  private static final CircuitBreakerConfig POLICY = CircuitBreakerConfig.DEFAULT;
+  private static final CircuitBreakerConfig CONFIG = CircuitBreakerConfig.DEFAULT;
   private static final InputFingerprint SAME = new InputFingerprint("same");
   private static final InputFingerprint OTHER = new InputFingerprint("other");
   private static final ForceRetryAnnotation FORCE =
       new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true");
   private static final Failure PERMANENT =
       new Failure.InvalidSpec(
-          List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "write 8")));
+          List.of(new Finding("size", Severity.REFUSE, "spec.size", "9", "is 9", "use 8")));
   private static final Failure TRANSIENT =
       new Failure.Rejected(FailureReason.API_SERVER_ERROR, "500");
 
-  /** What a row does to a breaker: gives the breaker after it and the events on the way. */
+  /** An input to the breaker, which yields the next state and its events. */
   private interface Input
       extends java.util.function.Function<CircuitBreaker, CircuitBreakerTransition> {}
 
@@ -77,28 +77,33 @@ class BreakerTransitionsTest {
             failure(PERMANENT),
             "Open PermanentError +30m",
             List.of(Opened.class)),
-        row("open, before the trial", open(), ask(SAME, false, 29), "Refused +30m", List.of()),
+        row("open, before the trial", open(), request(SAME, false, 29), "Denied +30m", List.of()),
         row(
             "open, trial time",
             open(),
-            ask(SAME, false, 30),
+            request(SAME, false, 30),
             "HalfOpen",
             List.of(HalfOpened.class)),
-        row("open, input changed", open(), ask(OTHER, false, 1), "Closed 0", List.of(Reset.class)),
-        row("open, forced", open(), ask(SAME, true, 1), "Closed 0", List.of(Reset.class)),
+        row(
+            "open, input changed",
+            open(),
+            request(OTHER, false, 1),
+            "Closed 0",
+            List.of(Reset.class)),
+        row("open, forced", open(), request(SAME, true, 1), "Closed 0", List.of(Reset.class)),
         row(
             "closed in backoff, same input",
             closed(3),
-            ask(SAME, false, 0),
-            "Refused +4s",
+            request(SAME, false, 0),
+            "Denied +4s",
             List.of()),
         row(
             "closed in backoff, input changed",
             closed(3),
-            ask(OTHER, false, 0),
+            request(OTHER, false, 0),
             "Closed 0",
             List.of()),
-        row("closed in backoff, forced", closed(3), ask(SAME, true, 0), "Closed 0", List.of()),
+        row("closed in backoff, forced", closed(3), request(SAME, true, 0), "Closed 0", List.of()),
         row("half open, success", halfOpen(), success(), "Closed 0", List.of(Reset.class)),
         row(
             "half open, transient",
@@ -112,11 +117,16 @@ class BreakerTransitionsTest {
             failure(PERMANENT),
             "Open PermanentError +60m",
             List.of(Opened.class)),
-        row("half open, asked again", halfOpen(), ask(SAME, false, 31), "HalfOpen", List.of()),
+        row(
+            "half open, second request",
+            halfOpen(),
+            request(SAME, false, 31),
+            "HalfOpen",
+            List.of()),
         row(
             "half open, input changed",
             halfOpen(),
-            ask(OTHER, false, 31),
+            request(OTHER, false, 31),
             "Closed 0",
             List.of(Reset.class)));
   }
@@ -124,7 +134,7 @@ class BreakerTransitionsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   @Tag("F003")
-  void goesWhereTheTableSays(
+  void followsTheTransitionTable(
       String name, CircuitBreaker from, Input input, String expected, List<Class<?>> events) {
     CircuitBreakerTransition transition = input.apply(from);
     assertThat(transition.events().stream().map(Object::getClass).toList())
@@ -134,8 +144,8 @@ class BreakerTransitionsTest {
   }
 
   private static String describe(CircuitBreaker breaker, Input input) {
-    if (input instanceof Ask ask && ask.refused().isPresent()) {
-      return "Refused " + since(ask.refused().get());
+    if (input instanceof PermitRequest request && request.deniedUntil().isPresent()) {
+      return "Denied " + since(request.deniedUntil().get());
     }
     return switch (breaker.state()) {
       case Closed closed -> "Closed " + closed.failures();
@@ -168,14 +178,14 @@ class BreakerTransitionsTest {
   }
 
   private static CircuitBreaker open() {
-    return closed(0).failed(PERMANENT, T0, POLICY).next();
+    return closed(0).failed(PERMANENT, T0, CONFIG).next();
   }
 
   private static CircuitBreaker halfOpen() {
     UnaryOperator<CircuitBreaker> trial =
         breaker ->
             breaker
-                .permit(SAME, Optional.empty(), T0.plus(POLICY.openDuration()), POLICY)
+                .permit(SAME, Optional.empty(), T0.plus(CONFIG.openDuration()), CONFIG)
                 .breaker();
     return trial.apply(open());
   }
@@ -185,21 +195,21 @@ class BreakerTransitionsTest {
   }
 
   private static Input failure(Failure failure) {
-    return breaker -> breaker.failed(failure, T0, POLICY);
+    return breaker -> breaker.failed(failure, T0, CONFIG);
   }
 
-  private static Input ask(InputFingerprint input, boolean force, int minutes) {
-    return new Ask(input, force, T0.plus(Duration.ofMinutes(minutes)));
+  private static Input request(InputFingerprint input, boolean force, int minutes) {
+    return new PermitRequest(input, force, T0.plus(Duration.ofMinutes(minutes)));
   }
 
-  /** Asks for a permit and remembers a refusal. */
-  private static final class Ask implements Input {
+  /** Requests a permit and records a denial. */
+  private static final class PermitRequest implements Input {
     private final InputFingerprint input;
     private final boolean force;
     private final Instant at;
-    private Optional<Instant> refused = Optional.empty();
+    private Optional<Instant> deniedUntil = Optional.empty();
 
-    Ask(InputFingerprint input, boolean force, Instant at) {
+    PermitRequest(InputFingerprint input, boolean force, Instant at) {
       this.input = input;
       this.force = force;
       this.at = at;
@@ -208,16 +218,16 @@ class BreakerTransitionsTest {
     @Override
     public CircuitBreakerTransition apply(CircuitBreaker breaker) {
       ReconcilePermit permit =
-          breaker.permit(input, force ? Optional.of(FORCE) : Optional.empty(), at, POLICY);
-      refused =
-          permit instanceof ReconcilePermit.Deny refuse
-              ? Optional.of(refuse.until())
+          breaker.permit(input, force ? Optional.of(FORCE) : Optional.empty(), at, CONFIG);
+      deniedUntil =
+          permit instanceof ReconcilePermit.Deny deny
+              ? Optional.of(deny.until())
               : Optional.empty();
       return permit.transition();
     }
 
-    Optional<Instant> refused() {
-      return refused;
+    Optional<Instant> deniedUntil() {
+      return deniedUntil;
     }
   }
 }

@@ -19,7 +19,7 @@ class ManifestTest {
   private static final ObjectRef REF = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
   @Test
-  void isHeldByAnObjectThatTheServerFilledUp() {
+  void matchesAnObjectWithServerDefaults() {
     JsonObject content = spec("memory", "1024Mi");
     JsonObject stored =
         manifest(content)
@@ -34,7 +34,7 @@ class ManifestTest {
   }
 
   @Test
-  void isNotHeldWhenSomebodyChangedAValue() {
+  void doesNotMatchAChangedValue() {
     assertThat(
             manifest(spec("memory", "2Gi"))
                 .isHeldBy(object(manifest(spec("memory", "1Gi")).body())))
@@ -42,19 +42,19 @@ class ManifestTest {
   }
 
   @Test
-  void noticesThatAFieldWasDroppedFromIt() {
+  void detectsAFieldRemovedFromTheManifest() {
     JsonObject more = spec("memory", "1Gi").with("extra", JsonValue.of(1));
     assertThat(manifest(spec("memory", "1Gi")).isHeldBy(object(manifest(more).body()))).isFalse();
   }
 
   @Test
-  void toleratesNamedCompanyInAListButNoBareValue() {
+  void allowsExtraListItemsOnlyIfNamed() {
     JsonObject named = list(JsonObject.build().put("name", "a").build());
-    JsonObject company =
+    JsonObject withExtraItem =
         list(
             JsonObject.build().put("name", "injected").build(),
             JsonObject.build().put("name", "a").build());
-    assertThat(ManifestMatcher.holds(company, named)).isTrue();
+    assertThat(ManifestMatcher.holds(withExtraItem, named)).isTrue();
     assertThat(
             ManifestMatcher.holds(
                 list(JsonValue.of("x"), JsonValue.of("y")), list(JsonValue.of("x"))))
@@ -63,13 +63,13 @@ class ManifestTest {
   }
 
   @Test
-  void toleratesThatTheServerDropsWhatIsEmpty() {
-    JsonObject wanted = JsonObject.build().put("annotations", JsonObject.EMPTY).build();
-    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, wanted)).isTrue();
+  void matchesWhenEmptyObjectsAreOmitted() {
+    JsonObject desired = JsonObject.build().put("annotations", JsonObject.EMPTY).build();
+    assertThat(ManifestMatcher.holds(JsonObject.EMPTY, desired)).isTrue();
   }
 
   @Test
-  void toleratesThatTheServerDropsZeroValues() {
+  void matchesWhenZeroValuesAreOmitted() {
     JsonObject unset =
         JsonObject.build()
             .put("value", "")
@@ -87,14 +87,14 @@ class ManifestTest {
   }
 
   @Test
-  void tellsNoItemByAnEmptyName() {
-    JsonObject wanted = JsonObject.build().put("name", "").put("containerPort", 80).build();
+  void ignoresEmptyItemNames() {
+    JsonObject desired = JsonObject.build().put("name", "").put("containerPort", 80).build();
     JsonObject stored = JsonObject.build().put("containerPort", 80).build();
-    assertThat(ManifestMatcher.holds(list(stored), list(wanted))).isTrue();
+    assertThat(ManifestMatcher.holds(list(stored), list(desired))).isTrue();
   }
 
   @Test
-  void toleratesThatTheServerFillsInADefaultForAZeroValue() {
+  void matchesWhenAZeroValueIsDefaulted() {
     JsonObject unset =
         JsonObject.build().put("imagePullPolicy", "").put("timeoutSeconds", 0).build();
     JsonObject filled =

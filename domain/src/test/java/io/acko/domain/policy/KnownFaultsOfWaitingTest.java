@@ -82,14 +82,14 @@ class KnownFaultsOfWaitingTest {
   void aWaitThatAWrongClockWroteIsNeitherKeptNorTold() {
     TestCluster world = TestCluster.calm(3);
     world.wantingOnly(TestCluster.changed(world.spec())).later(Duration.ofDays(1)).pass(FAILED);
-    assertThat(world.status().phaseReason()).startsWith("retrying");
+    assertThat(world.status().phaseReason()).startsWith("Retrying");
     world.pod("demo-0-0").silent();
     world.later(Duration.ofDays(-1));
     for (int i = 0; i < 3; i++) {
       world.pass();
       world.later(Duration.ofSeconds(1));
     }
-    assertThat(world.status().phaseReason()).contains("demo-0-0").doesNotContain("retrying");
+    assertThat(world.status().phaseReason()).contains("demo-0-0").doesNotContain("Retrying");
     assertThat(world.settled().requeue().at().orElseThrow())
         .isBefore(world.now().plus(Duration.ofMinutes(2)));
   }

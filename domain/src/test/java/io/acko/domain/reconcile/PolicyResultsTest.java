@@ -123,9 +123,9 @@ class PolicyResultsTest {
   }
 
   private static PolicyResults evaluate(PipelineStage... stages) {
-    ReconcileContext situation =
+    ReconcileContext context =
         new ReconcileContext(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    return PolicyResults.evaluate(List.of(stages), Mode.ACTIVE, situation);
+    return PolicyResults.evaluate(List.of(stages), Mode.ACTIVE, context);
   }
 
   private static PipelineStage stage(PolicyResult result) {

@@ -27,17 +27,17 @@ class ReconcilePipelineTest {
             Validation           | ACTIVE HIBERNATED                     |                               | SpecValidationPolicy
             DeletionProtection   | ACTIVE HIBERNATED BREAKER_OPEN PAUSED | INVALID_SPEC WAIT FAILED_STEP | DeletionProtectionPolicy
             Finalizer            | ACTIVE HIBERNATED DELETING            | INVALID_SPEC WAIT FAILED_STEP | DeletionPolicy
-            StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | RecollectionPolicy
-            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | PreparationPolicy ReadinessPolicy
-            PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | EvictionPolicy
-            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | RevocationPolicy
-            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplatePolicy CustodyPolicy
-            ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationPolicy
-            Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy NetworkPolicy IsolationPolicy ClaimPolicy WorkloadPolicy MonitoringPolicy
-            PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AddressPolicy
-            Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | DeparturePolicy DynamicConfigPolicy RestartPolicy
+            StatusRecovery       | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationRecoveryPolicy
+            PodStartup           | ACTIVE BREAKER_OPEN PAUSED            | INVALID_SPEC WAIT FAILED_STEP | VolumeInitPolicy ReadinessGatePolicy
+            PodDisruptionBudget  | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | PdbPolicy
+            Fencing              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | FencingPolicy
+            SpecGuards           | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | TemplateResyncPolicy DataLossGuardPolicy
+            ReplicationFactor    | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ReplicationFactorPolicy
+            Resources            | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | ConfigMapPolicy ServicePolicy NetworkIsolationPolicy PvcPolicy StatefulSetPolicy MonitoringPolicy
+            PodAddresses         | ACTIVE                                | INVALID_SPEC FAILED_STEP      | AccessAddressPolicy
+            Rollout              | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownVerificationPolicy DynamicConfigPolicy RollingRestartPolicy
             Hibernation          | ACTIVE HIBERNATED                     | INVALID_SPEC WAIT FAILED_STEP | HibernationPolicy
-            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScalingPolicy OperationPolicy BlockListPolicy GrowthPolicy
+            ScalingAndOperations | ACTIVE                                | INVALID_SPEC WAIT FAILED_STEP | ScaleDownPolicy OperationPolicy NodeBlockListPolicy ScaleUpBlockedPolicy
             """
                 .lines()
                 .map(line -> line.replaceAll(" +", " "))
@@ -52,12 +52,12 @@ class ReconcilePipelineTest {
     ClusterSpec read =
         ClusterSpec.read(field == null ? spec : spec.with("paused", JsonValue.of(field)));
 
-    ReconcileMode course =
+    ReconcileMode mode =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
             .decide(Clusters.bare(Clusters.resource(read)), Clusters.NOON)
             .course();
 
-    assertThat(course instanceof ReconcileMode.Paused).isEqualTo(paused);
+    assertThat(mode instanceof ReconcileMode.Paused).isEqualTo(paused);
   }
 
   private static String row(PipelineStage stage) {

@@ -19,31 +19,33 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole passes in every world of three pods, each current or not, and ready, unready or silent. */
+/**
+ * Reconciles every combination of three pods: current or outdated; ready, unready or unreachable.
+ */
 class ReconcilerPropertiesTest {
-  private static final String FILES = "set-config:context=service;proto-fd-max=";
+  private static final String SET_FD_MAX = "set-config:context=service;proto-fd-max=";
   private static final String OLD = "15000";
   private static final String NEW = "20000";
-  private static final int PASSES = 6;
+  private static final int RECONCILES = 6;
 
-  enum Wish {
-    ROLL,
-    SHRINK,
-    LIVE
+  enum Change {
+    ROLLING_RESTART,
+    SCALE_DOWN,
+    DYNAMIC_CONFIG
   }
 
   private enum Health {
     READY,
     UNREADY,
-    SILENT
+    UNREACHABLE
   }
 
   private enum Event {
     RESTARTED,
-    MENDED,
-    SHRUNK,
-    TOLD,
-    MARKED,
+    REPAIRED,
+    SCALED_DOWN,
+    COMMAND_SENT,
+    HASH_RECORDED,
     COMPLETED
   }
 
@@ -51,27 +53,28 @@ class ReconcilerPropertiesTest {
 
   @ParameterizedTest
   @EnumSource
-  void noPassTakesOrClaimsMoreThanItKnowsToBeRight(Wish wish) {
-    Set<Event> met = EnumSet.noneOf(Event.class);
+  void disruptsSafelyAndReportsCompletionAccurately(Change change) {
+    Set<Event> seen = EnumSet.noneOf(Event.class);
     for (Pod first : states("demo-0-0")) {
       for (Pod second : states("demo-0-1")) {
         for (Pod third : states("demo-0-2")) {
           List<Pod> pods = List.of(first, second, third);
-          Set<Event> events = new Play(wish, pods, true).run();
-          met.addAll(events);
-          if (events.contains(Event.TOLD)) {
-            met.addAll(new Play(wish, pods, false).run());
+          Set<Event> events = new Scenario(change, pods, true).run();
+          seen.addAll(events);
+          if (events.contains(Event.COMMAND_SENT)) {
+            seen.addAll(new Scenario(change, pods, false).run());
           }
         }
       }
     }
-    assertThat(met)
-        .as("what occurs in some world")
+    assertThat(seen)
+        .as("events across all combinations")
         .containsAll(
-            switch (wish) {
-              case ROLL -> List.of(Event.RESTARTED, Event.MENDED, Event.COMPLETED);
-              case SHRINK -> List.of(Event.SHRUNK);
-              case LIVE -> List.of(Event.TOLD, Event.MARKED, Event.COMPLETED);
+            switch (change) {
+              case ROLLING_RESTART -> List.of(Event.RESTARTED, Event.REPAIRED, Event.COMPLETED);
+              case SCALE_DOWN -> List.of(Event.SCALED_DOWN);
+              case DYNAMIC_CONFIG ->
+                  List.of(Event.COMMAND_SENT, Event.HASH_RECORDED, Event.COMPLETED);
             });
   }
 
@@ -84,106 +87,114 @@ class ReconcilerPropertiesTest {
     return all;
   }
 
-  private static TestCluster world(Wish wish, List<Pod> pods) {
+  private static TestCluster cluster(Change change, List<Pod> pods) {
     ClusterSpec before =
         ClusterSpec.read(
             TestCluster.spec(3)
                 .document()
-                .with("enableDynamicConfigUpdate", JsonValue.of(wish == Wish.LIVE)));
-    TestCluster world = TestCluster.calm(before);
-    world
-        .status(Statuses.applied(world.status(), before.document()))
+                .with("enableDynamicConfigUpdate", JsonValue.of(change == Change.DYNAMIC_CONFIG)));
+    TestCluster cluster = TestCluster.calm(before);
+    cluster
+        .status(Statuses.applied(cluster.status(), before.document()))
         .wanting(TestCluster.changed(before));
     for (Pod pod : pods) {
       if (pod.current()) {
-        world.born(pod.name(), 0, TestCluster.KEY);
+        cluster.born(pod.name(), 0, TestCluster.KEY);
       }
-      world.pod(pod.name()).has(FILES, pod.current() ? NEW : OLD);
+      cluster.pod(pod.name()).has(SET_FD_MAX, pod.current() ? NEW : OLD);
       if (pod.health() == Health.UNREADY) {
-        world.pod(pod.name()).down("CrashLoopBackOff");
+        cluster.pod(pod.name()).down("CrashLoopBackOff");
       }
     }
     if (pods.stream().anyMatch(pod -> pod.health() != Health.UNREADY)) {
-      world.joined("5EEE");
+      cluster.joined("5EEE");
     }
     pods.stream()
-        .filter(pod -> pod.health() == Health.SILENT)
-        .forEach(pod -> world.pod(pod.name()).silent().forgets(FILES));
-    return wish == Wish.SHRINK
-        ? world.wantingOnly(ClusterSpec.read(world.spec().document().with("size", JsonValue.of(2))))
-        : world;
+        .filter(pod -> pod.health() == Health.UNREACHABLE)
+        .forEach(pod -> cluster.pod(pod.name()).silent().forgets(SET_FD_MAX));
+    return change == Change.SCALE_DOWN
+        ? cluster.wantingOnly(
+            ClusterSpec.read(cluster.spec().document().with("size", JsonValue.of(2))))
+        : cluster;
   }
 
-  /** One world until a pod is taken. Servers say yes to every order; not all of them obey. */
-  private static final class Play {
+  /**
+   * Runs one combination until a pod is disrupted. Nodes acknowledge every command but may ignore
+   * it.
+   */
+  private static final class Scenario {
     private final List<Pod> pods;
-    private final boolean obeying;
-    private final TestCluster world;
+    private final boolean appliesCommands;
+    private final TestCluster cluster;
     private final Set<String> marked = new TreeSet<>();
-    private final List<String> taken = new ArrayList<>();
-    private final Set<Event> met = EnumSet.noneOf(Event.class);
+    private final List<String> disrupted = new ArrayList<>();
+    private final Set<Event> seen = EnumSet.noneOf(Event.class);
 
-    Play(Wish wish, List<Pod> pods, boolean obeying) {
+    Scenario(Change change, List<Pod> pods, boolean appliesCommands) {
       this.pods = pods;
-      this.obeying = obeying;
-      this.world = world(wish, pods);
+      this.appliesCommands = appliesCommands;
+      this.cluster = cluster(change, pods);
     }
 
     Set<Event> run() {
-      for (int i = 0; i < PASSES && taken.isEmpty(); i++) {
+      for (int i = 0; i < RECONCILES && disrupted.isEmpty(); i++) {
         List<String> readBack =
-            world.podNames().stream()
-                .filter(pod -> world.pod(pod).setting(FILES).equals(NEW))
+            cluster.podNames().stream()
+                .filter(pod -> cluster.pod(pod).setting(SET_FD_MAX).equals(NEW))
                 .toList();
-        world.pass().plan().steps().forEach(step -> happens(step, readBack));
-        assertThat(taken).as("taken of %s", pods).hasSizeLessThan(2);
-        if (world.status().phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
-          met.add(Event.COMPLETED);
+        cluster.pass().plan().steps().forEach(step -> simulate(step, readBack));
+        assertThat(disrupted).as("disrupted pods of %s", pods).hasSizeLessThan(2);
+        if (cluster.status().phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
+          seen.add(Event.COMPLETED);
           assertThat(pods)
               .as("completed")
-              .hasSize(world.spec().size())
+              .hasSize(cluster.spec().size())
               .allMatch(pod -> pod.current() || marked.contains(pod.name()));
         }
-        world.later(Duration.ofSeconds(6L << i));
+        cluster.later(Duration.ofSeconds(6L << i));
       }
-      return met;
+      return seen;
     }
 
-    private void happens(Step step, List<String> readBack) {
+    private void simulate(Step step, List<String> readBack) {
       switch (step) {
-        case Step.RestartPod one -> take(one.pod(), Event.RESTARTED);
-        case Step.Delete one when world.podNames().contains(one.target().name()) ->
-            take(one.target().name(), Event.MENDED);
+        case Step.RestartPod one -> disrupt(one.pod(), Event.RESTARTED);
+        case Step.Delete one when cluster.podNames().contains(one.target().name()) ->
+            disrupt(one.target().name(), Event.REPAIRED);
         case Step.Scale one when one.disrupts() ->
-            pods.subList(one.replicas(), one.from()).forEach(pod -> take(pod.name(), Event.SHRUNK));
+            pods.subList(one.replicas(), one.from())
+                .forEach(pod -> disrupt(pod.name(), Event.SCALED_DOWN));
         case Step.SendInfoCommands one ->
-            one.nodes().forEach(node -> one.orders().forEach(order -> tell(node.pod(), order)));
+            one.nodes().forEach(node -> one.orders().forEach(command -> send(node.pod(), command)));
         case Step.RecordConfigHash one -> {
-          assertThat(readBack).as("read back of %s", pods).contains(one.pod());
-          world.pod(one.pod()).marked(one.configHash(), one.process());
+          assertThat(readBack)
+              .as("pods that reported the new value, of %s", pods)
+              .contains(one.pod());
+          cluster.pod(one.pod()).marked(one.configHash(), one.process());
           marked.add(one.pod());
-          met.add(Event.MARKED);
+          seen.add(Event.HASH_RECORDED);
         }
         default -> {}
       }
     }
 
-    private void take(String name, Event how) {
-      met.add(how);
-      taken.add(name);
+    private void disrupt(String name, Event how) {
+      seen.add(how);
+      disrupted.add(name);
       if (pods.stream()
           .anyMatch(pod -> pod.name().equals(name) && pod.health() != Health.UNREADY)) {
         assertThat(pods)
-            .as("when %s is taken", name)
+            .as("pods when %s is disrupted", name)
             .allMatch(pod -> pod.name().equals(name) || pod.health() == Health.READY);
       }
     }
 
-    private void tell(String pod, AdminCommand order) {
-      if (order instanceof AdminCommand.SetConfig(var change) && change.text().startsWith(FILES)) {
-        met.add(Event.TOLD);
-        if (obeying && world.pod(pod).isAnswering()) {
-          world.pod(pod).has(FILES, change.text().substring(FILES.length()));
+    private void send(String pod, AdminCommand command) {
+      if (command instanceof AdminCommand.SetConfig(var change)
+          && change.text().startsWith(SET_FD_MAX)) {
+        seen.add(Event.COMMAND_SENT);
+        if (appliesCommands && cluster.pod(pod).isAnswering()) {
+          cluster.pod(pod).has(SET_FD_MAX, change.text().substring(SET_FD_MAX.length()));
         }
       }
     }

@@ -42,12 +42,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilerTest {
   private static final Instant NOON = Clusters.NOON;
-  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
 
   @Test
-  void createsServiceConfigMapStatefulSetAndBudgetInOnePass() {
+  void createsAllResourcesInOneReconcile() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ReconcileDecision decision = reconciliation.decide(bare, NOON);
+    ReconcileDecision decision = reconciler.decide(bare, NOON);
     assertThat(decision.plan().steps().stream().map(step -> step.target().toString()).toList())
         .containsExactly(
             "PodDisruptionBudget/demo-pdb",
@@ -57,72 +57,75 @@ class ReconcilerTest {
   }
 
   @Test
-  void writesNothingOnceEverythingIsThere() {
+  void writesNothingWhenInSync() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there =
-        Clusters.withPods(
-            Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps()), 3, 3);
-    ReconcileResult first = pass(there, List.of(), NOON);
+    ObservedCluster created =
+        Clusters.withPods(Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps()), 3, 3);
+    ReconcileResult first = reconcile(created, List.of(), NOON);
     ClusterStatus status = first.status().orElseThrow();
     assertThat(status.phase()).contains(ClusterPhase.COMPLETED);
 
-    ObservedCluster again = withStatus(there, status, 1, Map.of());
-    ReconcileDecision decision = reconciliation.decide(again, NOON.plusSeconds(60));
-    ReconcileResult second = reconciliation.settle(decision, List.of(), NOON.plusSeconds(60));
+    ObservedCluster again = withStatus(created, status, 1, Map.of());
+    ReconcileDecision decision = reconciler.decide(again, NOON.plusSeconds(60));
+    ReconcileResult second = reconciler.settle(decision, List.of(), NOON.plusSeconds(60));
     assertThat(decision.plan().steps()).isEmpty();
     assertThat(second.status()).contains(status);
     assertThat(second.notices()).isEmpty();
   }
 
   @Test
-  void isCompletedOnlyWhenPodsAndServersAgree() {
+  void isCompletedOnlyWithReadyPodsAndAStableCluster() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
-    assertThat(phase(Clusters.withPods(there, 3, 2))).isEqualTo(ClusterPhase.IN_PROGRESS);
-    assertThat(phase(Clusters.withPods(there, 3, 3))).isEqualTo(ClusterPhase.COMPLETED);
-    ObservedCluster silent = Clusters.withPods(there, 3, 3).withNodes(new java.util.TreeMap<>());
-    assertThat(phase(silent)).isEqualTo(ClusterPhase.IN_PROGRESS);
-    var split = new java.util.TreeMap<>(Clusters.withPods(there, 3, 3).aerospike().nodes());
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    assertThat(phase(Clusters.withPods(created, 3, 2))).isEqualTo(ClusterPhase.IN_PROGRESS);
+    assertThat(phase(Clusters.withPods(created, 3, 3))).isEqualTo(ClusterPhase.COMPLETED);
+    ObservedCluster unreachable =
+        Clusters.withPods(created, 3, 3).withNodes(new java.util.TreeMap<>());
+    assertThat(phase(unreachable)).isEqualTo(ClusterPhase.IN_PROGRESS);
+    var split = new java.util.TreeMap<>(Clusters.withPods(created, 3, 3).aerospike().nodes());
     split.put(
         "demo-0-1", new io.acko.domain.failure.Reading.Known<>(Clusters.node("A1", 3, "5EEE", 0)));
-    assertThat(phase(Clusters.withPods(there, 3, 3).withNodes(split)))
+    assertThat(phase(Clusters.withPods(created, 3, 3).withNodes(split)))
         .isEqualTo(ClusterPhase.IN_PROGRESS);
     split.put(
         "demo-0-1", new io.acko.domain.failure.Reading.Known<>(Clusters.node("A1", 3, "5EED", 17)));
-    assertThat(phase(Clusters.withPods(there, 3, 3).withNodes(split)))
+    assertThat(phase(Clusters.withPods(created, 3, 3).withNodes(split)))
         .isEqualTo(ClusterPhase.WAITING_FOR_MIGRATION);
   }
 
   @Test
-  void isNotCompletedWhileAStatefulSetsStatusIsOlderThanItsTemplate() {
+  void isNotCompletedUntilTheStatefulSetGenerationIsObserved() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
-    ObservedCluster whole = Clusters.withPods(there, 3, 3);
-    assertThat(phase(withGenerations(whole, 2, 1))).isEqualTo(ClusterPhase.IN_PROGRESS);
-    assertThat(phase(withGenerations(whole, 2, 2))).isEqualTo(ClusterPhase.COMPLETED);
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster running = Clusters.withPods(created, 3, 3);
+    assertThat(phase(withGenerations(running, 2, 1))).isEqualTo(ClusterPhase.IN_PROGRESS);
+    assertThat(phase(withGenerations(running, 2, 2))).isEqualTo(ClusterPhase.COMPLETED);
   }
 
-  private static ObservedCluster withGenerations(ObservedCluster view, int own, int observed) {
-    var objects = new java.util.TreeMap<>(view.objects());
-    ObservedObject set = objects.get(view.resource().names().statefulSet(0));
+  private static ObservedCluster withGenerations(
+      ObservedCluster observed, int own, int observedGeneration) {
+    var objects = new java.util.TreeMap<>(observed.objects());
+    ObservedObject set = objects.get(observed.resource().names().statefulSet(0));
     JsonObject metadata = set.body().map("metadata").with("generation", JsonValue.of(own));
-    JsonObject status = set.body().map("status").with("observedGeneration", JsonValue.of(observed));
+    JsonObject status =
+        set.body().map("status").with("observedGeneration", JsonValue.of(observedGeneration));
     JsonObject body = set.body().with("metadata", metadata).with("status", status);
     objects.put(
         set.ref(),
         new ObservedObject(
             set.ref(), set.uid(), set.version(), set.owner(), set.terminating(), body));
-    return ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
-        .withNodes(view.aerospike().nodes());
+    return ObservedCluster.of(
+            observed.resource(), objects, observed.pods(), observed.kubernetes().seenUpTo())
+        .withNodes(observed.aerospike().nodes());
   }
 
   @Test
-  void opensAtOnceOnAnEnterpriseOnlySettingAndWritesNothing() {
+  void enterpriseSettingOpensTheBreakerWithoutWrites() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ReconcileDecision decision = reconciliation.decide(bad, NOON);
+    ReconcileDecision decision = reconciler.decide(bad, NOON);
     assertThat(decision.plan().steps()).isEmpty();
-    ReconcileResult settlement = reconciliation.settle(decision, List.of(), NOON);
-    ClusterStatus status = settlement.status().orElseThrow();
+    ReconcileResult result = reconciler.settle(decision, List.of(), NOON);
+    ClusterStatus status = result.status().orElseThrow();
     assertThat(status.breaker().state()).isInstanceOf(Open.class);
     assertThat(status.phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
     assertThat(status.failedReconcileCount()).isEqualTo(10);
@@ -134,66 +137,66 @@ class ReconcilerTest {
         .contains("kubectl annotate asc demo -n data acko.io/force-reconcile=true");
     assertThat(status.condition(ConditionType.STALLED).orElseThrow().truth())
         .isEqualTo(Status.TRUE);
-    assertThat(settlement.notices().stream().map(ClusterEvent::reason))
+    assertThat(result.notices().stream().map(ClusterEvent::reason))
         .containsExactly("PermanentError");
-    assertThat(settlement.requeue().at()).contains(NOON.plus(Duration.ofMinutes(30)));
+    assertThat(result.requeue().at()).contains(NOON.plus(Duration.ofMinutes(30)));
   }
 
   @Test
-  void staysQuietWhileOpen() {
+  void openBreakerCausesNoWritesOrEvents() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ClusterStatus open = pass(bad, List.of(), NOON).status().orElseThrow();
+    ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster later = Clusters.withPods(withStatus(bad, open, 1, Map.of()), 3, 3);
-    assertThat(reconciliation.inquiry(later, NOON.plusSeconds(60))).isEmpty();
+    assertThat(reconciler.inquiry(later, NOON.plusSeconds(60))).isEmpty();
     ObservedCluster stillBare = withStatus(bad, open, 1, Map.of());
-    ReconcileResult settlement = pass(stillBare, List.of(), NOON.plusSeconds(60));
-    assertThat(settlement.notices()).isEmpty();
-    assertThat(settlement.status()).contains(open);
+    ReconcileResult result = reconcile(stillBare, List.of(), NOON.plusSeconds(60));
+    assertThat(result.notices()).isEmpty();
+    assertThat(result.status()).contains(open);
   }
 
   @Test
-  void writesTheOpeningOfARunningClusterOnce() {
+  void openingTheBreakerWritesTheStatusOnce() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(withXdr()));
     ObservedCluster running = Clusters.withPods(bare, 3, 3);
-    ClusterStatus open = pass(running, List.of(), NOON).status().orElseThrow();
+    ClusterStatus open = reconcile(running, List.of(), NOON).status().orElseThrow();
     ObservedCluster next =
         withStatus(running, open, 1, Map.of()).withNodes(new java.util.TreeMap<>());
-    assertThat(pass(next, List.of(), NOON.plusSeconds(1)).status()).contains(open);
+    assertThat(reconcile(next, List.of(), NOON.plusSeconds(1)).status()).contains(open);
   }
 
   @Test
-  void closesWithinOnePassWhenTheSpecIsCorrected() {
+  void correctedSpecClosesTheBreakerInOneReconcile() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ClusterStatus open = pass(bad, List.of(), NOON).status().orElseThrow();
+    ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster fixed = Clusters.bare(Clusters.resource(Clusters.spec(3), 2, open));
-    ReconcileDecision decision = reconciliation.decide(fixed, NOON.plusSeconds(5));
+    ReconcileDecision decision = reconciler.decide(fixed, NOON.plusSeconds(5));
     assertThat(decision.plan().steps()).hasSize(4);
-    ReconcileResult settlement =
-        reconciliation.settle(decision, done(decision), NOON.plusSeconds(5));
-    assertThat(settlement.status().orElseThrow().breaker().isClean()).isTrue();
-    assertThat(settlement.notices().stream().map(ClusterEvent::reason))
+    ReconcileResult result = reconciler.settle(decision, done(decision), NOON.plusSeconds(5));
+    assertThat(result.status().orElseThrow().breaker().isClean()).isTrue();
+    assertThat(result.notices().stream().map(ClusterEvent::reason))
         .contains("CircuitBreakerReset", "StatefulSetCreated");
   }
 
   @Test
-  void aNewVersionOfTheOperatorClosesAnOpenBreaker() {
+  void operatorUpgradeClosesTheBreaker() {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ClusterStatus open = pass(bad, List.of(), NOON).status().orElseThrow();
+    ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster same = withStatus(bad, open, 1, Map.of());
     Instant soon = NOON.plusSeconds(5);
-    assertThat(reconciliation.decide(same, soon).course())
+    assertThat(reconciler.decide(same, soon).course())
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);
     Reconciler newer = new Reconciler("newer", CircuitBreakerConfig.DEFAULT);
     assertThat(newer.decide(same, soon).course()).isInstanceOf(ReconcileMode.Invalid.class);
   }
 
   @Test
-  void keepsAForceThatComesWhilePausedForLater() {
+  void keepsTheForceAnnotationWhilePaused() {
     ClusterSpec paused =
         ClusterSpec.read(Clusters.specDocument(3).with("paused", JsonValue.of(true)));
     Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
-    ObservedCluster view = Clusters.bare(Clusters.resource(paused, 1, ClusterStatus.NONE, force));
-    assertThat(pass(view, List.of(), NOON).epilogue()).isEmpty();
+    ObservedCluster observed =
+        Clusters.bare(Clusters.resource(paused, 1, ClusterStatus.NONE, force));
+    assertThat(reconcile(observed, List.of(), NOON).epilogue()).isEmpty();
   }
 
   @ParameterizedTest
@@ -202,11 +205,11 @@ class ReconcilerTest {
       strings = {"acko.io/force-reconcile", "force-reconcile", "acko.io/circuit-breaker-reset"})
   void forceAnnotationRetriesOnceAndIsRemoved(String annotation) {
     ObservedCluster bad = Clusters.bare(Clusters.resource(withXdr()));
-    ClusterStatus open = pass(bad, List.of(), NOON).status().orElseThrow();
+    ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster forced = withStatus(bad, open, 1, Map.of(annotation, "true"));
-    ReconcileResult settlement = pass(forced, List.of(), NOON.plusSeconds(5));
-    assertThat(settlement.status().orElseThrow().breaker().openings()).isEqualTo(2);
-    assertThat(settlement.epilogue()).hasSize(1).allMatch(Step.PatchMetadata.class::isInstance);
+    ReconcileResult result = reconcile(forced, List.of(), NOON.plusSeconds(5));
+    assertThat(result.status().orElseThrow().breaker().openings()).isEqualTo(2);
+    assertThat(result.epilogue()).hasSize(1).allMatch(Step.PatchMetadata.class::isInstance);
   }
 
   @Test
@@ -215,13 +218,13 @@ class ReconcilerTest {
     Instant now = NOON;
     int moved = 0;
     for (int n = 1; n <= 10; n++) {
-      ObservedCluster view = Clusters.bare(Clusters.resource(Clusters.spec(3), 1, status));
-      ReconcileDecision decision = reconciliation.decide(view, now);
+      ObservedCluster observed = Clusters.bare(Clusters.resource(Clusters.spec(3), 1, status));
+      ReconcileDecision decision = reconciler.decide(observed, now);
       List<StepOutcome> outcomes =
           List.of(
               new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom")));
-      ReconcileResult settlement = reconciliation.settle(decision, outcomes, now);
-      status = settlement.status().orElseThrow();
+      ReconcileResult result = reconciler.settle(decision, outcomes, now);
+      status = result.status().orElseThrow();
       assertThat(status.failedReconcileCount()).isEqualTo(n);
       assertThat(status.trueCondition(ConditionType.RECONCILE_HEALTHY)).isPresent();
       if (n < 10) {
@@ -233,13 +236,13 @@ class ReconcilerTest {
                 (long) (nominal.toMillis() * (1 - Backoff.JITTER)) - 1,
                 (long) (nominal.toMillis() * (1 + Backoff.JITTER)) + 1);
         moved += Duration.between(now, next).equals(nominal) ? 0 : 1;
-        assertThat(settlement.requeue().at()).contains(next);
-        assertThat(reconciliation.decide(withStatus(view, status, 1, Map.of()), now).course())
+        assertThat(result.requeue().at()).contains(next);
+        assertThat(reconciler.decide(withStatus(observed, status, 1, Map.of()), now).course())
             .isInstanceOf(ReconcileMode.BreakerBlocked.class);
         now = next;
       }
     }
-    assertThat(moved).describedAs("waits that jitter moved").isGreaterThan(5);
+    assertThat(moved).describedAs("delays changed by jitter").isGreaterThan(5);
     assertThat(status.breaker().state()).isInstanceOf(Open.class);
     assertThat(status.condition(ConditionType.CIRCUIT_BREAKER_OPEN).orElseThrow().reason())
         .isEqualTo("ConsecutiveFailures");
@@ -247,30 +250,29 @@ class ReconcilerTest {
   }
 
   @Test
-  void countsNeitherASupersededWriteNorAHold() {
+  void conflictsAndWaitsAreNotFailures() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ReconcileResult superseded = pass(bare, List.of(new StepOutcome.Conflict("conflict")), NOON);
-    assertThat(superseded.status().orElseThrow().failedReconcileCount()).isZero();
-    assertThat(superseded.requeue().at()).isPresent();
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
-    ObservedCluster shrunk = withSpec(there, Clusters.spec(2));
-    ReconcileResult held = pass(Clusters.withPods(shrunk, 3, 3), List.of(), NOON);
-    assertThat(held.status().orElseThrow().failedReconcileCount()).isZero();
-    assertThat(held.status().orElseThrow().phaseReason()).contains("the removal of demo-0-2 waits");
+    ReconcileResult conflict = reconcile(bare, List.of(new StepOutcome.Conflict("conflict")), NOON);
+    assertThat(conflict.status().orElseThrow().failedReconcileCount()).isZero();
+    assertThat(conflict.requeue().at()).isPresent();
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster scaledDown = withSpec(created, Clusters.spec(2));
+    ReconcileResult blocked = reconcile(Clusters.withPods(scaledDown, 3, 3), List.of(), NOON);
+    assertThat(blocked.status().orElseThrow().failedReconcileCount()).isZero();
+    assertThat(blocked.status().orElseThrow().phaseReason())
+        .contains("the removal of demo-0-2 waits");
   }
 
-  /**
-   * The last row of the breaker's table; only a trial that is held came through (decision 0011).
-   */
+  /** Conflicts and waits are not failures. Only a trial that ends in a wait counts as a success. */
   @Test
-  void leavesTheBreakerAsItWasAfterASupersededWriteOrAHold() {
+  void conflictsAndWaitsLeaveTheBreakerUnchanged() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
-    ObservedCluster held = Clusters.withPods(withSpec(there, Clusters.spec(2)), 3, 3);
-    List<StepOutcome> superseded = List.of(new StepOutcome.Conflict("conflict"));
-    for (int threshold : new int[] {10, 1}) { // backing off, and on its trial
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster blocked = Clusters.withPods(withSpec(created, Clusters.spec(2)), 3, 3);
+    List<StepOutcome> conflict = List.of(new StepOutcome.Conflict("conflict"));
+    for (int threshold : new int[] {10, 1}) { // backing off, then half-open
       CircuitBreakerConfig standard = CircuitBreakerConfig.DEFAULT;
-      Reconciler judge =
+      Reconciler configured =
           new Reconciler(
               "test",
               new CircuitBreakerConfig(
@@ -278,34 +280,38 @@ class ReconcilerTest {
                   standard.backoff(),
                   standard.openDuration(),
                   standard.maxOpenDuration()));
-      for (ObservedCluster view : threshold == 1 ? List.of(bare) : List.of(bare, held)) {
-        ClusterStatus failed = failed(judge, view);
-        ObservedCluster again = withStatus(view, failed, view.resource().generation(), Map.of());
+      for (ObservedCluster observed : threshold == 1 ? List.of(bare) : List.of(bare, blocked)) {
+        ClusterStatus failed = failed(configured, observed);
+        ObservedCluster again =
+            withStatus(observed, failed, observed.resource().generation(), Map.of());
         Instant due = NOON.plus(Duration.ofMinutes(31));
-        ReconcileDecision decision = judge.decide(again, due);
+        ReconcileDecision decision = configured.decide(again, due);
         assertThat(decision.course()).isInstanceOf(ReconcileMode.Active.class);
-        ReconcileResult settlement =
-            judge.settle(decision, view.equals(bare) ? superseded : List.of(), due);
-        assertThat(settlement.status().orElseThrow().breaker()).isEqualTo(decision.breaker());
-        assertThat(settlement.status().orElseThrow().failedReconcileCount()).isEqualTo(1);
-        assertThat(settlement.notices().stream().map(ClusterEvent::reason))
+        ReconcileResult result =
+            configured.settle(decision, observed.equals(bare) ? conflict : List.of(), due);
+        assertThat(result.status().orElseThrow().breaker()).isEqualTo(decision.breaker());
+        assertThat(result.status().orElseThrow().failedReconcileCount()).isEqualTo(1);
+        assertThat(result.notices().stream().map(ClusterEvent::reason))
             .doesNotContain("ReconcileRecovered", "CircuitBreakerReset");
       }
     }
   }
 
-  private static ClusterStatus failed(Reconciler judge, ObservedCluster view) {
+  private static ClusterStatus failed(Reconciler configured, ObservedCluster observed) {
     List<StepOutcome> outcomes =
         List.of(
             new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom")));
-    return judge.settle(judge.decide(view, NOON), outcomes, NOON).status().orElseThrow();
+    return configured
+        .settle(configured.decide(observed, NOON), outcomes, NOON)
+        .status()
+        .orElseThrow();
   }
 
   @Test
-  void closesAfterATrialThatCameThroughToAHold() {
+  void trialThatEndsInAWaitClosesTheBreaker() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
-    ObservedCluster shrunk = Clusters.withPods(withSpec(there, Clusters.spec(2)), 3, 3);
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
+    ObservedCluster scaledDown = Clusters.withPods(withSpec(created, Clusters.spec(2)), 3, 3);
     CircuitBreakerConfig once =
         new CircuitBreakerConfig(
             1,
@@ -316,13 +322,14 @@ class ReconcilerTest {
     StepOutcome down =
         new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow"));
     ClusterStatus open =
-        strict.settle(strict.decide(shrunk, NOON), List.of(down), NOON).status().orElseThrow();
+        strict.settle(strict.decide(scaledDown, NOON), List.of(down), NOON).status().orElseThrow();
     assertThat(open.breaker().state()).isInstanceOf(Open.class);
 
     Instant trial = NOON.plus(once.openDuration());
     ClusterStatus after =
         strict
-            .settle(strict.decide(withStatus(shrunk, open, 1, Map.of()), trial), List.of(), trial)
+            .settle(
+                strict.decide(withStatus(scaledDown, open, 1, Map.of()), trial), List.of(), trial)
             .status()
             .orElseThrow();
     assertThat(after.breaker().isClean()).isTrue();
@@ -330,53 +337,55 @@ class ReconcilerTest {
   }
 
   @Test
-  void tellsOnceOfARepairThatIsNeededAgainAndAgain() {
+  void repeatedDriftCorrectionEmitsOneEvent() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    List<Step> steps = reconciliation.decide(bare, NOON).plan().steps();
-    ObservedCluster there = Clusters.after(bare, steps);
+    List<Step> steps = reconciler.decide(bare, NOON).plan().steps();
+    ObservedCluster created = Clusters.after(bare, steps);
     Step repair =
         steps.stream()
             .filter(step -> step.target().kind() == ObjectKind.SERVICE)
             .map(step -> new Step.Apply(((Step.Apply) step).manifest(), Optional.of(Clusters.UID)))
             .findFirst()
             .orElseThrow();
-    assertThat(EventFactory.of(repair, new ResourceVersion("7"), there))
+    assertThat(EventFactory.of(repair, new ResourceVersion("7"), created))
         .isPresent()
-        .isEqualTo(EventFactory.of(repair, new ResourceVersion("8"), there));
+        .isEqualTo(EventFactory.of(repair, new ResourceVersion("8"), created));
   }
 
   @Test
   @Tag("F114")
-  void changesNothingWhilePausedAndSaysSo() {
+  void pausedClusterIsReportedAndNotChanged() {
     ClusterSpec paused =
         ClusterSpec.read(Clusters.specDocument(3).with("paused", JsonValue.of(true)));
-    ObservedCluster view = Clusters.bare(Clusters.resource(paused));
-    ReconcileDecision decision = reconciliation.decide(view, NOON);
+    ObservedCluster observed = Clusters.bare(Clusters.resource(paused));
+    ReconcileDecision decision = reconciler.decide(observed, NOON);
     assertThat(decision.plan().steps()).isEmpty();
-    ClusterStatus status = reconciliation.settle(decision, List.of(), NOON).status().orElseThrow();
+    ClusterStatus status = reconciler.settle(decision, List.of(), NOON).status().orElseThrow();
     assertThat(status.phase()).contains(ClusterPhase.PAUSED);
     assertThat(status.condition(ConditionType.RECONCILIATION_PAUSED).orElseThrow().reason())
         .isEqualTo("ReconciliationPaused");
   }
 
   @Test
-  void looksAgainAtAPausedClusterOfAnOpenBreakerOnlyWhenATrialIsDue() {
+  void pausedClusterWithOpenBreakerRequeuesAtTheNextTrial() {
     ClusterStatus open =
-        pass(Clusters.bare(Clusters.resource(withXdr())), List.of(), NOON).status().orElseThrow();
+        reconcile(Clusters.bare(Clusters.resource(withXdr())), List.of(), NOON)
+            .status()
+            .orElseThrow();
     ClusterSpec paused =
         ClusterSpec.read(Clusters.specDocument(3).with("paused", JsonValue.of(true)));
-    ObservedCluster view = Clusters.bare(Clusters.resource(paused, 1, open));
+    ObservedCluster observed = Clusters.bare(Clusters.resource(paused, 1, open));
     Instant trial = NOON.plus(Duration.ofMinutes(30));
-    assertThat(pass(view, List.of(), NOON.plusSeconds(5)).requeue().at()).contains(trial);
-    assertThat(pass(view, List.of(), trial).requeue().at().orElseThrow()).isAfter(trial);
+    assertThat(reconcile(observed, List.of(), NOON.plusSeconds(5)).requeue().at()).contains(trial);
+    assertThat(reconcile(observed, List.of(), trial).requeue().at().orElseThrow()).isAfter(trial);
   }
 
   @Test
-  void neverShrinksAStatefulSet() {
+  void applyNeverLowersTheReplicaCount() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(5)));
-    ObservedCluster five = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
+    ObservedCluster five = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
     for (int size = 1; size < 5; size++) {
-      ReconcileDecision decision = reconciliation.decide(withSpec(five, Clusters.spec(size)), NOON);
+      ReconcileDecision decision = reconciler.decide(withSpec(five, Clusters.spec(size)), NOON);
       for (Step step : decision.plan().steps()) {
         if (step instanceof Step.Apply apply && apply.target().kind() == ObjectKind.STATEFUL_SET) {
           assertThat(apply.manifest().body().at("spec", "replicas").flatMap(JsonValue::asInteger))
@@ -387,9 +396,9 @@ class ReconcilerTest {
   }
 
   @Test
-  void leavesAnObjectOfAnotherOwnerAlone() {
+  void doesNotUpdateObjectsOfAnotherOwner() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
-    ObservedCluster there = Clusters.after(bare, reconciliation.decide(bare, NOON).plan().steps());
+    ObservedCluster created = Clusters.after(bare, reconciler.decide(bare, NOON).plan().steps());
     ClusterResource other =
         new ClusterResource(
             Clusters.KEY,
@@ -397,15 +406,18 @@ class ReconcilerTest {
             new ResourceVersion("100"),
             1,
             false,
-            there.resource().finalizers(),
-            there.resource().annotations(),
+            created.resource().finalizers(),
+            created.resource().annotations(),
             Clusters.spec(3),
             ClusterStatus.NONE);
     ObservedCluster recreated =
-        ObservedCluster.of(other, there.objects(), there.pods(), there.kubernetes().seenUpTo())
-            .withNodes(there.aerospike().nodes());
-    for (Step step : reconciliation.decide(recreated, NOON).plan().steps()) {
-      assertThat(((Step.Apply) step).expected()).describedAs("pins no foreign object").isEmpty();
+        ObservedCluster.of(
+                other, created.objects(), created.pods(), created.kubernetes().seenUpTo())
+            .withNodes(created.aerospike().nodes());
+    for (Step step : reconciler.decide(recreated, NOON).plan().steps()) {
+      assertThat(((Step.Apply) step).expected())
+          .describedAs("the UID of a foreign object is not used")
+          .isEmpty();
     }
   }
 
@@ -414,12 +426,13 @@ class ReconcilerTest {
     return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
-  private ClusterPhase phase(ObservedCluster view) {
-    return pass(view, List.of(), NOON).status().orElseThrow().phase().orElseThrow();
+  private ClusterPhase phase(ObservedCluster observed) {
+    return reconcile(observed, List.of(), NOON).status().orElseThrow().phase().orElseThrow();
   }
 
-  private ReconcileResult pass(ObservedCluster view, List<StepOutcome> outcomes, Instant at) {
-    return reconciliation.settle(reconciliation.decide(view, at), outcomes, at);
+  private ReconcileResult reconcile(
+      ObservedCluster observed, List<StepOutcome> outcomes, Instant at) {
+    return reconciler.settle(reconciler.decide(observed, at), outcomes, at);
   }
 
   private static List<StepOutcome> done(ReconcileDecision decision) {
@@ -431,21 +444,22 @@ class ReconcilerTest {
     return outcomes;
   }
 
-  private static ObservedCluster withSpec(ObservedCluster view, ClusterSpec spec) {
-    return replace(view, Clusters.resource(spec, 2, view.resource().status()));
+  private static ObservedCluster withSpec(ObservedCluster observed, ClusterSpec spec) {
+    return replace(observed, Clusters.resource(spec, 2, observed.resource().status()));
   }
 
   private static ObservedCluster withStatus(
-      ObservedCluster view,
+      ObservedCluster observed,
       ClusterStatus status,
       long generation,
       Map<String, String> annotations) {
     return replace(
-        view, Clusters.resource(view.resource().spec(), generation, status, annotations));
+        observed, Clusters.resource(observed.resource().spec(), generation, status, annotations));
   }
 
-  private static ObservedCluster replace(ObservedCluster view, ClusterResource resource) {
-    return ObservedCluster.of(resource, view.objects(), view.pods(), view.kubernetes().seenUpTo())
-        .withNodes(view.aerospike().nodes());
+  private static ObservedCluster replace(ObservedCluster observed, ClusterResource resource) {
+    return ObservedCluster.of(
+            resource, observed.objects(), observed.pods(), observed.kubernetes().seenUpTo())
+        .withNodes(observed.aerospike().nodes());
   }
 }

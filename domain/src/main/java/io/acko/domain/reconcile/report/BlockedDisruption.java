@@ -21,66 +21,66 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What keeps a wanted disruption from beginning or ending.
+ * The reason why a required disruption cannot start or finish.
  *
- * @param reason CamelCase, for a condition
+ * @param reason the CamelCase condition reason
  */
 record BlockedDisruption(String reason, String message) {
-  /** After so long somebody is told; nothing is skipped for it, and nothing goes on for it. */
+  /** After this time a wait is reported as overdue. No safety check is skipped. */
   static final Duration LIMIT = Duration.ofMinutes(30);
 
-  /** An announcement is no wait of its own: it ends by itself in seconds. */
-  private static final Set<String> PASSING =
+  /** Waits that are part of normal progress and are not reported as blocked. */
+  private static final Set<String> NORMAL_PROGRESS =
       Set.of("ConfirmingStability", "ApplyingDynamicConfig", "OperationInProgress");
 
-  static Optional<BlockedDisruption> of(StatusInput result) {
-    Optional<PendingDisruption> begun =
-        result
+  static Optional<BlockedDisruption> of(StatusInput input) {
+    Optional<PendingDisruption> started =
+        input
             .ledger()
             .disruption()
             .current()
-            .filter(one -> DisruptionProgress.isBegun(one, result.observed()));
-    return begun.isPresent()
-        ? stopped(result, begun.get())
-        : awaited(result)
-            .filter(one -> !PASSING.contains(one.reason()))
+            .filter(one -> DisruptionProgress.isBegun(one, input.observed()));
+    return started.isPresent()
+        ? restartFailure(input, started.get())
+        : firstWait(input)
+            .filter(one -> !NORMAL_PROGRESS.contains(one.reason()))
             .map(one -> new BlockedDisruption(one.reason(), one.message()));
   }
 
-  private static Optional<WaitReason> awaited(StatusInput result) {
-    return result.course() instanceof ReconcileMode.Active(List<WaitReason> all)
+  private static Optional<WaitReason> firstWait(StatusInput input) {
+    return input.course() instanceof ReconcileMode.Active(List<WaitReason> all)
         ? all.stream().findFirst()
         : Optional.empty();
   }
 
-  /** A pod that was made anew does not come up: whatever it is, the next would do the same. */
-  private static Optional<BlockedDisruption> stopped(
-      StatusInput result, PendingDisruption undertaking) {
-    String troubles =
-        result.observed().pods().stream()
-            .filter(pod -> undertaking.pods().containsKey(pod.name()))
+  /** Reports recreated pods that fail to start, because the next pod would fail too. */
+  private static Optional<BlockedDisruption> restartFailure(
+      StatusInput input, PendingDisruption disruption) {
+    String problems =
+        input.observed().pods().stream()
+            .filter(pod -> disruption.pods().containsKey(pod.name()))
             .filter(pod -> !pod.terminating())
             .flatMap(pod -> problem(pod).stream())
             .collect(Collectors.joining("; "));
-    return troubles.isEmpty()
+    return problems.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new BlockedDisruption(
-                "RestartFailed", "no other pod is taken until this is mended: " + troubles));
+                "RestartFailed", "No other pod is restarted until this is fixed: " + problems));
   }
 
   private static Optional<String> problem(ObservedPod pod) {
-    return pod.problem().map(problem -> pod.name() + " does not come up: " + problem);
+    return pod.problem().map(problem -> pod.name() + " fails to start: " + problem);
   }
 
-  /** When the oldest wait becomes too long; absent if nobody waits, or it was told already. */
+  /** Returns when the oldest wait becomes overdue; empty without a wait or if already reported. */
   static Optional<Instant> overdueAt(ClusterStatus status) {
-    boolean told =
+    boolean reported =
         status
             .condition(ConditionType.DISRUPTION_OVERDUE)
             .filter(condition -> condition.truth() == Status.TRUE)
             .isPresent();
-    return told ? Optional.empty() : since(status).map(time -> time.plus(LIMIT));
+    return reported ? Optional.empty() : since(status).map(time -> time.plus(LIMIT));
   }
 
   static Optional<Instant> since(ClusterStatus status) {
@@ -94,20 +94,20 @@ record BlockedDisruption(String reason, String message) {
         .min(Instant::compareTo);
   }
 
-  /** Whether it is a wait that may become too long. */
-  static boolean counts(Condition held) {
-    return held.truth() == Status.TRUE && !isPlanned(held.reason());
+  /** Returns whether the condition describes a wait that can become overdue. */
+  static boolean counts(Condition blocked) {
+    return blocked.truth() == Status.TRUE && !isPlanned(blocked.reason());
   }
 
-  /** Who waits for a window is in time, be it for a week; a wait in that window is a new one. */
+  /** A wait for a maintenance window is never overdue. The timer starts when the window opens. */
   static boolean isPlanned(String reason) {
     return reason.equals(SafetyCheck.MAINTENANCE_TIME.reason());
   }
 
-  /** Since when a disruption is announced or under way. */
-  static Stream<Instant> since(OperatorState ledger) {
+  /** Returns the start times of the current disruption and scale-down. */
+  static Stream<Instant> since(OperatorState state) {
     return Stream.concat(
-        ledger.disruption().current().map(PendingDisruption::since).stream(),
-        ledger.disruption().scaleDown().map(ScaleDownProgress::since).stream());
+        state.disruption().current().map(PendingDisruption::since).stream(),
+        state.disruption().scaleDown().map(ScaleDownProgress::since).stream());
   }
 }

@@ -23,21 +23,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How a cluster stands against what is wanted, from what was seen.
+ * Compares the observed cluster with the desired state.
  *
- * @param wanted pods wanted
- * @param ready pods ready
- * @param troubles pods whose containers do not come up, with the reason
- * @param outdated pods that the user wants otherwise
- * @param pending pods as wanted that an older recipe made
- * @param unjudged a StatefulSet whose status is older than its spec, so that its revision says
- *     nothing of the template that was just written
- * @param surplus pods that are to go
- * @param remains objects of racks that are no longer listed
- * @param configPending pods whose configuration hash is not the wanted one
- * @param size the cluster size on which all asked servers agree
- * @param disagreement why the servers are not one stable cluster of all pods; absent if they are
- * @param migrations partitions left to migrate, summed; absent unless every pod's server answered
+ * @param wanted the desired number of pods
+ * @param ready the number of ready pods
+ * @param troubles pods whose containers fail to start, each with the cause
+ * @param outdated pods that need a restart to match the spec
+ * @param pending pods that match the spec but were created by an older operator version
+ * @param unjudged a StatefulSet whose controller has not observed its latest generation, so its
+ *     revision is not reliable
+ * @param surplus the number of pods to remove
+ * @param remains leftover objects of removed racks
+ * @param configPending pods that do not have the desired configuration hash
+ * @param size the cluster size, if the Aerospike nodes of all ready pods agree on it
+ * @param disagreement why the Aerospike nodes do not form one cluster; empty if they do
+ * @param migrations the total of partitions left to migrate; empty unless the Aerospike nodes of
+ *     all ready pods responded
  */
 record ClusterHealth(
     int wanted,
@@ -78,7 +79,7 @@ record ClusterHealth(
         all ? migrations(nodes) : Optional.empty());
   }
 
-  /** Whether no pod runs, and none is to. */
+  /** Returns whether the cluster is hibernated and all its pods are gone. */
   static boolean isAsleep(ObservedCluster observed) {
     return observed.resource().lifecycle().isHibernated()
         && observed.pods().isEmpty()
@@ -129,30 +130,30 @@ record ClusterHealth(
   }
 
   private static Optional<Long> migrations(List<AerospikeNodeInfo> nodes) {
-    List<Long> told =
+    List<Long> counts =
         nodes.stream()
             .flatMap(node -> node.migrations().partitionsRemaining().known().stream())
             .toList();
-    return told.size() == nodes.size()
-        ? Optional.of(told.stream().mapToLong(Long::longValue).sum())
+    return counts.size() == nodes.size()
+        ? Optional.of(counts.stream().mapToLong(Long::longValue).sum())
         : Optional.empty();
   }
 
   private static Optional<String> disagreement(
       ObservedCluster observed, List<ObservedPod> ready, List<AerospikeNodeInfo> nodes) {
-    List<String> silent = new ArrayList<>();
+    List<String> unreachable = new ArrayList<>();
     for (ObservedPod pod : ready) {
-      unknown(observed.node(pod.name())).ifPresent(why -> silent.add(pod.name() + ": " + why));
+      unknown(observed.node(pod.name())).ifPresent(why -> unreachable.add(pod.name() + ": " + why));
     }
-    if (!silent.isEmpty()) {
-      return Optional.of("servers do not answer: " + String.join("; ", silent));
+    if (!unreachable.isEmpty()) {
+      return Optional.of("Aerospike nodes do not respond: " + String.join("; ", unreachable));
     }
     if (nodes.stream().map(node -> node.membership().key()).distinct().count() > 1) {
-      return Optional.of("servers do not agree on one cluster key");
+      return Optional.of("Aerospike nodes report different cluster keys");
     }
     return nodes.stream().allMatch(node -> isMemberOf(ready.size(), node))
         ? Optional.empty()
-        : Optional.of("servers do not form one cluster of " + ready.size() + " yet");
+        : Optional.of("Aerospike nodes have not formed a cluster of " + ready.size() + " yet");
   }
 
   private static Optional<String> unknown(Reading<AerospikeNodeInfo> reading) {
@@ -166,7 +167,7 @@ record ClusterHealth(
     };
   }
 
-  /** Migrations are not allowed from a change of the cluster until it is dealt with. */
+  /** A node disallows migrations from a membership change until it has rebalanced. */
   private static boolean isMemberOf(int size, AerospikeNodeInfo node) {
     return node.membership().size().is(size)
         && node.membership().integrity().is(true)

@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The conditions of a cluster; {@code Ready}, {@code Reconciling} and {@code Stalled} are
- * kstatus's.
+ * Computes the conditions of a cluster.
+ *
+ * <p>{@code Ready}, {@code Reconciling} and {@code Stalled} follow the kstatus conventions.
+ * Conditions that only report a problem are absent while there is none.
  */
 final class ConditionCalculator {
   private static final int MESSAGE_BYTES = 8192;
@@ -37,55 +39,56 @@ final class ConditionCalculator {
       "spec.aerospikeAccessControl has no effect, because Community Edition has no users or roles."
           + " Remove it, and restrict access with spec.networkPolicyConfig.";
 
-  /** How many warnings are told; all of them would fill a status. */
-  private static final int TOLD = 10;
+  /** Limits the size of the status. */
+  private static final int MAX_WARNINGS = 10;
 
-  private final StatusInput result;
+  private final StatusInput input;
   private final ClusterHealth health;
   private final PhaseCalculator phase;
   private final SortedMap<ConditionType, Condition> conditions = new TreeMap<>();
 
-  private ConditionCalculator(StatusInput result, ClusterHealth health, PhaseCalculator phase) {
-    this.result = result;
+  private ConditionCalculator(StatusInput input, ClusterHealth health, PhaseCalculator phase) {
+    this.input = input;
     this.health = health;
     this.phase = phase;
   }
 
   static SortedMap<ConditionType, Condition> of(
-      StatusInput result, ClusterHealth health, PhaseCalculator phase) {
-    ConditionCalculator policy = new ConditionCalculator(result, health, phase);
-    policy.readiness();
-    policy.progress();
-    policy.spec();
-    policy.settings();
-    policy.servers();
-    policy.pods();
-    policy.rollingRestart();
-    policy.records();
-    policy.disruptions();
-    policy.accessControl();
-    policy.network();
-    policy.monitoring();
-    policy.pause();
-    policy.breaker();
-    return policy.conditions;
+      StatusInput input, ClusterHealth health, PhaseCalculator phase) {
+    ConditionCalculator calculator = new ConditionCalculator(input, health, phase);
+    calculator.readiness();
+    calculator.progress();
+    calculator.specWarnings();
+    calculator.dynamicConfig();
+    calculator.migrations();
+    calculator.pendingRevision();
+    calculator.rollingRestart();
+    calculator.dataAtRisk();
+    calculator.disruptions();
+    calculator.accessControl();
+    calculator.network();
+    calculator.monitoring();
+    calculator.pause();
+    calculator.breaker();
+    return calculator.conditions;
   }
 
   private void readiness() {
-    boolean asleep = phase.phase() == ClusterPhase.HIBERNATED;
-    String count = asleep ? phase.reason() : health.ready() + "/" + health.wanted() + " pods ready";
+    boolean hibernated = phase.phase() == ClusterPhase.HIBERNATED;
+    String count =
+        hibernated ? phase.reason() : health.ready() + "/" + health.wanted() + " pods ready";
     boolean available = health.ready() > 0;
     put(
         ConditionType.AVAILABLE,
         Status.of(available),
-        available ? "ClusterAvailable" : asleep ? HIBERNATED : "NoPodReady",
+        available ? "ClusterAvailable" : hibernated ? HIBERNATED : "NoPodReady",
         count);
-    // Tools wait for Ready: the cluster is as it is wanted.
-    boolean ready = phase.phase() == ClusterPhase.COMPLETED || asleep;
+    // A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready.
+    boolean ready = phase.phase() == ClusterPhase.COMPLETED || hibernated;
     put(
         ConditionType.READY,
         Status.of(ready),
-        asleep ? HIBERNATED : ready ? "AllPodsReady" : phase.phase().text(),
+        hibernated ? HIBERNATED : ready ? "AllPodsReady" : phase.phase().text(),
         ready ? count : count + "; " + phase.reason());
   }
 
@@ -109,21 +112,22 @@ final class ConditionCalculator {
         Status.of(applied),
         applied ? "ConfigApplied" : "ConfigPending",
         applied
-            ? "every pod runs the wanted configuration"
-            : "pods without the wanted configuration: "
+            ? "All pods run the desired configuration"
+            : "Pods without the desired configuration: "
                 + (health.configPending().isEmpty()
-                    ? "none is ready"
+                    ? "no pod is ready"
                     : String.join(", ", health.configPending())));
   }
 
   /** Repeats the admission warnings, because the webhook may be disabled. */
-  private void spec() {
-    List<Finding> all = result.warnings();
+  private void specWarnings() {
+    List<Finding> all = input.warnings();
     if (all.isEmpty()) {
       return;
     }
-    String shown = all.stream().limit(TOLD).map(Finding::text).collect(Collectors.joining("; "));
-    int more = all.size() - TOLD;
+    String shown =
+        all.stream().limit(MAX_WARNINGS).map(Finding::text).collect(Collectors.joining("; "));
+    int more = all.size() - MAX_WARNINGS;
     put(
         ConditionType.SPEC_WARNINGS,
         Status.TRUE,
@@ -131,8 +135,8 @@ final class ConditionCalculator {
         more > 0 ? shown + "; and " + more + " more" : shown);
   }
 
-  private void settings() {
-    DynamicConfigFailure.of(result)
+  private void dynamicConfig() {
+    DynamicConfigFailure.of(input)
         .ifPresent(
             failure ->
                 put(
@@ -142,7 +146,7 @@ final class ConditionCalculator {
                     failure.message()));
   }
 
-  private void servers() {
+  private void migrations() {
     Optional<Long> left = health.migrations();
     Status complete = left.map(count -> Status.of(count == 0)).orElse(Status.UNKNOWN);
     put(
@@ -154,13 +158,13 @@ final class ConditionCalculator {
           case UNKNOWN -> "MigrationStateUnknown";
         },
         switch (complete) {
-          case TRUE -> "no partition waits for migration";
-          case FALSE -> "partitions are migrating";
-          case UNKNOWN -> "not every server has answered";
+          case TRUE -> "No partitions are migrating";
+          case FALSE -> "Partitions are migrating";
+          case UNKNOWN -> "Not all Aerospike nodes have responded";
         });
   }
 
-  private void pods() {
+  private void pendingRevision() {
     if (!health.pending().isEmpty()) {
       put(
           ConditionType.REVISION_PENDING,
@@ -178,7 +182,7 @@ final class ConditionCalculator {
    * condition.
    */
   private void rollingRestart() {
-    DisruptionState state = result.ledger().disruption();
+    DisruptionState state = input.ledger().disruption();
     Optional<String> started =
         state
             .current()
@@ -193,9 +197,9 @@ final class ConditionCalculator {
             && health.outdated().isEmpty()
             && health.unjudged().isEmpty()
             && health.ready() >= health.wanted()
-            && !PhaseCalculator.isOperating(result.ledger());
+            && !PhaseCalculator.isOperating(input.ledger());
     if (!finished) {
-      result
+      input
           .observed()
           .resource()
           .status()
@@ -213,13 +217,13 @@ final class ConditionCalculator {
   }
 
   /** Warns the user, because a direct pod deletion bypasses both the PDB and the safety checks. */
-  private void records() {
-    Set<String> lost = result.ledger().disruption().lostNodes().keySet();
+  private void dataAtRisk() {
+    Set<String> lost = input.ledger().disruption().lostNodes().keySet();
     if (lost.isEmpty()) {
       return;
     }
     boolean tooMany =
-        ReplicaTolerance.fewest(result.observed())
+        ReplicaTolerance.fewest(input.observed())
             .filter(replicas -> replicas <= lost.size())
             .isPresent();
     put(
@@ -234,11 +238,11 @@ final class ConditionCalculator {
   }
 
   private void disruptions() {
-    Optional<BlockedDisruption> blocked = BlockedDisruption.of(result);
+    Optional<BlockedDisruption> blocked = BlockedDisruption.of(input);
     blocked.ifPresent(
         one -> put(ConditionType.DISRUPTION_HELD, Status.TRUE, one.reason(), one.message()));
     if (waitingSince()
-        .filter(time -> !result.now().isBefore(time.plus(BlockedDisruption.LIMIT)))
+        .filter(time -> !input.now().isBefore(time.plus(BlockedDisruption.LIMIT)))
         .isPresent()) {
       put(
           ConditionType.DISRUPTION_OVERDUE,
@@ -251,40 +255,43 @@ final class ConditionCalculator {
     }
   }
 
-  /** Since when something waits to begin or to end. */
+  /** Returns when the oldest wait or disruption started. */
   private Optional<Instant> waitingSince() {
     return Stream.concat(
             Optional.ofNullable(conditions.get(ConditionType.DISRUPTION_HELD))
                 .filter(BlockedDisruption::counts)
                 .map(Condition::since)
                 .stream(),
-            BlockedDisruption.since(result.ledger()))
+            BlockedDisruption.since(input.ledger()))
         .min(Instant::compareTo);
   }
 
   /** Present only while the spec has {@code aerospikeAccessControl}. */
   private void accessControl() {
-    if (result.observed().resource().spec().hasAccessControl()) {
+    if (input.observed().resource().spec().hasAccessControl()) {
       put(ConditionType.ACL_SYNCED, Status.FALSE, "EditionUnsupported", ACL_UNSUPPORTED);
     }
   }
 
-  /** Each gone with the wish for it. */
+  /** Each condition is present only while the spec uses the feature. */
   private void network() {
-    NetworkConditions.of(result.observed())
-        .forEach((type, told) -> put(type, told.truth(), told.reason(), told.message()));
+    NetworkConditions.of(input.observed())
+        .forEach((type, state) -> put(type, state.truth(), state.reason(), state.message()));
   }
 
-  /** As it was where nobody looked; gone with the wish for it. */
+  /**
+   * Present only while monitoring is used. Keeps its previous value if the objects were not read.
+   */
   private void monitoring() {
-    ObservedCluster observed = result.observed();
+    ObservedCluster observed = input.observed();
     if (!MonitoringCondition.isWanted(observed.resource())
         && !MonitoringCondition.isLeaving(observed)) {
       return;
     }
     MonitoringCondition.of(observed)
         .ifPresentOrElse(
-            told -> put(ConditionType.MONITORING_ACTIVE, told.truth(), told.reason(), told.text()),
+            state ->
+                put(ConditionType.MONITORING_ACTIVE, state.truth(), state.reason(), state.text()),
             () ->
                 observed
                     .resource()
@@ -294,7 +301,7 @@ final class ConditionCalculator {
   }
 
   private void pause() {
-    boolean paused = result.course() instanceof ReconcileMode.Paused;
+    boolean paused = input.course() instanceof ReconcileMode.Paused;
     put(
         ConditionType.RECONCILIATION_PAUSED,
         Status.of(paused),
@@ -306,16 +313,16 @@ final class ConditionCalculator {
 
   private void breaker() {
     Optional<Open> open =
-        switch (result.breaker().state()) {
+        switch (input.breaker().state()) {
           case Open state -> Optional.of(state);
           case HalfOpen(Open opened) -> Optional.of(opened);
           case Closed _ -> Optional.empty();
         };
-    ClusterKey key = result.observed().resource().key();
+    ClusterKey key = input.observed().resource().key();
     String reason = open.map(state -> state.cause().text()).orElse("Closed");
     String message =
         open.map(state -> RemediationHints.breakerOpen(state, key))
-            .orElse("passes are tried as needed");
+            .orElse("Reconciles run normally");
     put(ConditionType.CIRCUIT_BREAKER_OPEN, Status.of(open.isPresent()), reason, message);
     if (open.isPresent()) {
       put(ConditionType.STALLED, Status.TRUE, reason, message);
@@ -328,7 +335,7 @@ final class ConditionCalculator {
   }
 
   private void put(ConditionType type, Status truth, String reason, String message) {
-    ClusterResource resource = result.observed().resource();
+    ClusterResource resource = input.observed().resource();
     Instant since =
         resource
             .status()
@@ -339,7 +346,7 @@ final class ConditionCalculator {
                     BlockedDisruption.isPlanned(before.reason())
                         == BlockedDisruption.isPlanned(reason))
             .map(Condition::since)
-            .orElse(result.now().truncatedTo(ChronoUnit.SECONDS));
+            .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(
         type,
         new Condition(

@@ -24,11 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Which happenings become events, with the peer's reasons where it has one. */
+/** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
   private EventFactory() {}
 
-  /** The notice of a breaker's transition. */
+  /** Creates the event for a circuit breaker transition. */
   public static ClusterEvent of(CircuitBreakerEvent event, ClusterResource resource, String input) {
     return switch (event) {
       case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key());
@@ -43,41 +43,41 @@ public final class EventFactory {
                   + failure.message()
                   + ". Next attempt at "
                   + next.truncatedTo(ChronoUnit.SECONDS),
-              "failed/" + failure.reason() + "/" + input + "/" + episode(next));
+              "failed/" + failure.reason() + "/" + input + "/" + hour(next));
       case CircuitBreakerEvent.HalfOpened(OpenCause cause, int openings) ->
           new ClusterEvent(
               Severity.NORMAL,
               "CircuitBreakerHalfOpen",
-              "one trial after " + cause.text(),
+              "Running one trial reconcile after " + cause.text(),
               "trial/" + openings);
       case CircuitBreakerEvent.Reset(var cause, int openings) ->
           new ClusterEvent(
               Severity.NORMAL,
               "CircuitBreakerReset",
-              cause.text() + ": " + again(cause),
+              cause.text() + ": " + describe(cause),
               "closed/" + openings);
       case CircuitBreakerEvent.Recovered(int failures) ->
           new ClusterEvent(
               Severity.NORMAL,
               "ReconcileRecovered",
-              "succeeded after " + failures + " failures",
+              "Reconcile succeeded after " + failures + " failures",
               "recovered/" + failures + "/" + input);
     };
   }
 
   /**
-   * Events live for an hour: what fails again after that is news, although its words are the same,
-   * while a crash right after telling leaves one event and not two.
+   * Returns the hour for the deduplication key. Events expire after an hour, so a failure that
+   * recurs later needs a new event.
    */
-  private static long episode(Instant at) {
+  private static long hour(Instant at) {
     return at.getEpochSecond() / Duration.ofHours(1).toSeconds();
   }
 
-  private static String again(CloseCause cause) {
+  private static String describe(CloseCause cause) {
     return switch (cause) {
-      case INPUT_CHANGED -> "the input changed, so it is tried again";
-      case FORCED -> "it is tried again, because a trial was forced";
-      case TRIAL_SUCCEEDED -> "the trial succeeded; automatic retries go on";
+      case INPUT_CHANGED -> "the spec, its template or the operator version changed; retrying";
+      case FORCED -> "a reconcile was forced by annotation; retrying";
+      case TRIAL_SUCCEEDED -> "the trial reconcile succeeded; automatic retries resume";
     };
   }
 
@@ -92,7 +92,7 @@ public final class EventFactory {
     return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + opened.openings());
   }
 
-  /** The notice of a step that was done; most need none. */
+  /** Creates the event for a completed step. Most steps have none. */
   public static Optional<ClusterEvent> of(
       Step step, ResourceVersion version, ObservedCluster observed) {
     return switch (step) {
@@ -111,13 +111,13 @@ public final class EventFactory {
                   "RackScaled",
                   set.name() + " from " + from + " to " + replicas + " replicas: " + why,
                   "applied/" + set + "/" + version.text()));
-      case Step.Delete(ObjectRef gone, var seen, String why) ->
-          gone.kind() == ObjectKind.POD
+      case Step.Delete(ObjectRef target, var seen, String why) ->
+          target.kind() == ObjectKind.POD
               ? Optional.of(
                   new ClusterEvent(
                       Severity.NORMAL,
                       "PodColdRestarted",
-                      gone.name() + ": " + why,
+                      target.name() + ": " + why,
                       "restart/" + seen.uid().text()))
               : Optional.empty();
       case Step.RecordConfigHash(String pod, var _, var _, var seen) ->
@@ -125,68 +125,68 @@ public final class EventFactory {
               new ClusterEvent(
                   Severity.NORMAL,
                   "DynamicConfigApplied",
-                  pod + " has the changed settings without a restart",
+                  pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
-      case Step.SetReadinessGate vouch -> Optional.of(told(vouch));
-      case Step.Annotate annotate -> woken(annotate);
+      case Step.SetReadinessGate gate -> Optional.of(readinessGate(gate));
+      case Step.Annotate annotate -> resumedWithoutPod(annotate);
       case Step.PatchMetadata _, Step.SendInfoCommands _ -> Optional.empty();
     };
   }
 
-  /** A pod without which a cluster woke: that it has other settings is written on it. */
-  private static Optional<ClusterEvent> woken(Step.Annotate step) {
+  /** Reports a pod that was not ready when the cluster resumed from hibernation. */
+  private static Optional<ClusterEvent> resumedWithoutPod(Step.Annotate step) {
     return step.annotation().equals(ObjectNames.CHANGED_IN)
         ? Optional.of(
             new ClusterEvent(
                 Severity.WARNING,
                 "ResumedWithMissingPod",
-                step.target().name() + " does not serve, and the cluster no longer waits for it",
+                step.target().name() + " is not ready; the cluster resumes without it",
                 "woken/" + step.precondition().uid().text()))
         : Optional.empty();
   }
 
-  private static ClusterEvent told(Step.SetReadinessGate vouch) {
-    String once = "gate/" + vouch.uid().text() + "/" + vouch.at();
-    return vouch.holds()
+  private static ClusterEvent readinessGate(Step.SetReadinessGate gate) {
+    String dedupKey = "gate/" + gate.uid().text() + "/" + gate.at();
+    return gate.holds()
         ? new ClusterEvent(
             Severity.NORMAL,
             "ReadinessGateSatisfied",
-            vouch.pod() + " is one of the cluster and may be called ready",
-            once)
+            gate.pod() + " has joined the cluster; its readiness gate is satisfied",
+            dedupKey)
         : new ClusterEvent(
             Severity.WARNING,
             "ReadinessGateBlocking",
-            vouch.pod() + " is not called ready any more: " + vouch.message(),
-            once);
+            gate.pod() + " no longer satisfies its readiness gate: " + gate.message(),
+            dedupKey);
   }
 
-  /** What a new status tells that the one before did not, and somebody should hear of. */
+  /** Creates the events for the transition from the resource's current status to the new one. */
   public static List<ClusterEvent> of(ClusterResource resource, ClusterStatus after) {
-    List<ClusterEvent> notices = new ArrayList<>(OperationEvents.of(resource, after));
-    TemplateEvents.of(resource, after).forEach(notices::add);
+    List<ClusterEvent> events = new ArrayList<>(OperationEvents.of(resource, after));
+    TemplateEvents.of(resource, after).forEach(events::add);
     ClusterStatus before = resource.status();
-    notices.addAll(RolloutEvents.of(before, after));
+    events.addAll(RolloutEvents.of(before, after));
     becameTrue(before, after, ConditionType.RECONCILIATION_PAUSED)
         .ifPresent(
             paused ->
-                notices.add(
+                events.add(
                     transition(Severity.NORMAL, "ReconciliationPaused", paused.message(), before)));
     becameTrue(after, before, ConditionType.RECONCILIATION_PAUSED)
         .ifPresent(
             paused ->
-                notices.add(
+                events.add(
                     new ClusterEvent(
                         Severity.NORMAL,
                         "ReconciliationResumed",
                         "Reconciliation resumed",
                         "resumed/" + paused.since())));
     becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
-        .ifPresent(condition -> notices.add(overdue(condition, before)));
+        .ifPresent(condition -> events.add(overdue(condition, before)));
     becameTrue(before, after, ConditionType.DISRUPTION_HELD)
         .filter(condition -> condition.reason().equals("RestartFailed"))
-        .ifPresent(condition -> notices.add(warning("RestartFailed", condition, before)));
+        .ifPresent(condition -> events.add(warning("RestartFailed", condition, before)));
     becameTrue(before, after, ConditionType.CONFIG_DEGRADED)
-        .ifPresent(condition -> notices.add(warning("DynamicConfigDegraded", condition, before)));
+        .ifPresent(condition -> events.add(warning("DynamicConfigDegraded", condition, before)));
     after
         .condition(ConditionType.ACL_SYNCED)
         .filter(
@@ -196,28 +196,30 @@ public final class EventFactory {
                     .condition(condition.type())
                     .map(Condition::reason)
                     .equals(Optional.of(condition.reason())))
-        .ifPresent(condition -> notices.add(warning(condition.reason(), condition, before)));
+        .ifPresent(condition -> events.add(warning(condition.reason(), condition, before)));
     after
         .ledger()
         .disruption()
         .scaleDownRollback()
         .filter(
-            undone ->
+            rollback ->
                 !resource
                     .status()
                     .ledger()
                     .disruption()
                     .scaleDownRollback()
-                    .equals(Optional.of(undone)))
+                    .equals(Optional.of(rollback)))
         .ifPresent(
-            undone ->
-                notices.add(
+            rollback ->
+                events.add(
                     new ClusterEvent(
                         Severity.WARNING,
                         "ScaleDownRolledBack",
-                        undone.statefulSet() + " gets its pod back: " + undone.missing(),
-                        "undone/" + undone.generation() + "/" + undone.replicas())));
-    return notices;
+                        rollback.statefulSet()
+                            + " is scaled up again, because records are missing: "
+                            + rollback.missing(),
+                        "undone/" + rollback.generation() + "/" + rollback.replicas())));
+    return events;
   }
 
   /** Returns the condition if it is true in {@code to} but not in {@code from}. */
@@ -225,7 +227,7 @@ public final class EventFactory {
     return to.trueCondition(type).filter(_ -> from.trueCondition(type).isEmpty());
   }
 
-  /** Told apart by when the wait began, which an old view and the true one agree on. */
+  /** Deduplicates by the start of the wait, which is the same in a stale and a current status. */
   private static ClusterEvent overdue(Condition condition, ClusterStatus before) {
     return new ClusterEvent(
         Severity.WARNING,
@@ -246,24 +248,23 @@ public final class EventFactory {
   }
 
   /**
-   * When the status before was written, by which what a new one tells is told apart: it stays the
-   * same until one is written that tells of it, whatever the user changes meanwhile, while a
-   * condition's own time is that of each pass anew.
+   * Returns the time of the previous status write, for deduplication keys. It is stable until the
+   * transition is stored, whereas a new condition gets a new timestamp in every reconcile.
    */
   static String written(ClusterStatus before) {
     return before.lastReconcileTime().map(Instant::toString).orElse("never");
   }
 
-  /** What a changed budget means to whoever drains a host. */
+  /** Describes the effect of a PDB update on node drains. */
   private static String evictions(Step.Apply apply) {
-    Optional<Integer> most =
+    Optional<Integer> maxUnavailable =
         apply.manifest().body().at("spec", "maxUnavailable").flatMap(JsonValue::asInteger);
     if (apply.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET) {
       return "";
     }
-    return most.equals(Optional.of(0))
-        ? " lets no pod be evicted until all servers are one cluster at rest"
-        : " lets pods be evicted";
+    return maxUnavailable.equals(Optional.of(0))
+        ? " blocks evictions until the Aerospike cluster is stable"
+        : " allows evictions";
   }
 
   private static Optional<ClusterEvent> applied(
@@ -283,8 +284,8 @@ public final class EventFactory {
         apply.manifest().body().at("spec", "replicas").flatMap(JsonValue::asInteger);
     String replicas = after.map(count -> " with " + count + " replicas").orElse("");
     boolean scaled = before.isPresent() && !before.equals(after);
-    // Whoever changes an object back again and again is worth one event, not one a second.
-    String once =
+    // An object that another controller keeps reverting produces only one event.
+    String dedupKey =
         created || scaled
             ? version.text()
             : observed.resource().generation() + "/" + apply.manifest().digest();
@@ -298,6 +299,6 @@ public final class EventFactory {
             scaled
                 ? ref.name() + " from " + before.get() + " to " + after.orElse(0) + " replicas"
                 : ref.name() + replicas + evictions(apply),
-            "applied/" + ref + "/" + once));
+            "applied/" + ref + "/" + dedupKey));
   }
 }

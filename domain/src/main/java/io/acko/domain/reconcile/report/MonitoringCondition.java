@@ -12,55 +12,59 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether Prometheus is told of a cluster, as far as it was looked up. */
+/** The state of the {@code MonitoringActive} condition. */
 record MonitoringCondition(Status truth, String reason, String text) {
 
   static boolean isWanted(ClusterResource resource) {
-    return !wanted(resource).isEmpty();
+    return !desired(resource).isEmpty();
   }
 
-  private static List<ObjectRef> wanted(ClusterResource resource) {
-    MonitoringSettings wish = resource.spec().monitoring();
+  private static List<ObjectRef> desired(ClusterResource resource) {
+    MonitoringSettings settings = resource.spec().monitoring();
     List<ObjectRef> refs = new ArrayList<>();
-    if (wish.isScraped()) {
+    if (settings.isScraped()) {
       refs.add(resource.names().serviceMonitor());
     }
-    if (wish.hasAlerts()) {
+    if (settings.hasAlerts()) {
       refs.add(resource.names().prometheusRule());
     }
     return refs;
   }
 
-  /** Whether anything is there that nobody asks for any more. */
+  /** Returns whether an owned monitoring object exists that the spec no longer requests. */
   static boolean isLeaving(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
     return observed.kubernetes().surroundings().objects().entrySet().stream()
-        .filter(entry -> !wanted(resource).contains(entry.getKey()))
+        .filter(entry -> !desired(resource).contains(entry.getKey()))
         .anyMatch(
             entry ->
                 entry.getValue() instanceof ObjectLookup.Found(ObservedObject object)
                     && object.owner().equals(Optional.of(resource.uid())));
   }
 
-  /** What stands against the first object that is not there; nothing to say if nobody looked. */
+  /** Reports the first missing object, or success. Empty if the objects were not read. */
   static Optional<MonitoringCondition> of(ObservedCluster observed) {
     UnwatchedResources seen = observed.kubernetes().surroundings();
-    List<ObjectRef> wanted = wanted(observed.resource());
+    List<ObjectRef> desired = desired(observed.resource());
     if (isLeaving(observed)) {
       return Optional.of(
           new MonitoringCondition(
-              Status.FALSE, "DeletingResources", "what is not asked for any more is removed"));
+              Status.FALSE,
+              "DeletingResources",
+              "Deleting monitoring resources that the spec no longer requests"));
     }
-    return wanted.stream().anyMatch(ref -> !seen.objects().containsKey(ref))
+    return desired.stream().anyMatch(ref -> !seen.objects().containsKey(ref))
         ? Optional.empty()
         : Optional.of(
-            wanted.stream()
+            desired.stream()
                 .flatMap(ref -> missing(observed, ref).stream())
                 .findFirst()
                 .orElseGet(
                     () ->
                         new MonitoringCondition(
-                            Status.TRUE, "ResourcesCreated", "Prometheus is told of it")));
+                            Status.TRUE,
+                            "ResourcesCreated",
+                            "The Prometheus Operator resources exist")));
   }
 
   private static Optional<MonitoringCondition> missing(ObservedCluster observed, ObjectRef ref) {
@@ -72,23 +76,23 @@ record MonitoringCondition(Status truth, String reason, String text) {
                   new MonitoringCondition(
                       Status.FALSE,
                       "ConflictingOwner",
-                      ref + " exists and belongs to somebody else; it is left alone"));
+                      ref + " exists but is not owned by this cluster, so it is not modified"));
       case ObjectLookup.Absent _ ->
           Optional.of(
-              new MonitoringCondition(Status.FALSE, "ObjectMissing", ref + " is being made"));
+              new MonitoringCondition(Status.FALSE, "ObjectMissing", ref + " is being created"));
       case ObjectLookup.KindUnknown _ ->
           Optional.of(
               new MonitoringCondition(
                   Status.FALSE,
                   "CRDNotInstalled",
-                  "the API server knows no "
+                  "The CRD for "
                       + ref.kind().kind()
-                      + "; it is made within a minute once the Prometheus operator's definitions"
-                      + " are installed"));
+                      + " is not installed. Install the Prometheus Operator CRDs; the resource is "
+                      + "then created within a minute."));
       case ObjectLookup.Unclear(String why) ->
           Optional.of(
               new MonitoringCondition(
-                  Status.UNKNOWN, "Forbidden", ref + " cannot be looked up: " + why));
+                  Status.UNKNOWN, "Forbidden", ref + " cannot be read: " + why));
     };
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is told of the network policy that is wanted, and of addresses that pods are told. */
+/** The state of the {@code NetworkPolicyApplied} or {@code AddressesResolved} condition. */
 record NetworkConditions(Status truth, String reason, String message) {
 
   static SortedMap<ConditionType, NetworkConditions> of(ObservedCluster observed) {
@@ -25,47 +25,55 @@ record NetworkConditions(Status truth, String reason, String message) {
         .networking()
         .policyKind()
         .ifPresent(
-            kind -> all.put(ConditionType.NETWORK_POLICY_APPLIED, isolation(observed, kind)));
-    List<ObservedPod> told =
+            kind -> all.put(ConditionType.NETWORK_POLICY_APPLIED, networkPolicy(observed, kind)));
+    List<ObservedPod> advertising =
         observed.pods().stream().filter(pod -> pod.network().needsAdvertisedAddresses()).toList();
-    if (!told.isEmpty()) {
-      all.put(ConditionType.ADDRESSES_KNOWN, addresses(new AccessAddressResolver(observed), told));
+    if (!advertising.isEmpty()) {
+      all.put(
+          ConditionType.ADDRESSES_KNOWN,
+          addresses(new AccessAddressResolver(observed), advertising));
     }
     return all;
   }
 
-  private static NetworkConditions isolation(ObservedCluster observed, ObjectKind kind) {
+  private static NetworkConditions networkPolicy(ObservedCluster observed, ObjectKind kind) {
     ObjectRef ref = observed.resource().names().networkPolicy(kind);
     if (observed.kubernetes().unserved().contains(kind)) {
       return new NetworkConditions(
           Status.FALSE,
           "CRDNotInstalled",
-          "the API server serves no "
+          "The CRD for "
               + kind.kind()
-              + " that this operator may list: install its definition, or set"
-              + " networkPolicyConfig.type to kubernetes; it goes on by itself once it is there");
+              + " is not installed, or the operator may not list it. Install the CRD, or set "
+              + "spec.networkPolicyConfig.type to kubernetes.");
     }
-    boolean there =
+    boolean exists =
         observed
             .object(ref)
             .filter(object -> object.owner().equals(Optional.of(observed.resource().uid())))
             .isPresent();
-    return there
-        ? new NetworkConditions(Status.TRUE, "Applied", ref + " is there")
-        : new NetworkConditions(Status.FALSE, "Pending", ref + " is not there yet");
+    return exists
+        ? new NetworkConditions(Status.TRUE, "Applied", ref + " exists")
+        : new NetworkConditions(Status.FALSE, "Pending", ref + " has not been created yet");
   }
 
   private static NetworkConditions addresses(
-      AccessAddressResolver advertising, List<ObservedPod> pods) {
+      AccessAddressResolver resolver, List<ObservedPod> pods) {
     List<String> unknown = new ArrayList<>();
     List<String> changed = new ArrayList<>();
     for (ObservedPod pod : pods) {
-      String told = pod.network().advertisedAddresses().orElse("");
-      switch (advertising.of(pod)) {
+      String advertising = pod.network().advertisedAddresses().orElse("");
+      switch (resolver.of(pod)) {
         case Reading.Unknown<String>(String why) when pod.awaitsAddresses() ->
             unknown.add(pod.name() + " waits to start: " + why);
-        case Reading.Known<String>(String now) when !told.isEmpty() && !now.equals(told) ->
-            changed.add(pod.name() + " tells clients " + told + ", and now it is " + now);
+        case Reading.Known<String>(String now)
+            when !advertising.isEmpty() && !now.equals(advertising) ->
+            changed.add(
+                pod.name()
+                    + " advertises "
+                    + advertising
+                    + " to clients, but its address is now "
+                    + now);
         case Reading.Known<String> _, Reading.Unknown<String> _ -> {}
       }
     }
@@ -74,10 +82,10 @@ record NetworkConditions(Status truth, String reason, String message) {
     }
     return changed.isEmpty()
         ? new NetworkConditions(
-            Status.TRUE, "Resolved", "every pod was told its addresses or is about to be")
+            Status.TRUE, "Resolved", "The access addresses of all pods are resolved")
         : new NetworkConditions(
             Status.FALSE,
             "AddressChanged",
-            String.join("; ", changed) + "; a restart of the pod takes it up");
+            String.join("; ", changed) + ". Restart the pod to advertise the new address.");
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is told of an operation on demand: that it begins, how it ends, and that it is given up. */
+/** Creates the events for the start, end and cancellation of an on-demand operation. */
 final class OperationEvents {
   private static final String REASON = "Operation";
 
@@ -20,57 +20,64 @@ final class OperationEvents {
   static List<ClusterEvent> of(ClusterResource resource, ClusterStatus after) {
     Optional<OperationState> before = resource.status().ledger().operation();
     Optional<OperationState> now = after.ledger().operation();
-    Optional<ClusterEvent> left =
+    Optional<ClusterEvent> cancelled =
         before
             .filter(OperationState::isUnderWay)
-            .filter(run -> now.filter(one -> one.id().equals(run.id())).isEmpty())
-            .map(run -> notice(Severity.NORMAL, run, "given up", resource));
-    Optional<ClusterEvent> told =
-        now.filter(run -> before.filter(one -> isSame(one, run)).isEmpty())
-            .map(run -> told(run, resource));
-    return Stream.concat(left.stream(), told.stream()).toList();
+            .filter(operation -> now.filter(one -> one.id().equals(operation.id())).isEmpty())
+            .map(operation -> event(Severity.NORMAL, operation, "cancelled", resource));
+    Optional<ClusterEvent> changed =
+        now.filter(operation -> before.filter(one -> isSame(one, operation)).isEmpty())
+            .map(operation -> stageEvent(operation, resource));
+    return Stream.concat(cancelled.stream(), changed.stream()).toList();
   }
 
   private static boolean isSame(OperationState one, OperationState other) {
     return one.id().equals(other.id()) && one.stage() == other.stage();
   }
 
-  private static ClusterEvent told(OperationState run, ClusterResource resource) {
-    return switch (run.stage()) {
-      case IN_PROGRESS -> notice(Severity.NORMAL, run, "begins", resource);
-      case COMPLETED -> notice(Severity.NORMAL, run, "is completed", resource);
-      case ERROR -> notice(Severity.WARNING, run, "has failed", resource);
+  private static ClusterEvent stageEvent(OperationState operation, ClusterResource resource) {
+    return switch (operation.stage()) {
+      case IN_PROGRESS -> event(Severity.NORMAL, operation, "started", resource);
+      case COMPLETED -> event(Severity.NORMAL, operation, "completed", resource);
+      case ERROR -> event(Severity.WARNING, operation, "failed", resource);
     };
   }
 
-  private static ClusterEvent notice(
-      Severity severity, OperationState run, String what, ClusterResource resource) {
+  private static ClusterEvent event(
+      Severity severity, OperationState operation, String verb, ClusterResource resource) {
     return new ClusterEvent(
         severity,
         REASON,
-        run.kind().text()
+        operation.kind().text()
             + " "
-            + run.id()
+            + operation.id()
             + " "
-            + what
+            + verb
             + ": "
-            + run.completed().size()
+            + operation.completed().size()
             + " pods done, "
-            + run.due().size()
-            + " to go"
-            + (run.message().isEmpty() ? "" : "; " + run.message()),
-        "operation/" + run.id() + "/" + what + "/" + occasion(run, resource.status()));
+            + operation.due().size()
+            + " remaining"
+            + (operation.message().isEmpty() ? "" : "; " + operation.message()),
+        "operation/"
+            + operation.id()
+            + "/"
+            + verb
+            + "/"
+            + dedupSuffix(operation, resource.status()));
   }
 
   /**
-   * An end is known by the last pods that were due, whatever status was written while they were
-   * awaited: a process that begins with an old view tells the same end (promise 8016).
+   * Identifies the end of an operation by its last pending pods, so an operator that starts with a
+   * stale cache computes the same deduplication key.
    */
-  private static String occasion(OperationState run, ClusterStatus before) {
+  private static String dedupSuffix(OperationState operation, ClusterStatus before) {
     return before
         .ledger()
         .operation()
-        .filter(was -> !run.isUnderWay() && was.id().equals(run.id()) && !was.due().isEmpty())
+        .filter(
+            was ->
+                !operation.isUnderWay() && was.id().equals(operation.id()) && !was.due().isEmpty())
         .map(was -> was.due().values().stream().map(Uid::text).collect(Collectors.joining(" ")))
         .orElseGet(() -> EventFactory.written(before));
   }

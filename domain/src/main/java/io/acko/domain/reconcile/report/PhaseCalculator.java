@@ -18,27 +18,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Which phase a cluster is in, and why, in one sentence. */
+/** Computes the phase of a cluster and a one-sentence reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
   private static final int REASON_BYTES = 256;
 
-  static PhaseCalculator of(StatusInput result, ClusterHealth health) {
-    PhaseCalculator told = tell(result, health);
-    return new PhaseCalculator(told.phase, TextTruncation.cut(told.reason, REASON_BYTES));
+  static PhaseCalculator of(StatusInput input, ClusterHealth health) {
+    PhaseCalculator full = compute(input, health);
+    return new PhaseCalculator(full.phase, TextTruncation.cut(full.reason, REASON_BYTES));
   }
 
-  private static PhaseCalculator tell(StatusInput result, ClusterHealth health) {
-    if (result.course() instanceof ReconcileMode.Paused) {
-      return new PhaseCalculator(ClusterPhase.PAUSED, "paused by the user");
+  private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
+    if (input.course() instanceof ReconcileMode.Paused) {
+      return new PhaseCalculator(ClusterPhase.PAUSED, "Paused by spec.paused");
     }
-    return switch (result.breaker().state()) {
+    return switch (input.breaker().state()) {
       case Open open -> new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
       case HalfOpen(Open opened) ->
-          new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, "on trial: " + opened.message());
-      // After the backoff, and without a new failure, what the pass waits for is the news.
-      case Closed closed when isBackingOff(closed, result.now()) ->
-          new PhaseCalculator(ClusterPhase.IN_PROGRESS, "retrying: " + closed.message());
-      case Closed _ -> progress(result, health);
+          new PhaseCalculator(
+              ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
+      // Once the backoff has passed without a new failure, the progress is more useful.
+      case Closed closed when isBackingOff(closed, input.now()) ->
+          new PhaseCalculator(ClusterPhase.IN_PROGRESS, "Retrying after: " + closed.message());
+      case Closed _ -> progress(input, health);
     };
   }
 
@@ -46,96 +47,98 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     return closed.nextAttempt().filter(next -> next.isAfter(now)).isPresent();
   }
 
-  private static PhaseCalculator progress(StatusInput result, ClusterHealth health) {
-    List<WaitReason> awaited =
-        result.course() instanceof ReconcileMode.Active(List<WaitReason> waits) ? waits : List.of();
-    ClusterPhase busy = activity(result, health);
-    if (!awaited.isEmpty()) {
-      return new PhaseCalculator(busy, awaited.getFirst().message());
+  private static PhaseCalculator progress(StatusInput input, ClusterHealth health) {
+    List<WaitReason> waits =
+        input.course() instanceof ReconcileMode.Active(List<WaitReason> all) ? all : List.of();
+    ClusterPhase busy = activity(input, health);
+    if (!waits.isEmpty()) {
+      return new PhaseCalculator(busy, waits.getFirst().message());
     }
-    if (result.wrote()) {
-      return new PhaseCalculator(busy, "bringing objects to the wanted state");
+    if (input.wrote()) {
+      return new PhaseCalculator(busy, "Applying the desired state");
     }
-    if (ClusterHealth.isAsleep(result.observed())) {
+    if (ClusterHealth.isAsleep(input.observed())) {
       return new PhaseCalculator(
           ClusterPhase.HIBERNATED,
-          "no pod runs and claims keep the data, until spec.lifecycle.hibernated is removed");
+          "All pods are stopped and their PVCs are kept. Remove "
+              + "spec.lifecycle.hibernated to resume.");
     }
     if (!health.troubles().isEmpty()) {
       return new PhaseCalculator(busy, String.join("; ", health.troubles()));
     }
     if (!health.allPodsReady()) {
       return new PhaseCalculator(
-          busy, "waiting for all pods to become ready" + behindGates(result.observed()));
+          busy, "Waiting for all pods to become ready" + gatedPods(input.observed()));
     }
     if (health.unjudged().isPresent()) {
       return new PhaseCalculator(
-          busy, "waiting for the controller of StatefulSet " + health.unjudged().get());
+          busy, "Waiting for the StatefulSet controller to observe " + health.unjudged().get());
     }
     if (!health.outdated().isEmpty() || !health.configPending().isEmpty()) {
-      return new PhaseCalculator(busy, "pods wait for a restart to take up the wanted revision");
+      return new PhaseCalculator(
+          busy, "Waiting for pods to be restarted with the desired revision");
     }
-    return settling(result, health, busy);
+    return stability(input, health, busy);
   }
 
-  private static PhaseCalculator settling(
-      StatusInput result, ClusterHealth health, ClusterPhase busy) {
+  private static PhaseCalculator stability(
+      StatusInput input, ClusterHealth health, ClusterPhase busy) {
     if (health.disagreement().isPresent()) {
-      String strangers =
-          ForeignNodes.told(result.observed(), result.ledger(), result.now())
-              .map(told -> "; " + told)
+      String foreignNodes =
+          ForeignNodes.told(input.observed(), input.ledger(), input.now())
+              .map(text -> "; " + text)
               .orElse("");
-      return new PhaseCalculator(busy, health.disagreement().get() + strangers);
+      return new PhaseCalculator(busy, health.disagreement().get() + foreignNodes);
     }
     if (health.migrations().filter(left -> left == 0).isEmpty()) {
-      return new PhaseCalculator(ClusterPhase.WAITING_FOR_MIGRATION, "partitions are migrating");
+      return new PhaseCalculator(ClusterPhase.WAITING_FOR_MIGRATION, "Partitions are migrating");
     }
-    if (isUnfinished(result.ledger())
+    if (isUnfinished(input.ledger())
         || health.surplus() > 0
-        || result.observed().resource().rests()) {
-      return new PhaseCalculator(busy, "waiting for the servers to be seen at rest");
+        || input.observed().resource().rests()) {
+      return new PhaseCalculator(busy, "Waiting for the Aerospike cluster to become stable");
     }
     if (!health.remains().isEmpty()) {
       return new PhaseCalculator(
           busy,
-          "waiting for what is left of a removed rack to go: "
+          "Waiting for the resources of a removed rack to be deleted: "
               + String.join(", ", health.remains()));
     }
 
-    return new PhaseCalculator(ClusterPhase.COMPLETED, "healthy and stable");
+    return new PhaseCalculator(ClusterPhase.COMPLETED, "Cluster is healthy and stable");
   }
 
-  private static boolean isUnfinished(OperatorState ledger) {
-    return !ledger.disruption().lostNodes().isEmpty()
-        || ledger.disruption().scaleDown().isPresent()
-        || !ledger.disruption().cancelled().isEmpty();
+  private static boolean isUnfinished(OperatorState state) {
+    return !state.disruption().lostNodes().isEmpty()
+        || state.disruption().scaleDown().isPresent()
+        || !state.disruption().cancelled().isEmpty();
   }
 
-  /** What the operator is about, whether it gets on with it or not. */
-  private static ClusterPhase activity(StatusInput result, ClusterHealth health) {
-    if (DynamicConfigFailure.of(result).isPresent()) {
+  /** Returns the phase of the pending work, whether or not that work is blocked. */
+  private static ClusterPhase activity(StatusInput input, ClusterHealth health) {
+    if (DynamicConfigFailure.of(input).isPresent()) {
       return ClusterPhase.CONFIG_DEGRADED;
     }
-    if (result.ledger().disruption().scaleDown().isPresent()) {
+    if (input.ledger().disruption().scaleDown().isPresent()) {
       return ClusterPhase.SCALING_DOWN;
     }
-    if (result.observed().resource().rests()) {
-      return result.observed().resource().lifecycle().isHibernated()
+    if (input.observed().resource().rests()) {
+      return input.observed().resource().lifecycle().isHibernated()
           ? ClusterPhase.SCALING_DOWN
           : ClusterPhase.SCALING_UP;
     }
-    Optional<DisruptionType> purpose =
-        result.ledger().disruption().current().map(PendingDisruption::type);
-    if (purpose.isPresent()) {
-      return switch (purpose.get()) {
+    Optional<DisruptionType> type =
+        input.ledger().disruption().current().map(PendingDisruption::type);
+    if (type.isPresent()) {
+      return switch (type.get()) {
         case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> ClusterPhase.SCALING_DOWN;
         case DisruptionType.Restart _, DisruptionType.Repair _ -> ClusterPhase.ROLLING_RESTART;
       };
     }
-    if (growing(result, health)) {
+    if (isScalingUp(input, health)) {
       return ClusterPhase.SCALING_UP;
     }
-    if (!health.outdated().isEmpty() || isOperating(result.ledger())) {
+    if (!health.outdated().isEmpty() || isOperating(input.ledger())) {
       return ClusterPhase.ROLLING_RESTART;
     }
     return health.surplus() > 0 || !health.remains().isEmpty()
@@ -143,23 +146,25 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         : ClusterPhase.IN_PROGRESS;
   }
 
-  static boolean isOperating(OperatorState ledger) {
-    return ledger.operation().filter(OperationState::isUnderWay).isPresent();
+  static boolean isOperating(OperatorState state) {
+    return state.operation().filter(OperationState::isUnderWay).isPresent();
   }
 
-  private static boolean growing(StatusInput result, ClusterHealth health) {
+  private static boolean isScalingUp(StatusInput input, ClusterHealth health) {
     Optional<Integer> before =
-        result.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
+        input.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
     return before.filter(size -> size < health.wanted()).isPresent();
   }
 
-  /** A pod that serves and is not called ready looks well in every other list. */
-  private static String behindGates(ObservedCluster observed) {
+  /**
+   * Names the pods that only wait for their readiness gate, because they look healthy otherwise.
+   */
+  private static String gatedPods(ObservedCluster observed) {
     String waiting =
         observed.pods().stream()
             .filter(ObservedPod::waitsForGate)
             .map(ObservedPod::name)
             .collect(Collectors.joining(", "));
-    return waiting.isEmpty() ? "" : "; until they are members and have their records: " + waiting;
+    return waiting.isEmpty() ? "" : "; still joining the cluster or receiving data: " + waiting;
   }
 }

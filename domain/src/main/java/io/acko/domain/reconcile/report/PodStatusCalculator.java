@@ -15,20 +15,20 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is told of each pod. */
+/** Computes {@code status.pods}. */
 final class PodStatusCalculator {
   private PodStatusCalculator() {}
 
-  static SortedMap<String, PodStatus> of(StatusInput result) {
+  static SortedMap<String, PodStatus> of(StatusInput input) {
     TreeMap<String, PodStatus> pods = new TreeMap<>();
-    for (ObservedPod pod : result.observed().pods()) {
-      pods.put(pod.name(), pod(result, pod));
+    for (ObservedPod pod : input.observed().pods()) {
+      pods.put(pod.name(), pod(input, pod));
     }
     return pods;
   }
 
-  private static PodStatus pod(StatusInput result, ObservedPod pod) {
-    ObservedCluster observed = result.observed();
+  private static PodStatus pod(StatusInput input, ObservedPod pod) {
+    ObservedCluster observed = input.observed();
     Optional<AerospikeNodeInfo> node = observed.node(pod.name()).known();
     return new PodStatus(
         pod.network().podIp().orElse(""),
@@ -43,58 +43,63 @@ final class PodStatusCalculator {
         pod.ready(),
         pod.revision().configHash(),
         pod.revision().podSpecHash(),
-        liveChange(result, pod),
+        dynamicConfigStatus(input, pod),
         pod.readiness().gateSatisfied(),
         pod.ready() ? Optional.empty() : pod.readiness().notReadySince(),
-        lastRestart(result, pod),
-        node.flatMap(told -> told.nodeId().known()),
-        node.flatMap(told -> told.clusterName().known()),
-        node.flatMap(told -> told.endpoints().known()).orElse(List.of()),
-        node.flatMap(told -> told.migrations().partitionsRemaining().known()));
+        lastRestart(input, pod),
+        node.flatMap(info -> info.nodeId().known()),
+        node.flatMap(info -> info.clusterName().known()),
+        node.flatMap(info -> info.endpoints().known()).orElse(List.of()),
+        node.flatMap(info -> info.migrations().partitionsRemaining().known()));
   }
 
-  private static Optional<DynamicConfigStatus> liveChange(StatusInput result, ObservedPod pod) {
-    return result
+  private static Optional<DynamicConfigStatus> dynamicConfigStatus(
+      StatusInput input, ObservedPod pod) {
+    return input
         .ledger()
         .dynamicConfig()
-        .filter(trial -> pod.uid().equals(trial.servers().get(pod.name())))
-        .flatMap(trial -> standing(trial, pod))
-        .or(() -> hasChanged(pod) ? Optional.of(DynamicConfigStatus.APPLIED) : Optional.empty());
+        .filter(rollout -> pod.uid().equals(rollout.servers().get(pod.name())))
+        .flatMap(rollout -> statusDuring(rollout, pod))
+        .or(
+            () ->
+                hasDynamicChanges(pod)
+                    ? Optional.of(DynamicConfigStatus.APPLIED)
+                    : Optional.empty());
   }
 
-  private static Optional<DynamicConfigStatus> standing(
-      DynamicConfigRollout trial, ObservedPod pod) {
-    return switch (trial.stage()) {
+  private static Optional<DynamicConfigStatus> statusDuring(
+      DynamicConfigRollout rollout, ObservedPod pod) {
+    return switch (rollout.stage()) {
       case APPLYING -> Optional.of(DynamicConfigStatus.PENDING);
       case RESTORING, RESTORED ->
-          trial.refused().containsKey(pod.name())
+          rollout.refused().containsKey(pod.name())
               ? Optional.of(DynamicConfigStatus.FAILED)
               : Optional.empty();
     };
   }
 
-  /** Whether its server runs with more than its file says. */
-  private static boolean hasChanged(ObservedPod pod) {
+  /** Returns whether the running Aerospike node has values that were changed dynamically. */
+  private static boolean hasDynamicChanges(ObservedPod pod) {
     return pod.containers().dynamicConfigRunId().isPresent() && !pod.hasLostSettings();
   }
 
-  /** Told once another pod is in the place of the one that was to go, and then kept. */
-  private static Optional<LastRestart> lastRestart(StatusInput result, ObservedPod pod) {
-    OperatorState known = result.observed().resource().status().ledger();
+  /** Records the restart once the pod has been replaced, and keeps it afterwards. */
+  private static Optional<LastRestart> lastRestart(StatusInput input, ObservedPod pod) {
+    OperatorState known = input.observed().resource().status().ledger();
     return known
         .disruption()
         .current()
-        .filter(one -> isAnotherThan(pod, one))
+        .filter(one -> wasReplaced(pod, one))
         .flatMap(
             one -> RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.since())))
         .or(
             () ->
-                Optional.ofNullable(result.observed().resource().status().pods().get(pod.name()))
+                Optional.ofNullable(input.observed().resource().status().pods().get(pod.name()))
                     .flatMap(PodStatus::lastRestart));
   }
 
-  private static boolean isAnotherThan(ObservedPod pod, PendingDisruption undertaking) {
-    return Optional.ofNullable(undertaking.pods().get(pod.name()))
+  private static boolean wasReplaced(ObservedPod pod, PendingDisruption disruption) {
+    return Optional.ofNullable(disruption.pods().get(pod.name()))
         .filter(uid -> !uid.equals(pod.uid()))
         .isPresent();
   }

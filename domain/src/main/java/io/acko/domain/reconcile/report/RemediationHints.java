@@ -7,7 +7,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** One sentence of advice for each reason to stop, and the command that forces a trial. */
+/** Builds the message of an open circuit breaker, with a remedy for each failure reason. */
 final class RemediationHints {
   private RemediationHints() {}
 
@@ -17,9 +17,9 @@ final class RemediationHints {
     return failure
         + ". Automatic retries have stopped. "
         + on(reason)
-        + " Next trial at "
+        + " The next trial is at "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
-        + "; to try now: "
+        + "; to retry now, run: "
         + force(key);
   }
 
@@ -29,25 +29,26 @@ final class RemediationHints {
 
   static String on(FailureReason reason) {
     return switch (reason) {
-      case INVALID_SPEC -> "Correct the spec; the operator tries again at once.";
+      case INVALID_SPEC -> "Correct the spec; the operator then retries immediately.";
       case REFUSED_BY_API_SERVER ->
-          "The API server refuses what the spec asks for; change the named field back or recreate"
-              + " the cluster.";
+          "The API server rejected the change; revert the field or recreate the cluster.";
       case CONFLICTING_OWNER ->
-          "Another object or manager holds what the cluster needs; remove or rename it.";
-      case FORBIDDEN, UNAUTHORIZED -> "Give the operator the permission that is named.";
-      case QUOTA_EXCEEDED -> "Raise the namespace's quota or shrink the request.";
-      case THROTTLED -> "The API server asks for patience; look for what floods it.";
-      case NOT_FOUND -> "Create what is missing.";
-      case WEBHOOK_DENIED -> "A policy of the Kubernetes cluster denies it; ask its owner.";
-      case WEBHOOK_UNAVAILABLE -> "Repair the admission webhook that is named.";
-      case API_SERVER_ERROR, TIMEOUT, UNREACHABLE -> "Look at the API server's health.";
-      case DATABASE_SILENT -> "Look at the database servers' logs.";
-      case UNEXPECTED -> "Look at the operator's log.";
+          "An object that the cluster needs has another owner or field manager; delete "
+              + "or rename it.";
+      case FORBIDDEN, UNAUTHORIZED -> "Grant the operator the missing RBAC permission.";
+      case QUOTA_EXCEEDED -> "Raise the namespace's ResourceQuota or request fewer resources.";
+      case THROTTLED -> "The API server is throttling requests; check its load.";
+      case NOT_FOUND -> "Create the missing object.";
+      case WEBHOOK_DENIED ->
+          "An admission policy denied the request; contact the Kubernetes administrator.";
+      case WEBHOOK_UNAVAILABLE -> "Restore the unavailable admission webhook.";
+      case API_SERVER_ERROR, TIMEOUT, UNREACHABLE -> "Check the health of the API server.";
+      case DATABASE_SILENT -> "Check the logs of the Aerospike pods.";
+      case UNEXPECTED -> "Check the operator log.";
     };
   }
 
-  /** The command that forces a trial now. */
+  /** Returns the command that forces a reconcile. */
   static String force(ClusterKey key) {
     return "kubectl annotate asc "
         + key.name()

@@ -23,32 +23,32 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The latest restarts of pods with what caused each, whoever it was.
+ * Computes the list of recent pod restarts and their causes.
  *
- * <p>They are told by comparing what is seen with who was there at the last rest, so they cost no
- * write of their own, and one that happened while no operator ran is told too.
+ * <p>Restarts are detected by comparing the pods with the last stable snapshot. This needs no extra
+ * write and also finds restarts that happened while the operator was down.
  */
 final class RestartHistory {
   static final int LENGTH = 10;
-  private static final int PLACES = 3;
+  private static final int MAX_PATHS = 3;
   private static final int CAUSE_BYTES = 256;
 
   private final ClusterResource resource;
   private final ClusterStatus before;
   private final Instant now;
 
-  private RestartHistory(StatusInput result) {
-    this.resource = result.observed().resource();
+  private RestartHistory(StatusInput input) {
+    this.resource = input.observed().resource();
     this.before = resource.status();
-    this.now = result.now().truncatedTo(ChronoUnit.SECONDS);
+    this.now = input.now().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  static List<PodRestart> after(StatusInput result) {
-    RestartHistory history = new RestartHistory(result);
+  static List<PodRestart> after(StatusInput input) {
+    RestartHistory history = new RestartHistory(input);
     List<PodRestart> all = new ArrayList<>();
-    // Who sleeps and wakes is not restarted: a whole cluster would push out what is worth knowing.
+    // Hibernation recreates all pods, which would push the real restarts out of the list.
     if (history.before.ledger().hibernation().isEmpty()) {
-      for (ObservedPod pod : result.observed().pods()) {
+      for (ObservedPod pod : input.observed().pods()) {
         history.restart(pod).ifPresent(all::add);
       }
     }
@@ -68,24 +68,25 @@ final class RestartHistory {
       return Optional.empty();
     }
     return earlier.get().equals(pod.uid())
-        ? Optional.of(pod).filter(this::hasJustEnded).map(this::ended)
-        : Optional.of(pod).filter(this::isUntold).map(this::replaced);
+        ? Optional.of(pod).filter(this::hasJustTerminated).map(this::terminated)
+        : Optional.of(pod).filter(this::isUnrecorded).map(this::replaced);
   }
 
-  /** Its server ended in its pod; the kubelet starts it again. */
-  private boolean hasJustEnded(ObservedPod pod) {
+  /** Returns whether the Aerospike container has terminated since the last status. */
+  private boolean hasJustTerminated(ObservedPod pod) {
     return pod.server().isKnownToBeDown()
         && Optional.ofNullable(before.pods().get(pod.name()))
             .filter(PodStatus::runningAndReady)
             .isPresent();
   }
 
-  private PodRestart ended(ObservedPod pod) {
+  private PodRestart terminated(ObservedPod pod) {
 
-    return told(now, pod, "its server ended: " + pod.problem().orElse("nobody says why"));
+    return entry(
+        now, pod, "Aerospike container terminated: " + pod.problem().orElse("unknown cause"));
   }
 
-  private boolean isUntold(ObservedPod pod) {
+  private boolean isUnrecorded(ObservedPod pod) {
     return before.restarts().stream()
         .noneMatch(one -> one.pod().equals(pod.name()) && one.uid().equals(pod.uid()));
   }
@@ -96,11 +97,16 @@ final class RestartHistory {
         .disruption()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
-        .flatMap(one -> reason(one.type()).map(reason -> told(one.since(), pod, cause(reason))))
-        .orElseGet(() -> told(now, pod, "deleted or evicted by somebody else, or its node failed"));
+        .flatMap(one -> reason(one.type()).map(reason -> entry(one.since(), pod, cause(reason))))
+        .orElseGet(
+            () ->
+                entry(
+                    now,
+                    pod,
+                    "deleted or evicted outside the operator, or its Kubernetes node failed"));
   }
 
-  private static PodRestart told(Instant at, ObservedPod pod, String cause) {
+  private static PodRestart entry(Instant at, ObservedPod pod, String cause) {
     return new PodRestart(
         at.truncatedTo(ChronoUnit.SECONDS),
         pod.name(),
@@ -108,8 +114,8 @@ final class RestartHistory {
         TextTruncation.cut(cause, CAUSE_BYTES));
   }
 
-  static Optional<RestartReason> reason(DisruptionType purpose) {
-    return switch (purpose) {
+  static Optional<RestartReason> reason(DisruptionType type) {
+    return switch (type) {
       case DisruptionType.Restart(var reason) -> Optional.of(reason);
       case DisruptionType.Repair(var reason) -> Optional.of(reason);
       case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Optional.empty();
@@ -122,7 +128,7 @@ final class RestartHistory {
       case CONFIG_CHANGED ->
           changed(
               Stream.of("aerospikeConfig", "rackConfig"),
-              "its server had started again with earlier settings");
+              "a container restart discarded dynamic configuration changes");
       case POD_SPEC_CHANGED ->
           changed(
               // A new image has a restart reason of its own.
@@ -130,25 +136,25 @@ final class RestartHistory {
               reason.text());
       case MANUAL_RESTART, WARM_RESTART -> operation(before.ledger()).orElse(reason.text());
       case NODE_BLOCKED -> "k8sNodeBlockList";
-      case NODE_GONE -> "its volume went with its node";
+      case NODE_GONE -> "its local volume was lost with its Kubernetes node";
     };
   }
 
-  private static Optional<String> operation(OperatorState ledger) {
-    return ledger.operation().map(OperationState::id).map(id -> "operation " + id);
+  private static Optional<String> operation(OperatorState state) {
+    return state.operation().map(OperationState::id).map(id -> "operation " + id);
   }
 
-  /** What differs from the spec that was reached last. */
-  private String changed(Stream<String> sections, String otherwise) {
-    JsonObject was = before.appliedSpec().orElse(JsonObject.EMPTY);
+  /** Names the fields that differ from the last applied spec. */
+  private String changed(Stream<String> sections, String fallback) {
+    JsonObject applied = before.appliedSpec().orElse(JsonObject.EMPTY);
     JsonObject is = resource.spec().document();
     List<String> names = sections.toList();
-    List<String> places = JsonDiff.between(only(names, was), only(names, is));
-    String told = String.join(", ", places.stream().limit(PLACES).toList());
-    int more = places.size() - PLACES;
-    return was.isEmpty() || places.isEmpty()
-        ? otherwise
-        : more > 0 ? told + " and " + more + " more" : told;
+    List<String> paths = JsonDiff.between(only(names, applied), only(names, is));
+    String shown = String.join(", ", paths.stream().limit(MAX_PATHS).toList());
+    int more = paths.size() - MAX_PATHS;
+    return applied.isEmpty() || paths.isEmpty()
+        ? fallback
+        : more > 0 ? shown + " and " + more + " more" : shown;
   }
 
   private static JsonObject only(List<String> names, JsonObject spec) {

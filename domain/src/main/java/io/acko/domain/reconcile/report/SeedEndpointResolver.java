@@ -6,11 +6,11 @@ import io.acko.domain.observation.ObservedCluster;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where clients from elsewhere find a first node, once the cloud has given it an address. */
+/** Resolves the seed endpoint for clients outside the Kubernetes cluster. */
 final class SeedEndpointResolver {
   private SeedEndpointResolver() {}
 
-  /** The address and the port of the balancer that stands before all pods. */
+  /** Returns {@code host:port} of the seed LoadBalancer Service, once it has an address. */
   static Optional<String> endpoint(ObservedCluster observed) {
     return observed
         .object(observed.resource().names().seedService())

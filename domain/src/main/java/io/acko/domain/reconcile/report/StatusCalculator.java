@@ -18,12 +18,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the status, and decides whether it is worth a write. */
+/** Computes the status of a cluster and decides when it must be written. */
 public final class StatusCalculator {
   private static final int ERROR_BYTES = 256;
-  private static final int LARGEST_COPY = 200_000;
+  private static final int MAX_SPEC_COPY_LENGTH = 200_000;
 
-  /** How long a change that nobody waits for may stay unwritten, so that many become one write. */
+  /** The longest delay of a minor status change. Several such changes then share one write. */
   static final Duration DETAIL_DELAY = Duration.ofSeconds(15);
 
   private final String operatorVersion;
@@ -32,12 +32,12 @@ public final class StatusCalculator {
     this.operatorVersion = operatorVersion;
   }
 
-  /** The status that follows from a pass. */
-  public ClusterStatus compose(StatusInput result) {
-    ClusterResource resource = result.observed().resource();
+  /** Computes the status after a reconcile. */
+  public ClusterStatus compose(StatusInput input) {
+    ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
-    ClusterHealth health = ClusterHealth.of(result.observed());
-    PhaseCalculator phase = PhaseCalculator.of(result, health);
+    ClusterHealth health = ClusterHealth.of(input.observed());
+    PhaseCalculator phase = PhaseCalculator.of(input, health);
     boolean completed = phase.phase() == ClusterPhase.COMPLETED;
     Optional<JsonObject> config = resource.spec().aerospikeConfig();
     ClusterStatus next =
@@ -46,8 +46,8 @@ public final class StatusCalculator {
             .phaseReason(phase.reason())
             .size(health.ready())
             .health(health.ready() + "/" + health.wanted())
-            .conditions(ConditionCalculator.of(result, health, phase))
-            .pods(PodStatusCalculator.of(result))
+            .conditions(ConditionCalculator.of(input, health, phase))
+            .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
             .aerospikeConfig(
@@ -59,25 +59,25 @@ public final class StatusCalculator {
             .operatorVersion(operatorVersion)
             .lastReconcileTime(before.lastReconcileTime())
             .aerospikeClusterSize(health.size())
-            .migration(migration(result, health, before))
-            .failedReconcileCount(result.breaker().state().failures())
-            .lastReconcileError(TextTruncation.cut(lastError(result), ERROR_BYTES))
-            .breaker(result.breaker())
+            .migration(migration(input, health, before))
+            .failedReconcileCount(input.breaker().state().failures())
+            .lastReconcileError(TextTruncation.cut(lastError(input), ERROR_BYTES))
+            .breaker(input.breaker())
             .pendingRestartPods(health.outdated())
-            .ledger(result.ledger())
+            .ledger(input.ledger())
             .templateSnapshot(resource.template().kept(before.templateSnapshot()))
-            .seedsEndpoint(SeedEndpointResolver.endpoint(result.observed()))
-            .restarts(RestartHistory.after(result))
+            .seedsEndpoint(SeedEndpointResolver.endpoint(input.observed()))
+            .restarts(RestartHistory.after(input))
             .build();
     return next.equals(before)
         ? before
-        : next.reconciledAt(Optional.of(result.now().truncatedTo(ChronoUnit.SECONDS)));
+        : next.reconciledAt(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)));
   }
 
-  /** The status of a cluster that is being deleted, if its end waits for something. */
+  /** Returns the changed status of a cluster whose deletion is waiting; otherwise empty. */
   public static Optional<ClusterStatus> leaving(
-      ClusterStatus before, List<WaitReason> awaited, Instant now) {
-    return awaited.stream()
+      ClusterStatus before, List<WaitReason> waits, Instant now) {
+    return waits.stream()
         .findFirst()
         .map(
             first ->
@@ -90,25 +90,25 @@ public final class StatusCalculator {
   }
 
   /**
-   * How long a changed status may wait for more changes: not at all when somebody may be waiting
-   * for it, some more seconds when only details of pods differ.
+   * Returns how long the write of a changed status may be delayed: zero for a significant change,
+   * and up to 15 seconds if only details differ.
    */
-  public static Duration patience(ClusterStatus before, ClusterStatus next, StatusInput result) {
-    if (!essence(before).equals(essence(next))) {
+  public static Duration patience(ClusterStatus before, ClusterStatus next, StatusInput input) {
+    if (!significantFields(before).equals(significantFields(next))) {
       return Duration.ZERO;
     }
     Duration age =
         before
             .lastReconcileTime()
-            .map(time -> Duration.between(time, result.now()))
+            .map(time -> Duration.between(time, input.now()))
             .orElse(DETAIL_DELAY);
     return age.isNegative() || age.compareTo(DETAIL_DELAY) >= 0
         ? Duration.ZERO
         : DETAIL_DELAY.minus(age);
   }
 
-  /** What somebody may wait for, the operator itself included. */
-  private static List<Object> essence(ClusterStatus status) {
+  /** Returns the fields that users, tools, events or the operator itself depend on. */
+  private static List<Object> significantFields(ClusterStatus status) {
     return List.of(
         status.phase(),
         status.conditionList().stream().map(one -> List.of(one.type(), one.truth())).toList(),
@@ -121,13 +121,13 @@ public final class StatusCalculator {
         status.appliedSpec());
   }
 
-  /** When what is held, or under way, has taken so long that somebody should look at it. */
+  /** Returns when a blocked or running disruption becomes overdue. */
   public static Optional<Instant> overdueAt(ClusterStatus status) {
     return BlockedDisruption.overdueAt(status);
   }
 
   private static Optional<MigrationStatus> migration(
-      StatusInput result, ClusterHealth health, ClusterStatus before) {
+      StatusInput input, ClusterHealth health, ClusterStatus before) {
     return health
         .migrations()
         .map(
@@ -137,29 +137,29 @@ public final class StatusCalculator {
                     .filter(known -> known.remainingPartitions() == left)
                     .orElse(
                         new MigrationStatus(
-                            left > 0, left, result.now().truncatedTo(ChronoUnit.SECONDS))));
+                            left > 0, left, input.now().truncatedTo(ChronoUnit.SECONDS))));
   }
 
-  /** A resource holds about a megabyte and a half, the spec itself included. */
+  /** A resource is limited to about 1.5 MB, including its spec. */
   private static boolean fits(JsonObject copy) {
-    return length(copy) <= LARGEST_COPY;
+    return length(copy) <= MAX_SPEC_COPY_LENGTH;
   }
 
   private static int length(JsonObject copy) {
     return JsonPrinter.print(copy).length();
   }
 
-  private static String lastError(StatusInput result) {
-    return switch (result.breaker().state()) {
+  private static String lastError(StatusInput input) {
+    return switch (input.breaker().state()) {
       case Closed closed -> closed.message();
       case Open open -> open.message();
       case HalfOpen(Open opened) -> opened.message();
     };
   }
 
-  /** Whether the pass leaves the cluster as wanted, so that only the servers need a look. */
-  public static boolean isSettled(ClusterStatus status, ClusterSpec spec, ReconcileMode course) {
+  /** Returns whether the cluster is complete or paused, so that it only needs periodic polling. */
+  public static boolean isSettled(ClusterStatus status, ClusterSpec spec, ReconcileMode mode) {
     return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
-        || (course instanceof ReconcileMode.Paused && spec.paused());
+        || (mode instanceof ReconcileMode.Paused && spec.paused());
   }
 }

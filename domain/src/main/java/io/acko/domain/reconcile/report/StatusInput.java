@@ -9,13 +9,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a status is made from.
+ * The input from which a status is computed.
  *
- * @param observed what was seen before the steps ran
- * @param wrote whether the pass changed objects, so that what was seen is already history
- * @param breaker the breaker after the pass
- * @param ledger what is to be remembered after the pass
- * @param warnings what rules say of the spec that keeps nothing from going on
+ * @param observed the state observed before the steps ran
+ * @param wrote whether the reconcile changed objects, which makes the observation outdated
+ * @param breaker the circuit breaker after the reconcile
+ * @param ledger the operator state to persist
+ * @param warnings the validation warnings for the spec
  */
 public record StatusInput(
     ObservedCluster observed,

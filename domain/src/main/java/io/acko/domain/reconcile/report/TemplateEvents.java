@@ -9,7 +9,7 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is told of a template: that a copy was taken, and that the template went on without it. */
+/** Creates the events for a new template snapshot and for a template that has changed since. */
 final class TemplateEvents {
   private TemplateEvents() {}
 
@@ -17,42 +17,42 @@ final class TemplateEvents {
     Optional<TemplateSnapshot> before = resource.status().templateSnapshot();
     return after.templateSnapshot().stream()
         .flatMap(
-            copy ->
-                before.filter(one -> isSame(one, copy)).isEmpty()
-                    ? Stream.of(taken(copy))
-                    : drifted(resource, before.get(), copy).stream());
+            snapshot ->
+                before.filter(one -> isSame(one, snapshot)).isEmpty()
+                    ? Stream.of(applied(snapshot))
+                    : drifted(resource, before.get(), snapshot).stream());
   }
 
   private static boolean isSame(TemplateSnapshot one, TemplateSnapshot other) {
     return one.synced(true).equals(other.synced(true));
   }
 
-  private static ClusterEvent taken(TemplateSnapshot copy) {
+  private static ClusterEvent applied(TemplateSnapshot snapshot) {
     return new ClusterEvent(
         Severity.NORMAL,
         "TemplateApplied",
-        "template " + copy.name() + " as of resourceVersion " + copy.resourceVersion(),
-        "template/" + copy.name() + "/" + copy.taken());
+        "Applied template " + snapshot.name() + " at resourceVersion " + snapshot.resourceVersion(),
+        "template/" + snapshot.name() + "/" + snapshot.taken());
   }
 
   private static Optional<ClusterEvent> drifted(
-      ClusterResource resource, TemplateSnapshot before, TemplateSnapshot copy) {
-    return before.synced() && !copy.synced()
+      ClusterResource resource, TemplateSnapshot before, TemplateSnapshot snapshot) {
+    return before.synced() && !snapshot.synced()
         ? Optional.of(
             new ClusterEvent(
                 Severity.WARNING,
                 "TemplateDrifted",
-                "template "
-                    + copy.name()
-                    + " is not what it was when it was copied; the copy stays in use. To take it"
-                    + " over: kubectl annotate asc "
+                "Template "
+                    + snapshot.name()
+                    + " has changed; the cluster still uses its earlier snapshot. To apply the "
+                    + "change, run: kubectl annotate asc "
                     + resource.key().name()
                     + " -n "
                     + resource.key().namespace()
                     + " "
                     + TemplateResolver.RESYNC
                     + "=true",
-                "drift/" + copy.name() + "/" + copy.taken()))
+                "drift/" + snapshot.name() + "/" + snapshot.taken()))
         : Optional.empty();
   }
 }

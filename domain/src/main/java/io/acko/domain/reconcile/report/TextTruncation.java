@@ -2,13 +2,13 @@ package io.acko.domain.reconcile.report;
 
 import java.nio.charset.StandardCharsets;
 
-/** Cuts texts to what a field may hold. */
+/** Truncates text to the size limit of a field. */
 final class TextTruncation {
   private static final String ELLIPSIS = "...";
 
   private TextTruncation() {}
 
-  /** At most so many UTF-8 bytes, never half a character; a cut text ends in dots. */
+  /** Truncates to at most {@code bytes} UTF-8 bytes at a code point boundary, ending in "...". */
   static String cut(String text, int bytes) {
     if (text.getBytes(StandardCharsets.UTF_8).length <= bytes) {
       return text;

@@ -1,9 +1,8 @@
 /**
- * What users are told: the status and the notices, as pure functions of what was observed and of
- * what the pass came to.
+ * Computes the status and the events from the observed state and the result of a reconcile.
  *
- * <p>Why: users act on the status at night. It says only what was seen; what was not seen is
- * Unknown. Without it a cluster reads {@code Completed} with no pod ready, as the peer's does.
+ * <p>The status reports only what was observed. Anything else is {@code Unknown}, so a cluster
+ * without ready pods is never {@code Completed}.
  */
 @NullMarked
 package io.acko.domain.reconcile.report;

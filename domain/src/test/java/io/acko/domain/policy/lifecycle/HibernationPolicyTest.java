@@ -170,7 +170,7 @@ class HibernationPolicyTest {
         .as("what is told of it")
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()
-        .satisfies(notice -> assertThat(notice.message()).contains("does not serve"));
+        .satisfies(notice -> assertThat(notice.message()).contains("is not ready"));
     assertThat(world.ledger().hibernation()).isEmpty();
   }
 

@@ -119,7 +119,7 @@ class MonitoringPolicyTest {
     Condition told = world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
     assertThat(told.truth()).isEqualTo(Status.FALSE);
     assertThat(told.reason()).isEqualTo("CRDNotInstalled");
-    assertThat(told.message()).contains("ServiceMonitor", "definitions");
+    assertThat(told.message()).contains("ServiceMonitor", "CRDs");
     assertThat(world.status().condition(ConditionType.READY).orElseThrow().truth())
         .as("what only watches is no part of the database")
         .isEqualTo(Status.TRUE);

@@ -379,7 +379,7 @@ class OperationPolicyTest {
     }
     assertThat(told)
         .containsExactly(
-            "PodRestart one begins: 0 pods done, 1 to go",
-            "PodRestart one is completed: 1 pods done, 0 to go");
+            "PodRestart one started: 0 pods done, 1 remaining",
+            "PodRestart one completed: 1 pods done, 0 remaining");
   }
 }

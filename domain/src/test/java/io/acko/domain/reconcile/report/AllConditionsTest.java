@@ -46,9 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Every condition in a world in which it holds, and in the calm one or another where it does not.
- */
+/** Checks the status, reason and message of every condition. */
 class AllConditionsTest {
 
   private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
@@ -62,64 +60,64 @@ class AllConditionsTest {
           ConditionType.DISRUPTION_OVERDUE,
           ConditionType.DATA_AT_RISK);
 
-  /** A world, and what it makes of one condition. */
+  /** A cluster setup and the condition that it must produce. */
   private record Case(
       ConditionType type,
       Status truth,
       String reason,
-      String says,
-      UnaryOperator<TestCluster> world) {
+      String messagePart,
+      UnaryOperator<TestCluster> cluster) {
     @Override
     public String toString() {
       return type + " is " + truth + " for " + reason;
     }
   }
 
-  private static Case holds(
-      ConditionType type, String reason, String says, UnaryOperator<TestCluster> world) {
-    return new Case(type, Status.TRUE, reason, says, world);
+  private static Case whenTrue(
+      ConditionType type, String reason, String messagePart, UnaryOperator<TestCluster> cluster) {
+    return new Case(type, Status.TRUE, reason, messagePart, cluster);
   }
 
-  private static Case fails(
-      ConditionType type, String reason, String says, UnaryOperator<TestCluster> world) {
-    return new Case(type, Status.FALSE, reason, says, world);
+  private static Case whenFalse(
+      ConditionType type, String reason, String messagePart, UnaryOperator<TestCluster> cluster) {
+    return new Case(type, Status.FALSE, reason, messagePart, cluster);
   }
 
   static List<Case> cases() {
-    UnaryOperator<TestCluster> calm = world -> world;
+    UnaryOperator<TestCluster> calm = cluster -> cluster;
     UnaryOperator<TestCluster> down =
-        world -> {
-          world.podNames().forEach(pod -> world.pod(pod).down("CrashLoopBackOff"));
-          return world;
+        cluster -> {
+          cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
+          return cluster;
         };
     return List.of(
-        holds(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", calm),
-        fails(ConditionType.AVAILABLE, "NoPodReady", "0/3 pods ready", down),
-        holds(ConditionType.READY, "AllPodsReady", "3/3 pods ready", calm),
-        fails(ConditionType.READY, "InProgress", "CrashLoopBackOff", down),
-        holds(ConditionType.RECONCILING, "InProgress", "CrashLoopBackOff", down),
-        fails(ConditionType.RECONCILING, "Completed", "healthy and stable", calm),
-        holds(ConditionType.STALLED, "PermanentError", "xdr", AllConditionsTest::enterprise),
-        holds(ConditionType.CONFIG_APPLIED, "ConfigApplied", "every pod", calm),
-        fails(
+        whenTrue(ConditionType.AVAILABLE, "ClusterAvailable", "3/3 pods ready", calm),
+        whenFalse(ConditionType.AVAILABLE, "NoPodReady", "0/3 pods ready", down),
+        whenTrue(ConditionType.READY, "AllPodsReady", "3/3 pods ready", calm),
+        whenFalse(ConditionType.READY, "InProgress", "CrashLoopBackOff", down),
+        whenTrue(ConditionType.RECONCILING, "InProgress", "CrashLoopBackOff", down),
+        whenFalse(ConditionType.RECONCILING, "Completed", "healthy and stable", calm),
+        whenTrue(ConditionType.STALLED, "PermanentError", "xdr", AllConditionsTest::enterprise),
+        whenTrue(ConditionType.CONFIG_APPLIED, "ConfigApplied", "All pods", calm),
+        whenFalse(
             ConditionType.CONFIG_APPLIED, "ConfigPending", "demo-0-1", AllConditionsTest::changed),
-        holds(
+        whenTrue(
             ConditionType.SPEC_WARNINGS,
             "ValidationWarning",
             "spec.maxUnavailable: is 2 and has no effect, because disablePDB is true",
             AllConditionsTest::warned),
-        fails(
+        whenFalse(
             ConditionType.ACL_SYNCED,
             "EditionUnsupported",
             "spec.aerospikeAccessControl",
             AllConditionsTest::withAccessControl),
-        holds(
+        whenTrue(
             ConditionType.CONFIG_DEGRADED,
             "RollbackFailed",
             "demo-0-1 has proto-fd-max 20000 instead of 15000",
             AllConditionsTest::drifted),
-        holds(ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "no partition", calm),
-        fails(
+        whenTrue(ConditionType.MIGRATION_COMPLETE, "MigrationComplete", "No partitions", calm),
+        whenFalse(
             ConditionType.MIGRATION_COMPLETE,
             "MigrationInProgress",
             "migrating",
@@ -128,80 +126,80 @@ class AllConditionsTest {
             ConditionType.MIGRATION_COMPLETE,
             Status.UNKNOWN,
             "MigrationStateUnknown",
-            "not every server has answered",
+            "Not all Aerospike nodes have responded",
             AllConditionsTest::silent),
-        holds(ConditionType.DATA_AT_RISK, "NodesLost", "demo-0-2", AllConditionsTest::lost),
-        holds(
+        whenTrue(ConditionType.DATA_AT_RISK, "NodesLost", "demo-0-2", AllConditionsTest::lost),
+        whenTrue(
             ConditionType.DATA_AT_RISK,
             "RecordsMayBeLost",
             "demo-0-1, demo-0-2. Their number has reached the replication factor",
-            world -> lost(lost(world), "demo-0-1")),
-        holds(
+            cluster -> lost(lost(cluster), "demo-0-1")),
+        whenTrue(
             ConditionType.DISRUPTION_HELD,
             "PartitionsMigrating",
             "still migrates",
-            world -> migrating(changed(world))),
-        holds(
+            cluster -> migrating(changed(cluster))),
+        whenTrue(
             ConditionType.NETWORK_POLICY_APPLIED,
             "Applied",
             "NetworkPolicy/demo-netpol",
-            world -> {
-              world.wanting(guarded(world)).pass();
-              return world;
+            cluster -> {
+              cluster.wanting(withNetworkPolicy(cluster)).pass();
+              return cluster;
             }),
-        fails(
+        whenFalse(
             ConditionType.NETWORK_POLICY_APPLIED,
             "CRDNotInstalled",
             "CiliumNetworkPolicy",
-            world ->
-                world
-                    .wanting(with(world, "{networkPolicyConfig: {enabled: true, type: cilium}}"))
+            cluster ->
+                cluster
+                    .wanting(with(cluster, "{networkPolicyConfig: {enabled: true, type: cilium}}"))
                     .unserved(ObjectKind.CILIUM_NETWORK_POLICY)),
-        holds(
+        whenTrue(
             ConditionType.RECONCILIATION_PAUSED,
             "ReconciliationPaused",
             "spec.paused",
             AllConditionsTest::paused),
-        fails(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", calm),
-        fails(
+        whenFalse(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", calm),
+        whenFalse(
             ConditionType.MONITORING_ACTIVE,
             "CRDNotInstalled",
-            "knows no ServiceMonitor",
-            world -> monitored(world, new ObjectLookup.KindUnknown())),
-        holds(
+            "CRD for ServiceMonitor is not installed",
+            cluster -> monitored(cluster, new ObjectLookup.KindUnknown())),
+        whenTrue(
             ConditionType.MONITORING_ACTIVE,
             "ResourcesCreated",
             "Prometheus",
-            world -> monitored(world, new ObjectLookup.Found(serviceMonitor()))),
-        holds(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", calm),
-        fails(
+            cluster -> monitored(cluster, new ObjectLookup.Found(serviceMonitor()))),
+        whenTrue(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", calm),
+        whenFalse(
             ConditionType.RECONCILE_HEALTHY,
             "PermanentError",
             "xdr",
             AllConditionsTest::enterprise),
-        fails(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", calm),
-        holds(
+        whenFalse(ConditionType.CIRCUIT_BREAKER_OPEN, "Closed", "", calm),
+        whenTrue(
             ConditionType.CIRCUIT_BREAKER_OPEN,
             "PermanentError",
             "kubectl annotate",
             AllConditionsTest::enterprise));
   }
 
-  private static ClusterSpec guarded(TestCluster world) {
-    return with(world, "{networkPolicyConfig: {enabled: true}}");
+  private static ClusterSpec withNetworkPolicy(TestCluster cluster) {
+    return with(cluster, "{networkPolicyConfig: {enabled: true}}");
   }
 
-  private static ClusterSpec with(TestCluster world, String more) {
-    return ClusterSpec.read(world.spec().document().overlaidBy(Doc.of(more)));
+  private static ClusterSpec with(TestCluster cluster, String more) {
+    return ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(more)));
   }
 
-  private static TestCluster monitored(TestCluster world, ObjectLookup found) {
-    JsonObject wish =
+  private static TestCluster monitored(TestCluster cluster, ObjectLookup found) {
+    JsonObject monitoring =
         Doc.of("{monitoring: {enabled: true, serviceMonitor: {enabled: true, interval: 30s}}}");
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     objects.put(new ObjectNames(Clusters.KEY).serviceMonitor(), found);
-    return world
-        .wanting(ClusterSpec.read(world.spec().document().overlaidBy(wish)))
+    return cluster
+        .wanting(ClusterSpec.read(cluster.spec().document().overlaidBy(monitoring)))
         .surroundings(
             new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
@@ -218,33 +216,33 @@ class AllConditionsTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void saysWhatIsThere(Case one) {
-    TestCluster world = one.world().apply(TestCluster.calm(3));
-    world.pass();
-    world.later(Duration.ofSeconds(1)).pass();
-    assertThat(condition(world.status(), one.type()))
+  void reportsStatusReasonAndMessage(Case one) {
+    TestCluster cluster = one.cluster().apply(TestCluster.calm(3));
+    cluster.pass();
+    cluster.later(Duration.ofSeconds(1)).pass();
+    assertThat(condition(cluster.status(), one.type()))
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(one.truth());
               assertThat(condition.reason()).isEqualTo(one.reason());
-              assertThat(condition.message()).contains(one.says());
+              assertThat(condition.message()).contains(one.messagePart());
               assertThat(condition.observedGeneration())
-                  .isEqualTo(world.status().observedGeneration());
+                  .isEqualTo(cluster.status().observedGeneration());
             });
   }
 
-  /** Those that need more than one world, by the tests below. */
+  /** Conditions that need several steps are covered by separate tests. */
   @Test
-  void noConditionIsLeftOut() {
-    Set<ConditionType> held = of(Status.TRUE);
-    held.addAll(
+  void everyConditionTypeIsCovered() {
+    Set<ConditionType> covered = of(Status.TRUE);
+    covered.addAll(
         List.of(
             ConditionType.DISRUPTION_OVERDUE,
             ConditionType.REVISION_PENDING,
             ConditionType.RESTARTING, // See RolloutEventsTest.
             ConditionType.ACL_SYNCED, // Never true.
             ConditionType.ADDRESSES_KNOWN));
-    assertThat(held).containsExactlyInAnyOrder(ConditionType.values());
+    assertThat(covered).containsExactlyInAnyOrder(ConditionType.values());
     assertThat(of(Status.FALSE))
         .containsAll(
             Arrays.stream(ConditionType.values())
@@ -253,10 +251,10 @@ class AllConditionsTest {
                 .toList());
   }
 
-  /** Whoever reads a reason alone has to know whether the condition holds. */
+  /** A reason alone must show whether the condition is true. */
   @Test
   @Tag("F145")
-  void noReasonStandsForYesAndForNo() {
+  void trueAndFalseUseDifferentReasons() {
     assertThat(reasons(Status.TRUE))
         .isNotEmpty()
         .doesNotContainAnyElementsOf(reasons(Status.FALSE));
@@ -277,26 +275,26 @@ class AllConditionsTest {
   }
 
   @Test
-  void aRevisionIsPendingWhileAPodWasMadeByAnOlderRecipe() {
-    TestCluster world = TestCluster.calm(3);
-    assertThat(pending(world, "rev-1").orElseThrow().truth()).isEqualTo(Status.TRUE);
-    assertThat(pending(world, "rev-1").orElseThrow().message()).contains("demo-0-0");
-    String made = world.view().pods().getFirst().revision().name().orElseThrow();
-    assertThat(pending(world, made)).isEmpty();
+  void revisionIsPendingForPodsOfAnOlderOperatorVersion() {
+    TestCluster cluster = TestCluster.calm(3);
+    assertThat(pending(cluster, "rev-1").orElseThrow().truth()).isEqualTo(Status.TRUE);
+    assertThat(pending(cluster, "rev-1").orElseThrow().message()).contains("demo-0-0");
+    String made = cluster.view().pods().getFirst().revision().name().orElseThrow();
+    assertThat(pending(cluster, made)).isEmpty();
   }
 
-  private static Optional<Condition> pending(TestCluster world, String revision) {
-    return withRevision(world, revision).condition(ConditionType.REVISION_PENDING);
+  private static Optional<Condition> pending(TestCluster cluster, String revision) {
+    return withRevision(cluster, revision).condition(ConditionType.REVISION_PENDING);
   }
 
-  private static ClusterStatus withRevision(TestCluster world, String revision) {
-    ObservedCluster view = world.view();
+  private static ClusterStatus withRevision(TestCluster cluster, String revision) {
+    ObservedCluster view = cluster.view();
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(view.objects());
     objects.replaceAll((_, object) -> revised(object, revision));
     ObservedCluster revised =
         ObservedCluster.of(view.resource(), objects, view.pods(), view.kubernetes().seenUpTo())
             .withNodes(view.aerospike().nodes());
-    return compose(revised, world);
+    return compose(revised, cluster);
   }
 
   private static ObservedObject revised(ObservedObject object, String revision) {
@@ -314,9 +312,9 @@ class AllConditionsTest {
 
   @Test
   void healthyClusterHasNoProblemConditions() {
-    TestCluster world = TestCluster.calm(3);
-    String current = world.view().pods().getFirst().revision().name().orElseThrow();
-    assertThat(withRevision(world, current).conditions().keySet())
+    TestCluster cluster = TestCluster.calm(3);
+    String current = cluster.view().pods().getFirst().revision().name().orElseThrow();
+    assertThat(withRevision(cluster, current).conditions().keySet())
         .extracting(ConditionType::text)
         .containsExactly(
             "Available",
@@ -331,19 +329,19 @@ class AllConditionsTest {
 
   @Test
   void failedRollbackSetsPhaseConfigDegraded() {
-    TestCluster world = drifted(TestCluster.calm(3));
-    world.pass();
-    world.later(Duration.ofSeconds(1)).pass();
-    assertThat(world.status().phase()).contains(ClusterPhase.CONFIG_DEGRADED);
+    TestCluster cluster = drifted(TestCluster.calm(3));
+    cluster.pass();
+    cluster.later(Duration.ofSeconds(1)).pass();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.CONFIG_DEGRADED);
   }
 
   @Test
   void aclConditionIsAbsentWithoutAccessControl() {
-    TestCluster world = TestCluster.calm(3);
-    assertThat(compose(world.view(), world).condition(ConditionType.ACL_SYNCED)).isEmpty();
+    TestCluster cluster = TestCluster.calm(3);
+    assertThat(compose(cluster.view(), cluster).condition(ConditionType.ACL_SYNCED)).isEmpty();
   }
 
-  private static TestCluster withAccessControl(TestCluster world) {
+  private static TestCluster withAccessControl(TestCluster cluster) {
     JsonObject user =
         JsonObject.build()
             .put("name", "admin")
@@ -351,33 +349,33 @@ class AllConditionsTest {
             .put("roles", JsonArray.ofTexts(List.of("sys-admin", "user-admin")))
             .build();
     JsonObject acl = JsonObject.EMPTY.with("users", JsonArray.of(user));
-    return world.wanting(
+    return cluster.wanting(
         ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeAccessControl", acl)));
   }
 
   @Test
-  void whatIsHeldForLongIsOverdueAndGoesOnBeingHeld() {
-    TestCluster world = migrating(changed(TestCluster.calm(3)));
-    world.pass();
-    world.later(Duration.ofMinutes(29)).pass();
-    assertThat(world.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
-    world.later(Duration.ofMinutes(2)).pass();
-    assertThat(condition(world.status(), ConditionType.DISRUPTION_OVERDUE).truth())
+  void overdueDisruptionStaysBlocked() {
+    TestCluster cluster = migrating(changed(TestCluster.calm(3)));
+    cluster.pass();
+    cluster.later(Duration.ofMinutes(29)).pass();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
+    cluster.later(Duration.ofMinutes(2)).pass();
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_OVERDUE).truth())
         .isEqualTo(Status.TRUE);
-    assertThat(condition(world.status(), ConditionType.DISRUPTION_HELD).truth())
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_HELD).truth())
         .isEqualTo(Status.TRUE);
   }
 
-  /** The time moves with the truth and not with what is said of it. */
+  /** The transition time changes with the status, not with the message. */
   @Test
   @Tag("B074")
-  void sinceWhenIsWhenItBegan() {
-    TestCluster world = migrating(changed(TestCluster.calm(3)));
-    world.pass();
-    var since = condition(world.status(), ConditionType.DISRUPTION_HELD).since();
-    world.pod("demo-0-0").silent();
-    world.later(Duration.ofMinutes(3)).pass();
-    assertThat(condition(world.status(), ConditionType.DISRUPTION_HELD))
+  void messageChangeKeepsTheTransitionTime() {
+    TestCluster cluster = migrating(changed(TestCluster.calm(3)));
+    cluster.pass();
+    var since = condition(cluster.status(), ConditionType.DISRUPTION_HELD).since();
+    cluster.pod("demo-0-0").silent();
+    cluster.later(Duration.ofMinutes(3)).pass();
+    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_HELD))
         .satisfies(
             condition -> {
               assertThat(condition.since()).isEqualTo(since);
@@ -385,60 +383,61 @@ class AllConditionsTest {
             });
   }
 
-  private static TestCluster changed(TestCluster world) {
-    return world.wanting(TestCluster.changed(world.spec()));
+  private static TestCluster changed(TestCluster cluster) {
+    return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
-  private static TestCluster migrating(TestCluster world) {
-    world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
-    return world;
+  private static TestCluster migrating(TestCluster cluster) {
+    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
+    return cluster;
   }
 
-  private static TestCluster silent(TestCluster world) {
-    world.pod("demo-0-0").silent();
-    return world;
+  private static TestCluster silent(TestCluster cluster) {
+    cluster.pod("demo-0-0").silent();
+    return cluster;
   }
 
-  private static TestCluster paused(TestCluster world) {
-    return world.wantingOnly(
-        ClusterSpec.read(world.spec().document().with("paused", JsonValue.of(true))));
+  private static TestCluster paused(TestCluster cluster) {
+    return cluster.wantingOnly(
+        ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
   }
 
-  private static TestCluster enterprise(TestCluster world) {
-    JsonObject config = world.spec().aerospikeConfig().orElseThrow().with("xdr", JsonObject.EMPTY);
-    return world.wantingOnly(
-        ClusterSpec.read(world.spec().document().with("aerospikeConfig", config)));
+  private static TestCluster enterprise(TestCluster cluster) {
+    JsonObject config =
+        cluster.spec().aerospikeConfig().orElseThrow().with("xdr", JsonObject.EMPTY);
+    return cluster.wantingOnly(
+        ClusterSpec.read(cluster.spec().document().with("aerospikeConfig", config)));
   }
 
-  private static TestCluster lost(TestCluster world) {
-    return lost(world, "demo-0-2");
+  private static TestCluster lost(TestCluster cluster) {
+    return lost(cluster, "demo-0-2");
   }
 
-  private static TestCluster lost(TestCluster world, String pod) {
-    world.pod(pod).server(ServerContainerState.RUNNING);
+  private static TestCluster lost(TestCluster cluster, String pod) {
+    cluster.pod(pod).server(ServerContainerState.RUNNING);
     LostNode loss = new LostNode(new Uid("uid-" + pod), TestCluster.KEY, Clusters.NOON);
-    return world.ledger(
-        world.ledger().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
+    return cluster.ledger(
+        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
   }
 
-  private static TestCluster warned(TestCluster world) {
-    return world.wanting(
+  private static TestCluster warned(TestCluster cluster) {
+    return cluster.wanting(
         ClusterSpec.read(
-            world
+            cluster
                 .spec()
                 .document()
                 .with("disablePDB", JsonValue.of(true))
                 .with("maxUnavailable", JsonValue.of(2))));
   }
 
-  private static TestCluster drifted(TestCluster world) {
+  private static TestCluster drifted(TestCluster cluster) {
     String files = "set-config:context=service;proto-fd-max=";
-    world.pod("demo-0-1").has(files, "20000");
+    cluster.pod("demo-0-1").has(files, "20000");
     TreeMap<String, SortedMap<String, String>> before = new TreeMap<>();
     before.put("demo-0-1", new TreeMap<>(Map.of(files, "15000")));
-    DynamicConfigRollout trial =
+    DynamicConfigRollout rollout =
         new DynamicConfigRollout(
-            "a wish that is gone",
+            "withdrawn-config-hash",
             Stage.RESTORING,
             1,
             new TreeMap<>(Map.of("demo-0-1", new Uid("uid-demo-0-1"))),
@@ -446,10 +445,10 @@ class AllConditionsTest {
             before,
             new TreeMap<>(),
             Clusters.NOON);
-    return world.ledger(world.ledger().withDynamicConfig(Optional.of(trial)));
+    return cluster.ledger(cluster.ledger().withDynamicConfig(Optional.of(rollout)));
   }
 
-  private static ClusterStatus compose(ObservedCluster view, TestCluster world) {
+  private static ClusterStatus compose(ObservedCluster view, TestCluster cluster) {
     return new StatusCalculator("test")
         .compose(
             new StatusInput(
@@ -459,24 +458,24 @@ class AllConditionsTest {
                 CircuitBreaker.NEW,
                 OperatorState.EMPTY,
                 List.of(),
-                world.now()));
+                cluster.now()));
   }
 
   private static Condition condition(ClusterStatus status, ConditionType type) {
     return status.condition(type).orElseThrow();
   }
 
-  /** Each pod is held against the configuration of its own rack. */
+  /** Each pod is compared with the configuration of its own rack. */
   @Test
   @Tag("F100")
-  void theConfigurationOfARackIsAppliedOnceItsPodsHaveIt() {
+  void configAppliedUsesTheConfigurationOfEachRack() {
     JsonObject racks =
         Doc.of("{racks: [{id: 1, aerospikeConfig: {service: {proto-fd-max: 20000}}}, {id: 2}]}");
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.calm(
             ClusterSpec.read(TestCluster.spec(2).document().with("rackConfig", racks)));
-    world.later(Duration.ofSeconds(10)).pass();
-    assertThat(world.status().condition(ConditionType.CONFIG_APPLIED).orElseThrow().truth())
+    cluster.later(Duration.ofSeconds(10)).pass();
+    assertThat(cluster.status().condition(ConditionType.CONFIG_APPLIED).orElseThrow().truth())
         .isEqualTo(Status.TRUE);
   }
 }

@@ -19,30 +19,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EventFactoryTest {
   private static final Instant WRITTEN = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** The process died after it had told and before it had recorded: the next tells it again. */
+  /** If the operator crashes between the event and the status write, it emits the event again. */
   @ParameterizedTest
   @CsvSource({
-    "DISRUPTION_OVERDUE, RestartsWait",
-    "DISRUPTION_HELD, RestartFailed",
-    "CONFIG_DEGRADED, Refused"
+    "DisruptionOverdue, DeadlineExceeded",
+    "DisruptionBlocked, RestartFailed",
+    "DynamicConfigDegraded, RollbackFailed"
   })
-  void whatIsToldAgainBeforeItIsRecordedIsOneHappening(ConditionType type, String reason) {
+  void dedupKeyIsStableUntilTheStatusIsWritten(String name, String reason) {
+    ConditionType type = ConditionType.of(name).orElseThrow();
     ClusterResource before = resource(WRITTEN);
 
-    ClusterEvent first = told(before, type, reason, WRITTEN.plusSeconds(10));
-    ClusterEvent again = told(before, type, reason, WRITTEN.plusSeconds(14));
+    ClusterEvent first = event(before, type, reason, WRITTEN.plusSeconds(10));
+    ClusterEvent again = event(before, type, reason, WRITTEN.plusSeconds(14));
     ClusterEvent later =
-        told(resource(WRITTEN.plusSeconds(60)), type, reason, WRITTEN.plusSeconds(70));
+        event(resource(WRITTEN.plusSeconds(60)), type, reason, WRITTEN.plusSeconds(70));
 
     assertThat(again.once()).isEqualTo(first.once());
     assertThat(later.once()).isNotEqualTo(first.once());
   }
 
-  private static ClusterEvent told(
+  private static ClusterEvent event(
       ClusterResource before, ConditionType type, String reason, Instant at) {
-    List<ClusterEvent> notices = EventFactory.of(before, having(type, reason, at));
-    assertThat(notices).hasSize(1);
-    return notices.getFirst();
+    List<ClusterEvent> events = EventFactory.of(before, statusWith(type, reason, at));
+    assertThat(events).hasSize(1);
+    return events.getFirst();
   }
 
   private static ClusterResource resource(Instant written) {
@@ -50,9 +51,9 @@ class EventFactoryTest {
     return resource.withStatus(resource.status().reconciledAt(Optional.of(written)));
   }
 
-  private static ClusterStatus having(ConditionType type, String reason, Instant since) {
+  private static ClusterStatus statusWith(ConditionType type, String reason, Instant since) {
     TreeMap<ConditionType, Condition> conditions = new TreeMap<>();
-    conditions.put(type, new Condition(type, Status.TRUE, reason, "some words", 1, since));
+    conditions.put(type, new Condition(type, Status.TRUE, reason, "message", 1, since));
     return ClusterStatus.builder().conditions(conditions).build();
   }
 }

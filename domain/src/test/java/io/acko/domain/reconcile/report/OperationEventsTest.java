@@ -17,19 +17,18 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A process that begins with an old view tells no end twice. */
 class OperationEventsTest {
   @ParameterizedTest
   @EnumSource(names = {"COMPLETED", "ERROR"})
-  void anEndIsKnownByItsLastPodWhicheverStatusWasWrittenMeanwhile(Stage end) {
+  void endEventIsDeduplicatedByTheLastPendingPod(Stage end) {
     assertThat(once(end, "last", 0))
         .isEqualTo(once(end, "last", 30))
         .isNotEqualTo(once(end, "of-another-run", 0));
   }
 
-  private static String once(Stage end, String awaited, int writtenAt) {
+  private static String once(Stage end, String pendingUid, int writtenAt) {
     ClusterStatus before =
-        status(Stage.IN_PROGRESS, Map.of("demo-0-0", new Uid(awaited)))
+        status(Stage.IN_PROGRESS, Map.of("demo-0-0", new Uid(pendingUid)))
             .reconciledAt(Optional.of(Clusters.NOON.plusSeconds(writtenAt)));
     return OperationEvents.of(Clusters.resource(Clusters.spec(3), 1, before), status(end, Map.of()))
         .getFirst()
@@ -37,7 +36,7 @@ class OperationEventsTest {
   }
 
   private static ClusterStatus status(Stage stage, Map<String, Uid> due) {
-    OperationState run =
+    OperationState operation =
         new OperationState(
             "one",
             OperationKind.POD_RESTART,
@@ -47,6 +46,6 @@ class OperationEventsTest {
             new TreeSet<>(),
             "");
     return Statuses.remembering(
-        ClusterStatus.NONE, OperatorState.EMPTY.withOperation(Optional.of(run)));
+        ClusterStatus.NONE, OperatorState.EMPTY.withOperation(Optional.of(operation)));
   }
 }

@@ -12,83 +12,82 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each restart is told once, with what caused it, and the latest ten are kept. */
 class RestartHistoryTest {
-  private static final Duration WHILE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private int keys;
 
   @Test
-  void aRestartIsToldWithTheFieldsThatMadeIt() {
-    TestCluster world = reached();
-    world.wanting(TestCluster.changed(world.spec()));
-    restart(world);
-    assertThat(last(world).cause()).isEqualTo("aerospikeConfig.service.proto-fd-max");
+  void recordsTheChangedFieldsAsTheCause() {
+    TestCluster cluster = completedCluster();
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    restart(cluster);
+    assertThat(last(cluster).cause()).isEqualTo("aerospikeConfig.service.proto-fd-max");
 
-    world = reached();
-    world.wanting(
+    cluster = completedCluster();
+    cluster.wanting(
         ClusterSpec.read(
-            world.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
-    restart(world);
-    assertThat(last(world).cause()).isEqualTo("image");
-    assertThat(last(world).pod()).isEqualTo("demo-0-2");
+            cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
+    restart(cluster);
+    assertThat(last(cluster).cause()).isEqualTo("image");
+    assertThat(last(cluster).pod()).isEqualTo("demo-0-2");
   }
 
   @Test
-  void aRestartByOthersIsToldAsOne() {
-    TestCluster world = reached();
-    comesAnew(world, "demo-0-1");
-    assertThat(last(world).cause()).contains("somebody else");
+  void recordsRestartsThatTheOperatorDidNotCause() {
+    TestCluster cluster = completedCluster();
+    recreate(cluster, "demo-0-1");
+    assertThat(last(cluster).cause()).contains("outside the operator");
 
-    world.pod("demo-0-0").down("OOMKilled");
-    world.pass();
-    world.pass();
-    assertThat(last(world).cause()).isEqualTo("its server ended: OOMKilled");
-    assertThat(world.status().restarts()).as("each once").hasSize(2);
+    cluster.pod("demo-0-0").down("OOMKilled");
+    cluster.pass();
+    cluster.pass();
+    assertThat(last(cluster).cause()).isEqualTo("Aerospike container terminated: OOMKilled");
+    assertThat(cluster.status().restarts()).as("each restart is recorded once").hasSize(2);
   }
 
   @Test
-  void theLatestTenAreKeptAndAQuietClusterWritesNothing() {
-    TestCluster world = reached();
+  void keepsTheLastTenRestartsWithoutIdleWrites() {
+    TestCluster cluster = completedCluster();
     for (int i = 0; i < 12; i++) {
-      comesAnew(world, "demo-0-" + i % 3);
+      recreate(cluster, "demo-0-" + i % 3);
     }
-    List<PodRestart> restarts = world.status().restarts();
+    List<PodRestart> restarts = cluster.status().restarts();
     assertThat(restarts).hasSize(RestartHistory.LENGTH);
     assertThat(restarts).extracting(PodRestart::uid).doesNotHaveDuplicates();
     assertThat(restarts.getFirst().pod()).isEqualTo("demo-0-2");
 
-    var before = world.status();
-    world.later(Duration.ofHours(1)).pass();
-    assertThat(world.status()).isEqualTo(before);
+    var before = cluster.status();
+    cluster.later(Duration.ofHours(1)).pass();
+    assertThat(cluster.status()).isEqualTo(before);
   }
 
-  /** A cluster whose spec was brought about. */
-  private static TestCluster reached() {
-    TestCluster world = TestCluster.calm(3);
+  /** Returns a cluster whose spec is fully applied. */
+  private static TestCluster completedCluster() {
+    TestCluster cluster = TestCluster.calm(3);
     for (int i = 0; i < 5; i++) {
-      world.pass();
-      world.later(Duration.ofMinutes(1));
+      cluster.pass();
+      cluster.later(Duration.ofMinutes(1));
     }
-    assertThat(world.status().appliedSpec()).isPresent();
-    return world;
+    assertThat(cluster.status().appliedSpec()).isPresent();
+    return cluster;
   }
 
-  private void restart(TestCluster world) {
-    Step.RestartPod taken = (Step.RestartPod) Shrinking.next(world, WHILE).getLast();
-    comesAnew(world, taken.pod());
+  private void restart(TestCluster cluster) {
+    Step.RestartPod step = (Step.RestartPod) Shrinking.next(cluster, TIMEOUT).getLast();
+    recreate(cluster, step.pod());
   }
 
-  private void comesAnew(TestCluster world, String pod) {
+  private void recreate(TestCluster cluster, String pod) {
     keys++;
-    world.born(pod, 0, "AB" + keys);
-    world.joined("AB" + keys);
+    cluster.born(pod, 0, "AB" + keys);
+    cluster.joined("AB" + keys);
     for (int i = 0; i < 4; i++) {
-      world.pass();
-      world.later(Duration.ofSeconds(10));
+      cluster.pass();
+      cluster.later(Duration.ofSeconds(10));
     }
   }
 
-  private static PodRestart last(TestCluster world) {
-    return world.status().restarts().getFirst();
+  private static PodRestart last(TestCluster cluster) {
+    return cluster.status().restarts().getFirst();
   }
 }

@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Where clients from elsewhere find a first node. */
 class SeedEndpointResolverTest {
 
   private static Optional<String> endpoint(String ingress, boolean terminating) {
-    ObservedCluster seen = TestCluster.calm(1).view();
-    ObjectRef ref = seen.resource().names().seedService();
-    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(seen.objects());
+    ObservedCluster observed = TestCluster.calm(1).view();
+    ObjectRef ref = observed.resource().names().seedService();
+    TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(observed.objects());
     objects.put(
         ref,
         new ObservedObject(
@@ -34,19 +33,20 @@ class SeedEndpointResolverTest {
                     + ingress
                     + "]}}}")));
     return SeedEndpointResolver.endpoint(
-        ObservedCluster.of(seen.resource(), objects, seen.pods(), seen.kubernetes().seenUpTo())
-            .withNodes(seen.aerospike().nodes()));
+        ObservedCluster.of(
+                observed.resource(), objects, observed.pods(), observed.kubernetes().seenUpTo())
+            .withNodes(observed.aerospike().nodes()));
   }
 
   @Test
-  void itIsTheAddressThatTheCloudGaveWithThePortOfTheBalancer() {
+  void usesTheLoadBalancerAddressAndPort() {
     assertThat(endpoint("{ip: 198.51.100.1}", false)).contains("198.51.100.1:3100");
     assertThat(endpoint("{hostname: lb.example.org}", false)).contains("lb.example.org:3100");
     assertThat(endpoint("{ip: \"2001:db8::1\"}", false)).contains("[2001:db8::1]:3100");
   }
 
   @Test
-  void thereIsNoneWithoutAnAddressOrOnceTheBalancerGoes() {
+  void isEmptyWithoutAnAddressOrWhileTerminating() {
     assertThat(endpoint("", false)).isEmpty();
     assertThat(endpoint("{ip: 198.51.100.1}", true)).isEmpty();
     assertThat(SeedEndpointResolver.endpoint(TestCluster.calm(1).view())).isEmpty();

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusCalculatorTest {
-  private final StatusCalculator policy = new StatusCalculator("test");
+  private final StatusCalculator calculator = new StatusCalculator("test");
 
   @ParameterizedTest
   @CsvSource({
@@ -49,13 +49,13 @@ class StatusCalculatorTest {
     "migrate_allowed=true, other=true",
     "migrate_partitions_remaining=0, other=0"
   })
-  void takesNoClusterForStableUnlessEveryServerSaysSo(String told, String instead) {
-    assertThat(phase(settled())).isEqualTo(ClusterPhase.COMPLETED);
-    assertThat(phase(withStatistics(told, instead))).isEqualTo(ClusterPhase.IN_PROGRESS);
+  void isNotCompletedUnlessEveryNodeReportsAStableCluster(String original, String replacement) {
+    assertThat(phase(stable())).isEqualTo(ClusterPhase.COMPLETED);
+    assertThat(phase(withStatistics(original, replacement))).isEqualTo(ClusterPhase.IN_PROGRESS);
   }
 
   @Test
-  void saysWhichServerLeavesAQuestionOpen() {
+  void namesTheNodeWithAnInvalidResponse() {
     assertThat(compose(withStatistics("cluster_size=3", "cluster_size=many")).conditionList())
         .extracting(Condition::message)
         .anyMatch(
@@ -63,41 +63,40 @@ class StatusCalculatorTest {
   }
 
   @Test
-  void countsNoPodAsReadyThatIsOnItsWayOut() {
-    ObservedCluster settled = settled();
-    List<ObservedPod> pods = new ArrayList<>(settled.pods());
+  void terminatingPodIsNotCountedAsReady() {
+    ObservedCluster stable = stable();
+    List<ObservedPod> pods = new ArrayList<>(stable.pods());
     ObservedPod last = pods.removeLast();
     pods.add(TestPod.from(last).terminating(true).build());
     ClusterStatus status =
         compose(
             ObservedCluster.of(
-                    settled.resource(), settled.objects(), pods, settled.kubernetes().seenUpTo())
-                .withNodes(settled.aerospike().nodes()));
+                    stable.resource(), stable.objects(), pods, stable.kubernetes().seenUpTo())
+                .withNodes(stable.aerospike().nodes()));
     assertThat(status.size()).isEqualTo(2);
     assertThat(status.phase()).contains(ClusterPhase.IN_PROGRESS);
   }
 
   @Test
-  void letsDetailsWaitForMoreAndWhatPeopleWaitForNot() {
-    ClusterStatus before = compose(settled());
-    StatusInput soon = result(settled(), Duration.ofSeconds(2));
-    ClusterStatus otherSize = compose(Clusters.withPods(settled(), 3, 3));
-    assertThat(StatusCalculator.patience(before, otherSize, soon)).isEqualTo(patienceLeft(2));
+  void debouncesOnlyMinorStatusChanges() {
+    ClusterStatus before = compose(stable());
+    StatusInput soon = result(stable(), Duration.ofSeconds(2));
+    ClusterStatus otherSize = compose(Clusters.withPods(stable(), 3, 3));
+    assertThat(StatusCalculator.patience(before, otherSize, soon)).isEqualTo(remainingDelay(2));
     assertThat(
-            StatusCalculator.patience(before, otherSize, result(settled(), Duration.ofMinutes(2))))
+            StatusCalculator.patience(before, otherSize, result(stable(), Duration.ofMinutes(2))))
         .isZero();
-    assertThat(StatusCalculator.patience(before, compose(Clusters.withPods(settled(), 3, 2)), soon))
+    assertThat(StatusCalculator.patience(before, compose(Clusters.withPods(stable(), 3, 2)), soon))
         .isZero();
   }
 
-  /** What clients may be told; of a server that did not say it nothing is made up. */
   @Test
-  void tellsWhereEachServerIsReachedAndNothingOfOneThatIsSilent() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").answers().set("service-clear-std", "10.0.0.7:4000,192.0.2.7:31000");
-    world.pod("demo-0-2").silent();
+  void reportsAccessEndpointsOnlyForRespondingNodes() {
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").answers().set("service-clear-std", "10.0.0.7:4000,192.0.2.7:31000");
+    cluster.pod("demo-0-2").silent();
 
-    Map<String, PodStatus> pods = compose(world.view()).pods();
+    Map<String, PodStatus> pods = compose(cluster.view()).pods();
 
     assertThat(pods.get("demo-0-0").accessEndpoints()).containsExactly("10.0.0.1:3000");
     assertThat(pods.get("demo-0-1").accessEndpoints())
@@ -106,7 +105,7 @@ class StatusCalculatorTest {
   }
 
   @Test
-  void tellsEveryOpeningByANameOfItsOwn() {
+  void eachBreakerOpeningHasItsOwnDedupKey() {
     assertThat(once(1)).isNotEqualTo(once(2)).isEqualTo(once(1));
   }
 
@@ -117,24 +116,24 @@ class StatusCalculatorTest {
     return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").once();
   }
 
-  private static Duration patienceLeft(int seconds) {
+  private static Duration remainingDelay(int seconds) {
     return StatusCalculator.DETAIL_DELAY.minusSeconds(seconds);
   }
 
-  private static ObservedCluster settled() {
+  private static ObservedCluster stable() {
     ObservedCluster bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     return Clusters.withPods(
         Clusters.after(bare, reconciliation.decide(bare, Clusters.NOON).plan().steps()), 3, 3);
   }
 
-  private static ObservedCluster withStatistics(String told, String instead) {
+  private static ObservedCluster withStatistics(String original, String replacement) {
     Map<String, String> answers = Nodes.answers("A1", 3, "5EED", 0);
-    answers.computeIfPresent("statistics", (_, text) -> text.replace(told, instead));
-    ObservedCluster settled = settled();
-    TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>(settled.aerospike().nodes());
+    answers.computeIfPresent("statistics", (_, text) -> text.replace(original, replacement));
+    ObservedCluster stable = stable();
+    TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>(stable.aerospike().nodes());
     nodes.put("demo-0-1", new Reading.Known<>(new NodeInfoQuery(3).of(answers::get)));
-    return settled.withNodes(nodes);
+    return stable.withNodes(nodes);
   }
 
   private ClusterPhase phase(ObservedCluster view) {
@@ -142,7 +141,7 @@ class StatusCalculatorTest {
   }
 
   private ClusterStatus compose(ObservedCluster view) {
-    return policy.compose(result(view, Duration.ZERO));
+    return calculator.compose(result(view, Duration.ZERO));
   }
 
   private static StatusInput result(ObservedCluster view, Duration later) {
