@@ -8,7 +8,7 @@
   </parent>
   <artifactId>acko-adapter-crd</artifactId>
   <name>acko adapter crd</name>
-  <description>Wire types of acko.io/v1alpha1, their CRDs, and the mapping between wire and domain</description>
+  <description>The acko.io/v1alpha1 CRDs and their mapping to the domain model</description>
 
   <dependencies>
     <dependency>
@@ -32,7 +32,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Also the client's own reader of YAML; asked here for the lines on which things stand. -->
+      <!-- The YAML parser of the Kubernetes client, used directly for line numbers. -->
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
@@ -47,7 +47,7 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>crd-generator-api-v2</artifactId>
-      <!-- Only used while the definitions are written; nothing of it is needed at run time. -->
+      <!-- Needed only to generate the CRDs. -->
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -62,7 +62,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Not the generator's own plugin: that one has no place for the corrections DefinitionWriter makes. -->
+        <!-- The generator's Maven plugin does not support the post-processing in CrdGenerator. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.3</version>

@@ -37,7 +37,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
     </dependency>
-    <!-- Loaded only where traces are asked for. -->
+    <!-- Loaded only if tracing is enabled. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>

@@ -1,12 +1,11 @@
-// Plays recorded scrapes to Prometheus' own query engine and says which alerts are firing when, and what
-// expressions give at the end. Only the storage and the wait that an alert asks for are made here, after the manner of
-// Prometheus' rule manager, which would bring every cloud's service discovery with it.
+// Evaluates alerts and queries on recorded scrapes with Prometheus' query engine. Storage and the "for" clause are
+// implemented here, because Prometheus' rule manager depends on the service discovery libraries of every cloud.
 //
 // Standard input is a sequence of scrapes, each after a line of its own:
 //
 //	@scrape <Unix seconds> <1 if it succeeded, else 0> [label=value ...]
 //
-// Standard output is one line for each alert that begins or ends to fire, tab-separated:
+// Standard output is one line for each alert that starts firing or is resolved, tab-separated:
 // Unix seconds, "firing" or "resolved", labels, annotations; and one for each expression: "value", how many series it
 // gave, the expression.
 package main
@@ -60,7 +59,7 @@ type series struct {
 	samples []chunks.Sample
 }
 
-// memory is all that was scraped.
+// memory stores all scraped samples.
 type memory struct {
 	series map[string]*series
 	named  map[string][]*series
@@ -85,7 +84,7 @@ func (m *memory) find(_ bool, hints *storage.SelectHints, matchers ...*labels.Ma
 	return &listed{series: found, at: -1}
 }
 
-// candidates are the names that a selector may mean: one, or all.
+// candidates returns the metric names that a selector can match: one, or all.
 func (m *memory) candidates(matchers []*labels.Matcher) []string {
 	var names []string
 	for _, matcher := range matchers {
@@ -131,7 +130,7 @@ func (m *memory) add(at labels.Labels, t int64, f float64) string {
 	return key
 }
 
-// scraped stores one scrape; what the same target told before and tells no more ends.
+// scraped stores one scrape; series that the target no longer exports become stale.
 func (m *memory) scraped(t int64, up bool, target map[string]string, text []byte) error {
 	now := map[string]bool{}
 	if up {
@@ -197,7 +196,7 @@ func (*listed) Warnings() annotations.Annotations { return nil }
 
 func main() {
 	rules := flag.String("rules", "", "file with a PrometheusRule or with groups of rules")
-	queries := flag.String("queries", "", "file with expressions, one a line")
+	queries := flag.String("queries", "", "file with expressions, one per line")
 	every := flag.Duration("every", time.Minute, "how often rules are evaluated")
 	flag.Parse()
 	if err := run(*rules, *queries, *every); err != nil {
@@ -327,7 +326,7 @@ func evaluate(engine *promql.Engine, told *memory, rule rulefmt.Rule, at time.Ti
 		}
 		key := of.String()
 		if seen[key] {
-			return errors.New("the same labels twice: " + key)
+			return errors.New("duplicate label set:  " + key)
 		}
 		seen[key] = true
 		one := active[key]
@@ -372,7 +371,7 @@ func instant(engine *promql.Engine, told *memory, expr string, at time.Time) (pr
 	}
 }
 
-// named gives an alert's labels and its annotations as Prometheus would send them.
+// named returns an alert's labels and its annotations as Prometheus would send them.
 func named(rule rulefmt.Rule, found promql.Sample, at time.Time) (labels.Labels, string, error) {
 	data := template.AlertTemplateData(found.Metric.Map(), nil, "", found)
 	expand := func(text string) (string, error) {

@@ -37,9 +37,9 @@ class RoughInputTest {
         OURS
             + "kind: AerospikeClutser}        | 'AerospikeClutser' is no kind of acko.io; write AerospikeCluster or",
         "{apiVersion: v1, kind: List, items: [5]} | <stdin>:1: ",
-        "- a                                   | <stdin>:1: a document that is no object but a list",
+        "- a                                   | <stdin>:1: the document is not an object but a list",
         "{kind: A, kind: B}                    | found duplicate key kind",
-        "&a {x: *a}                            | nested too deep, or refers to itself",
+        "&a {x: *a}                            | nested too deeply or contains a recursive alias",
       })
   void whatCannotBeUsedIsToldInOneLine(String text, String told) {
     Acko.Result result = new Acko().typing(text).run("validate", "-f", "-");
@@ -95,7 +95,7 @@ class RoughInputTest {
     Acko.Result result = new Acko().typing(tab).run("validate", "-f", "-");
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).startsWith("<stdin>:7:1: ").contains("there is a tab", "write spaces");
+    assertThat(result.err()).startsWith("<stdin>:7:1: ").contains("found a tab", "with spaces");
   }
 
   /** Of whatever kind its fault is, and wherever it stands among them. */

@@ -8,11 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The definitions of the two kinds, as the build made them from the wire types. */
+/** The two CRDs, which the build generates from the model classes. */
 public enum CustomResourceDefinitions {
-  /** Clusters. */
+  /** AerospikeCluster. */
   CLUSTERS("aerospikeclusters.acko.io"),
-  /** Templates of clusters. */
+  /** AerospikeClusterTemplate. */
   TEMPLATES("aerospikeclustertemplates.acko.io");
 
   private final String definitionName;
@@ -21,27 +21,28 @@ public enum CustomResourceDefinitions {
     this.definitionName = definitionName;
   }
 
-  /** Both definitions, in the order in which they can be created. */
+  /** Returns both CRDs. */
   public static List<CustomResourceDefinitions> all() {
     return List.of(values());
   }
 
-  /** The name of the definition in the API server. */
+  /** Returns the CRD's {@code metadata.name}. */
   public String definitionName() {
     return definitionName;
   }
 
-  /** Where the definition is found on the class path. */
+  /** Returns the CRD's class path location. */
   public String resource() {
     return "META-INF/fabric8/" + definitionName + "-v1.yml";
   }
 
-  /** The definition as YAML. */
+  /** Returns the CRD as YAML. */
   public String text() {
     try (InputStream stream =
         CustomResourceDefinitions.class.getClassLoader().getResourceAsStream(resource())) {
       if (stream == null) {
-        throw new IllegalStateException(resource() + " is not on the class path: build it");
+        throw new IllegalStateException(
+            resource() + " is not on the class path; run the build to generate it");
       }
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -49,7 +50,7 @@ public enum CustomResourceDefinitions {
     }
   }
 
-  /** The definition as an object; a new one each time, since it can be changed. */
+  /** Returns a new, mutable copy of the CRD. */
   public CustomResourceDefinition parsed() {
     return new KubernetesSerialization().unmarshal(text(), CustomResourceDefinition.class);
   }

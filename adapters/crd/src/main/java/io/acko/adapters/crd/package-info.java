@@ -1,8 +1,8 @@
 /**
- * What the API server stores of a cluster and of a template, and what the core makes of it.
+ * The CRDs and their mapping to the domain model.
  *
- * <p>The wire types shape the definitions; everything is read leniently, because one resource that
- * cannot be read must neither stop the watch on the others nor hide its own faults from the rules.
+ * <p>Resources are read leniently. A malformed resource must not stop the watch on the others, and
+ * must still reach the validation rules.
  */
 @NullMarked
 package io.acko.adapters.crd;

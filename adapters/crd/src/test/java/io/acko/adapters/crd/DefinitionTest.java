@@ -18,7 +18,7 @@ class DefinitionTest {
       CustomResourceDefinitions.TEMPLATES.parsed();
 
   @Test
-  void namesTheKindsAsThePeerDoes() {
+  void usesAckoKindNames() {
     assertThat(names(CLUSTERS))
         .containsExactly(
             "aerospikeclusters.acko.io",
@@ -41,7 +41,7 @@ class DefinitionTest {
 
   @ParameterizedTest
   @EnumSource
-  void servesAndStoresOneVersionAndSurvivesTheChart(CustomResourceDefinitions definition) {
+  void hasOneVersionAndSurvivesHelmUninstall(CustomResourceDefinitions definition) {
     CustomResourceDefinition parsed = definition.parsed();
     assertThat(parsed.getSpec().getVersions())
         .singleElement()
@@ -58,7 +58,7 @@ class DefinitionTest {
   }
 
   @Test
-  void printsTheColumnsOfAClusterInThePeersOrder() {
+  void clusterPrinterColumnsMatchAcko() {
     assertThat(columns(CLUSTERS))
         .containsExactly(
             "RackSize integer .spec.size 0",
@@ -73,7 +73,7 @@ class DefinitionTest {
   }
 
   @Test
-  void printsTheColumnsOfATemplateInThePeersOrder() {
+  void templatePrinterColumnsMatchAcko() {
     assertThat(columns(TEMPLATES))
         .containsExactly(
             "Age date .metadata.creationTimestamp 0",
@@ -110,10 +110,10 @@ class DefinitionTest {
     assertThat(conditions.getXKubernetesListMapKeys()).containsExactly("type");
   }
 
-  /** A field that a status has to have would make the first write of each cluster fail. */
+  /** A required status field would make the first status write fail. */
   @Test
   @Tag("B067")
-  void noFieldOfAStatusIsRequired() {
+  void noStatusFieldIsRequired() {
     for (CustomResourceDefinition definition : List.of(CLUSTERS, TEMPLATES)) {
       JSONSchemaProps status =
           version(definition).getSchema().getOpenAPIV3Schema().getProperties().get("status");

@@ -36,38 +36,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What servers are given for whole resources, held against files that were looked at.
+ * Compares the aerospike.conf of every sample with a golden file.
  *
- * <p>With {@code -Dgolden.write=true} the files are written anew; the difference is then to be
- * looked at.
+ * <p>Run with {@code -Dgolden.write=true} to regenerate the files, then review the diff.
  */
 class RenderedSamplesTest {
   private static final Path GOLDEN = Path.of("src/test/resources/rendered");
   private static final Path FROZEN = Path.of("src/test/resources/frozen-hashes.txt");
-  private static final Path OWN = Path.of("../../bootstrap/samples");
-  private static final Optional<Path> PEERS = Surroundings.find("samples");
+  private static final Path OWN_SAMPLES = Path.of("../../bootstrap/samples");
+  private static final Optional<Path> ACKO_SAMPLES = Surroundings.find("samples");
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
   @TestFactory
-  Stream<DynamicTest> everySampleOfThisProjectBecomesTheFileThatWasLookedAt() {
-    List<Path> samples = samples(OWN);
+  Stream<DynamicTest> ownSamplesMatchGoldenFiles() {
+    List<Path> samples = samples(OWN_SAMPLES);
     assertThat(samples).isNotEmpty();
     return samples.stream().map(RenderedSamplesTest::comparison);
   }
 
   @TestFactory
-  Stream<DynamicTest> everySampleOfThePeerBecomesTheFileThatWasLookedAt() {
-    Assumptions.assumeTrue(PEERS.isPresent(), "the peer's samples are not here");
-    return samples(PEERS.orElseThrow()).stream().map(RenderedSamplesTest::comparison);
+  Stream<DynamicTest> ackoSamplesMatchGoldenFiles() {
+    Assumptions.assumeTrue(ACKO_SAMPLES.isPresent(), "ACKO's samples are not available");
+    return samples(ACKO_SAMPLES.orElseThrow()).stream().map(RenderedSamplesTest::comparison);
   }
 
-  /** Never written anew: other hashes of the same wish restart every pod at an upgrade. */
+  /**
+   * Never regenerate these hashes: a different hash restarts every pod after an operator upgrade.
+   */
   @Test
-  void anUpgradeOfTheOperatorRollsNoSample() throws IOException, UnreadableTextException {
+  void sampleHashesAreUnchanged() throws IOException, UnreadableTextException {
     List<String> hashes = new ArrayList<>();
-    for (Path sample : samples(OWN)) {
+    for (Path sample : samples(OWN_SAMPLES)) {
       for (ClusterResource cluster : clusters(sample)) {
-        ClusterSpec spec = whole(cluster, OWN);
+        ClusterSpec spec = effectiveSpec(cluster, OWN_SAMPLES);
         for (Rack rack : spec.racks()) {
           hashes.add(
               "%s %s-%d pod=%s config=%s"
@@ -90,7 +91,7 @@ class RenderedSamplesTest {
         sample.getFileName().toString(),
         () -> {
           for (ClusterResource cluster : clusters(sample)) {
-            ClusterSpec spec = whole(cluster, sample.toAbsolutePath().getParent());
+            ClusterSpec spec = effectiveSpec(cluster, sample.toAbsolutePath().getParent());
             assertThat(Finding.errors(ConfigValidator.findings(spec, cluster.names()))).isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
@@ -104,8 +105,8 @@ class RenderedSamplesTest {
         });
   }
 
-  /** The spec with the template that it names, of any file beside it, laid under. */
-  private static ClusterSpec whole(ClusterResource cluster, Path folder)
+  /** Returns the spec merged with its template, which is looked up in the folder. */
+  private static ClusterSpec effectiveSpec(ClusterResource cluster, Path folder)
       throws IOException, UnreadableTextException {
     JsonObject spec = cluster.spec().document();
     Optional<String> template = spec.text("templateRef", "name");
@@ -115,8 +116,8 @@ class RenderedSamplesTest {
     for (Path file : samples(folder)) {
       for (ParsedResource one : YamlCodec.read(file.toString(), Files.readString(file))) {
         if (one.kind().equals("AerospikeClusterTemplate") && one.name().equals(template.get())) {
-          JsonObject laid = one.object().map("spec");
-          return ClusterSpec.read(EffectiveSpec.of(spec, laid, cluster.names()));
+          JsonObject templateSpec = one.object().map("spec");
+          return ClusterSpec.read(EffectiveSpec.of(spec, templateSpec, cluster.names()));
         }
       }
     }
@@ -131,7 +132,7 @@ class RenderedSamplesTest {
     assertThat(golden).content(UTF_8).isEqualTo(text);
   }
 
-  /** The clusters of a file; a template alone is given to no server. */
+  /** Returns the AerospikeClusters in a file. */
   private static List<ClusterResource> clusters(Path sample) throws IOException {
     List<ClusterResource> clusters = new ArrayList<>();
     for (String document : Files.readString(sample).split("(?m)^---.*$", -1)) {

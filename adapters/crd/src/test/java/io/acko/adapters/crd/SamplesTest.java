@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The peer's own samples apply unchanged, and everything that is otherwise with them is told. */
+/** Checks that ACKO's samples are admitted unchanged, with the expected warnings. */
 class SamplesTest {
-  /** Every sample with the rules that say something of it; none is refused. */
-  private static final Map<String, List<String>> TOLD =
+  /** The warning rules that each sample triggers. */
+  private static final Map<String, List<String>> EXPECTED_WARNINGS =
       Map.ofEntries(
           Map.entry("aerospike-3node", List.of()),
           Map.entry("aerospike-acl", List.of("config-security-left-out", "acl-on-community")),
@@ -57,7 +57,7 @@ class SamplesTest {
 
   private static List<JsonObject> samples() throws IOException, UnreadableTextException {
     Optional<Path> directory = Surroundings.find("samples");
-    Assumptions.assumeTrue(directory.isPresent(), "the samples are not here");
+    Assumptions.assumeTrue(directory.isPresent(), "ACKO's samples are not available");
     List<JsonObject> samples = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory.get())) {
       for (Path file : files.sorted().toList()) {
@@ -83,7 +83,7 @@ class SamplesTest {
 
   @Test
   @Tag("B122")
-  void applyUnchanged() throws IOException, UnreadableTextException {
+  void ackoSamplesAreAdmittedUnchanged() throws IOException, UnreadableTextException {
     List<JsonObject> samples = samples();
     Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     samples.stream()
@@ -92,14 +92,14 @@ class SamplesTest {
             one ->
                 templates.put(
                     one.text("metadata", "name").orElseThrow(), new ReadResult.Found<>(one)));
-    Map<String, List<String>> told = new TreeMap<>();
+    Map<String, List<String>> warnings = new TreeMap<>();
     for (JsonObject sample : samples) {
       AdmissionResult admission = SpecValidator.judge(request(sample, templates));
       assertThat(admission).as("%s", admission).isInstanceOf(AdmissionResult.Allowed.class);
-      told.put(
+      warnings.put(
           sample.text("metadata", "name").orElseThrow(),
           admission.warnings().stream().map(Finding::rule).distinct().toList());
     }
-    assertThat(told).isEqualTo(new TreeMap<>(TOLD));
+    assertThat(warnings).isEqualTo(new TreeMap<>(EXPECTED_WARNINGS));
   }
 }

@@ -12,14 +12,14 @@ class SchemaTest {
 
   @ParameterizedTest
   @EnumSource
-  void describesEveryFieldOfItsOwn(CustomResourceDefinitions definition) {
+  void everyFieldHasADescription(CustomResourceDefinitions definition) {
     assertThat(undescribed("spec", root(definition).getProperties().get("spec"))).isEmpty();
     assertThat(undescribed("status", root(definition).getProperties().get("status"))).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
-  void staysSmallEnoughToBeStored(CustomResourceDefinitions definition) {
+  void crdIsSmallerThanOneMegabyte(CustomResourceDefinitions definition) {
     assertThat(definition.text().length()).isLessThan(1_000_000);
   }
 

@@ -8,32 +8,32 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells several journals; one that makes a mistake keeps nothing from the others or the loop. */
+/** Notifies several listeners. An exception in one affects neither the others nor the caller. */
 final class CompositeListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger(CompositeListener.class);
 
-  private final List<ReconcileListener> journals;
+  private final List<ReconcileListener> listeners;
 
-  CompositeListener(List<ReconcileListener> journals) {
-    this.journals = List.copyOf(journals);
+  CompositeListener(List<ReconcileListener> listeners) {
+    this.listeners = List.copyOf(listeners);
   }
 
   @Override
   public void passed(ReconcileReport report) {
-    each(journal -> journal.passed(report));
+    each(listener -> listener.passed(report));
   }
 
   @Override
   public void forgotten(ClusterKey key) {
-    each(journal -> journal.forgotten(key));
+    each(listener -> listener.forgotten(key));
   }
 
-  private void each(Consumer<ReconcileListener> telling) {
-    for (ReconcileListener journal : journals) {
+  private void each(Consumer<ReconcileListener> notification) {
+    for (ReconcileListener listener : listeners) {
       try {
-        telling.accept(journal);
-      } catch (RuntimeException mistake) {
-        LOG.warn("A journal could not keep account of a pass", mistake);
+        notification.accept(listener);
+      } catch (RuntimeException e) {
+        LOG.warn("A reconcile listener failed", e);
       }
     }
   }

@@ -26,16 +26,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Binds the journals and the endpoint; needs a {@link HealthCheck}, {@link WatchAges}, {@link
- * ApiRequests}, {@link WorkQueueStats} and {@link LeaderStatus} from elsewhere.
+ * Binds the reconcile listeners and the telemetry endpoint. Requires bindings for {@link
+ * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, {@link WorkQueueStats} and {@link
+ * LeaderStatus}.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;
   private final String version;
 
   /**
-   * @param port where metrics and health are served; 0 for nowhere
-   * @param version the operator's
+   * Creates the module.
+   *
+   * @param port the port for metrics and health probes; 0 disables them
+   * @param version the operator version
    */
   public ObservabilityModule(int port, String version) {
     this.port = port;
@@ -50,14 +53,14 @@ public final class ObservabilityModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ReconcileListener journal(PrometheusRegistry registry) {
-    List<ReconcileListener> journals = new ArrayList<>();
-    journals.add(new LoggingListener());
-    journals.add(new MetricsListener(registry));
+  ReconcileListener listener(PrometheusRegistry registry) {
+    List<ReconcileListener> listeners = new ArrayList<>();
+    listeners.add(new LoggingListener());
+    listeners.add(new MetricsListener(registry));
     if (TracingConfig.isIn(System.getenv())) {
-      TracingListener.configured(version, Map.of()).ifPresent(journals::add);
+      TracingListener.configured(version, Map.of()).ifPresent(listeners::add);
     }
-    return new CompositeListener(journals);
+    return new CompositeListener(listeners);
   }
 
   @Provides

@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes the definitions from the wire types while the module is built.
+ * Generates the CRDs from the model classes during the build.
  *
- * <p>Three things the generator cannot say are put right here: it sorts the columns by their path,
- * which would change what {@code kubectl get} prints and scripts cut out of it, and it knows
- * neither lists that are keyed by a field nor the format of a time that the wire types keep as
- * text.
+ * <p>It corrects three limitations of the fabric8 generator: printer columns are sorted by path
+ * (scripts rely on ACKO's order), list map keys cannot be declared, and timestamps lack the {@code
+ * date-time} format.
  */
 final class CrdGenerator {
   private static final List<String> COLUMNS =
@@ -60,28 +59,28 @@ final class CrdGenerator {
     Path target = Files.createDirectories(Path.of(directory[0]));
     new CRDGenerator()
         .customResourceClasses(AerospikeCluster.class, AerospikeClusterTemplate.class)
-        // Fields of Kubernetes types that are newer than this client are kept, not pruned.
+        // Keep fields of Kubernetes types that are newer than this client.
         .withImplicitPreserveUnknownFields(true)
-        .withPostProcessor(new Corrections())
+        .withPostProcessor(new PostProcessor())
         .inOutputDir(target.toFile())
         .generate();
   }
 
-  private static final class Corrections implements CRDPostProcessor {
+  private static final class PostProcessor implements CRDPostProcessor {
     @Override
     public HasMetadata process(HasMetadata resource, String crdVersion) {
       if (resource instanceof CustomResourceDefinition definition) {
-        definition.getSpec().getVersions().forEach(Corrections::correct);
+        definition.getSpec().getVersions().forEach(PostProcessor::correct);
       }
       return resource;
     }
 
     private static void correct(CustomResourceDefinitionVersion version) {
-      version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(Corrections::position));
+      version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(PostProcessor::position));
       JSONSchemaProps schema = version.getSchema().getOpenAPIV3Schema();
-      Optional<JSONSchemaProps> status = below(schema, "status");
-      status.flatMap(s -> below(s, "conditions")).ifPresent(Corrections::keyByType);
-      status.ifPresent(Corrections::markTimes);
+      Optional<JSONSchemaProps> status = property(schema, "status");
+      status.flatMap(s -> property(s, "conditions")).ifPresent(PostProcessor::keyByType);
+      status.ifPresent(PostProcessor::markTimes);
     }
 
     private static void markTimes(JSONSchemaProps schema) {
@@ -105,7 +104,7 @@ final class CrdGenerator {
       }
     }
 
-    private static Optional<JSONSchemaProps> below(JSONSchemaProps schema, String name) {
+    private static Optional<JSONSchemaProps> property(JSONSchemaProps schema, String name) {
       return Optional.ofNullable(schema.getProperties().get(name));
     }
 
@@ -117,7 +116,8 @@ final class CrdGenerator {
     private static int position(CustomResourceColumnDefinition column) {
       int position = COLUMNS.indexOf(column.getName());
       if (position < 0) {
-        throw new IllegalStateException("give the column " + column.getName() + " its place");
+        throw new IllegalStateException(
+            "printer column " + column.getName() + " is missing from COLUMNS");
       }
       return position;
     }

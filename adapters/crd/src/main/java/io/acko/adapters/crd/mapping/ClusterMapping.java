@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stored cluster. Never fails, whatever the API server has stored.
+ * Converts a stored AerospikeCluster to the domain model. Never fails on its content.
  *
- * <p>The generic form is the safer one to watch: a client that reads into wire types fails on the
- * whole list when one resource, stored under another schema, does not fit them.
+ * <p>Clusters are watched as generic resources, because a typed informer fails on the whole list if
+ * one resource was stored under a different schema.
  */
 public final class ClusterMapping {
   private ClusterMapping() {}

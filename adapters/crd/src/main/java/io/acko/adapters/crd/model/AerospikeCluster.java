@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One Aerospike cluster as stored by the API server. */
+/** The AerospikeCluster custom resource. */
 @Group("acko.io")
 @Version("v1alpha1")
 @Kind("AerospikeCluster")

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster-scoped template as stored by the API server. */
+/** The cluster-scoped AerospikeClusterTemplate custom resource. */
 @Group("acko.io")
 @Version("v1alpha1")
 @Kind("AerospikeClusterTemplate")

@@ -2,22 +2,22 @@ package io.acko.adapters.crd.schema;
 
 import java.util.Locale;
 
-/** What a change of a field does to a cluster that runs, in one sentence each. */
+/** The effect of changing a field on a running cluster. */
 public enum ChangeEffect {
-  LIVE("applied in place, no pod restarts"),
-  RESTART("restarts the pods one at a time, each behind the safety checks"),
-  SIZE("adds pods at once, removes them one at a time behind the safety checks"),
-  SLEEP("stops all pods together and keeps their claims, or starts them again with their data"),
-  RACKS("adds a rack at once, removes one pod by pod behind the safety checks"),
-  PARAMETER("depends on the parameter: acko explain namespaces.default-ttl"),
-  NEXT_POD("restarts nothing; a pod has it once it is made again for another reason"),
-  NEW_CLAIM("read when a pod's claim is made; existing claims and their data stay as they are"),
-  CREATION("read when the StatefulSet is made; a later change is refused"),
-  DATA_DELETION("decides when data is deleted"),
-  ADMISSION("read at admission only, changes nothing that runs"),
-  TEMPLATE("copied into a cluster when it is made, and again only when a resync is asked for"),
-  REPORT("written by the operator; a change by hand is overwritten"),
-  NOTHING("accepted so that existing resources apply; does nothing");
+  LIVE("applied without restarting pods"),
+  RESTART("causes a rolling restart, with safety checks before each pod"),
+  SIZE("adds pods immediately; removes them one at a time, with safety checks"),
+  HIBERNATION("stops all pods and keeps their PVCs, or starts them again with their data"),
+  RACKS("adds a rack immediately; removes a rack one pod at a time, with safety checks"),
+  PARAMETER("depends on the parameter; see for example: acko explain namespaces.default-ttl"),
+  NEXT_POD("restarts no pods; takes effect when a pod is next recreated"),
+  NEW_PVC("applies to new PVCs only; existing PVCs and their data are unchanged"),
+  IMMUTABLE("immutable after the StatefulSet is created"),
+  DATA_DELETION("controls when data is deleted"),
+  ADMISSION("used for validation only; does not change the running cluster"),
+  TEMPLATE("copied to a cluster when it is created, and again only on a resync"),
+  STATUS("written by the operator; manual changes are overwritten"),
+  NO_EFFECT("accepted for compatibility; has no effect");
 
   private final String sentence;
 
@@ -25,17 +25,17 @@ public enum ChangeEffect {
     this.sentence = sentence;
   }
 
-  /** What happens, for a person. */
+  /** Returns the description shown to users. */
   public String sentence() {
     return sentence;
   }
 
-  /** It in a word or two. */
+  /** Returns the short label used in the field reference. */
   public String words() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** The word by which the table names it. */
+  /** Returns the name used in {@code field-effects.properties}. */
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One field of a kind, with everything that is to be said of it.
+ * A CRD field with its schema, description and change effect.
  *
- * @param path from the top, with {@code []} for every item and {@code {}} for every value of a map
- * @param type in the words of the schema
- * @param fallback the value the API server fills in
- * @param choices the only values allowed; empty for no such limit
- * @param limits bounds in words
- * @param open whether fields below it are free
+ * @param path the full path, with {@code []} for list items and {@code {}} for map values
+ * @param type the OpenAPI type
+ * @param fallback the default that the API server applies
+ * @param choices the allowed values; empty if unrestricted
+ * @param limits a description of the range, length or pattern
+ * @param open whether unknown child fields are preserved
  */
 public record Field(
     String path,
@@ -27,7 +27,7 @@ public record Field(
     choices = List.copyOf(choices);
   }
 
-  /** The path as people write it, without marks of lists and maps. */
+  /** Returns the path without list and map markers. */
   public String plainPath() {
     return path.replace("[]", "").replace("{}", "");
   }

@@ -21,24 +21,27 @@ final class FieldEffects {
 
   /** The effect of a field by its path without list marks, such as {@code cluster.spec.size}. */
   static ChangeEffect of(String kind, String path) {
-    String there = kind + "." + path.replace("[]", "").replace("{}", "");
-    if (!ROWS.containsKey(there)
-        && there.startsWith(CLUSTER_SPEC)
-        && PodSpecHash.restartsPods(there.substring(CLUSTER_SPEC.length()))) {
+    String key = kind + "." + path.replace("[]", "").replace("{}", "");
+    if (!ROWS.containsKey(key)
+        && key.startsWith(CLUSTER_SPEC)
+        && PodSpecHash.restartsPods(key.substring(CLUSTER_SPEC.length()))) {
       return ChangeEffect.RESTART;
     }
-    while (!ROWS.containsKey(there)) {
-      int end = there.lastIndexOf('.');
+    while (!ROWS.containsKey(key)) {
+      int end = key.lastIndexOf('.');
       if (end < 0) {
-        throw new IllegalStateException("no row of the effects covers " + path);
+        throw new IllegalStateException("field-effects.properties has no entry for " + path);
       }
-      there = there.substring(0, end);
+      key = key.substring(0, end);
     }
-    return effect(ROWS.getString(there))
-        .orElseThrow(() -> new IllegalStateException("no such effect in the row of " + path));
+    return effect(ROWS.getString(key))
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "field-effects.properties has an unknown effect for " + path));
   }
 
-  /** The paths that have a row of their own. */
+  /** Returns the paths listed in the properties file. */
   static SortedSet<String> rows() {
     return new TreeSet<>(ROWS.keySet());
   }

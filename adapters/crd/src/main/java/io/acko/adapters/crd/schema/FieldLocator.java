@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where in a kind a field may stand: one that is indented wrongly is in its place elsewhere. */
+/** Finds where a misplaced field belongs, for example after an indentation error. */
 final class FieldLocator {
-  /** Of names that are in many places nobody can tell which was meant. */
-  private static final int MOST = 3;
+  /** With more candidates than this, a suggestion does not help. */
+  private static final int MAX_SUGGESTIONS = 3;
 
   private static final String CONFIG = "aerospikeConfig";
 
-  /** Sections of the server's configuration, which the definition leaves free. */
+  /** Top-level sections of the Aerospike configuration, which the CRD does not describe. */
   private static final Set<String> SECTIONS = Set.of("service", "network", "namespaces", "logging");
 
-  /** What nobody means who writes a spec: the operator's words, and those of a template. */
-  private static final Set<String> ELSEWHERE = Set.of("status", "spec.overrides");
+  /** Subtrees that are never suggested. */
+  private static final Set<String> EXCLUDED = Set.of("status", "spec.overrides");
 
   private final String name;
   private final JsonValue value;
@@ -28,17 +28,17 @@ final class FieldLocator {
     this.value = value;
   }
 
-  /** The places that a value fits by its name and type. */
+  /** Returns the paths at which the schema has a field of this name and type. */
   static Optional<String> of(Schema root, String name, JsonValue value) {
-    FieldLocator places = new FieldLocator(name, value);
-    places.search("", root);
-    List<String> own = places.found.stream().filter(place -> !places.isRepeated(place)).toList();
-    return own.isEmpty() || own.size() > MOST
+    FieldLocator locator = new FieldLocator(name, value);
+    locator.search("", root);
+    List<String> own = locator.found.stream().filter(place -> !locator.isRepeated(place)).toList();
+    return own.isEmpty() || own.size() > MAX_SUGGESTIONS
         ? Optional.empty()
         : Optional.of(String.join(" or ", own));
   }
 
-  /** Racks have again what is under the spec. */
+  /** Whether the path is a rack-level duplicate of a cluster-level field. */
   private boolean isRepeated(String place) {
     return found.stream()
         .filter(other -> other.length() < place.length() && other.contains("."))
@@ -46,8 +46,8 @@ final class FieldLocator {
   }
 
   private void search(String path, Schema schema) {
-    boolean ofKubernetes = schema.isOpen() && path.contains(".");
-    if (ofKubernetes || ELSEWHERE.contains(path)) {
+    boolean freeForm = schema.isOpen() && path.contains(".");
+    if (freeForm || EXCLUDED.contains(path)) {
       return;
     }
     for (String known : schema.properties().entries().keySet()) {

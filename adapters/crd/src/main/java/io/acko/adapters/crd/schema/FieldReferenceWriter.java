@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The page of every field of both kinds, as Markdown. */
+/** Generates the Markdown reference of all CRD fields. */
 public final class FieldReferenceWriter {
-  private static final String SHARED = "spec.rackConfig.racks[].storage.";
+  private static final String RACK_STORAGE = "spec.rackConfig.racks[].storage.";
   private static final String OVERRIDES = "spec.overrides.";
   private static final String SNAPSHOT = "status.templateSnapshot.spec.";
 
   private FieldReferenceWriter() {}
 
-  /** The whole text. */
+  /** Returns the page. */
   public static String text() {
     StringBuilder page = new StringBuilder();
-    page.append("# Every field\n\n")
-        .append("Made from the definitions; `acko explain FIELD` tells the same in a terminal.\n\n")
-        .append("`[]` is every item of a list, `{}` every value of a map. An asterisk marks what")
-        .append(" must be there.\n\n")
-        .append("## What a change does\n\n| Word | Meaning |\n| --- | --- |\n");
+    page.append("# Field reference\n\n")
+        .append("Generated from the CRDs. `acko explain FIELD` shows the same information.\n\n")
+        .append("`[]` stands for a list item and `{}` for a map value. An asterisk marks")
+        .append(" a required field.\n\n")
+        .append("## Effects of a change\n\n| Effect | Meaning |\n| --- | --- |\n");
     Arrays.stream(ChangeEffect.values())
         .forEach(
             effect ->
@@ -31,13 +31,13 @@ public final class FieldReferenceWriter {
                     .append(" | ")
                     .append(effect.sentence())
                     .append(" |\n"));
-    page.append("| by field | differs between the fields inside |\n");
+    page.append("| by field | depends on the nested field |\n");
     section(page, "AerospikeCluster: spec", CustomResourceDefinitions.CLUSTERS, "spec.");
     page.append(
-        "\nBelow `spec.rackConfig.racks[].storage` are the fields of `spec.storage`, below"
-            + " `spec.overrides` those of a template.\n");
+        "\n`spec.rackConfig.racks[].storage` has the fields of `spec.storage`. "
+            + "`spec.overrides` has the fields of a template's spec.\n");
     section(page, "AerospikeCluster: status", CustomResourceDefinitions.CLUSTERS, "status.");
-    page.append("\nBelow `status.templateSnapshot.spec` are the fields of a template.\n");
+    page.append("\n`status.templateSnapshot.spec` has the fields of a template's spec.\n");
     section(page, "AerospikeClusterTemplate: spec", CustomResourceDefinitions.TEMPLATES, "spec.");
     section(
         page, "AerospikeClusterTemplate: status", CustomResourceDefinitions.TEMPLATES, "status.");
@@ -47,18 +47,18 @@ public final class FieldReferenceWriter {
   private static void section(
       StringBuilder page, String title, CustomResourceDefinitions kind, String below) {
     page.append("\n## ").append(title).append("\n\n");
-    page.append("| Field | Type | Values | A change | What it is |\n");
+    page.append("| Field | Type | Values | Effect of a change | Description |\n");
     page.append("| --- | --- | --- | --- | --- |\n");
     SchemaFieldList fields = SchemaFieldList.of(kind);
     fields.all().stream()
-        .filter(field -> field.path().startsWith(below) && !isTold(field.path()))
+        .filter(field -> field.path().startsWith(below) && !isDuplicate(field.path()))
         .map(field -> row(field, fields.effects(field)))
         .forEach(page::append);
   }
 
-  /** What is a copy of fields that the page has elsewhere. */
-  private static boolean isTold(String path) {
-    return path.startsWith(SHARED) || path.startsWith(OVERRIDES) || path.startsWith(SNAPSHOT);
+  /** Whether the field is documented elsewhere on the page. */
+  private static boolean isDuplicate(String path) {
+    return path.startsWith(RACK_STORAGE) || path.startsWith(OVERRIDES) || path.startsWith(SNAPSHOT);
   }
 
   private static String row(Field field, Set<ChangeEffect> effects) {
@@ -80,7 +80,7 @@ public final class FieldReferenceWriter {
     }
     field
         .limits()
-        .map(limits -> limits.replaceFirst("of the form .*", "of a fixed form"))
+        .map(limits -> limits.replaceFirst("matching .*", "fixed format"))
         .ifPresent(values::add);
     field.fallback().ifPresent(value -> values.add("default " + value));
     return String.join("; ", values);

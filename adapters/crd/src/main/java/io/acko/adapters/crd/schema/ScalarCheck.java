@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Whether a value is of the type, range and form of its schema; what is inside it is not seen. */
+/** Validates the type, range and format of a single value, but not its children. */
 final class ScalarCheck {
-  private static final int LONGEST_SHOWN = 60;
+  private static final int MAX_VALUE_LENGTH = 60;
 
   private ScalarCheck() {}
 
-  /** What is wrong with a value; nothing if it fits. */
+  /** Returns the error message, or empty if the value is valid. */
   static Optional<String> fault(Schema schema, JsonValue value) {
     if (!isOfType(schema.type(), value)) {
       return Optional.of("is " + shown(value) + ", which is " + form(value));
@@ -29,14 +29,14 @@ final class ScalarCheck {
     };
   }
 
-  /** What to write instead. */
+  /** Returns the suggested fix. */
   static String advice(Schema schema) {
     List<String> choices = schema.choices();
     if (!choices.isEmpty()) {
-      return "write one of " + String.join(", ", choices);
+      return "use one of " + String.join(", ", choices);
     }
     Optional<String> limits = Limits.of(schema);
-    return "write " + article(schema.type()) + limits.map(text -> ", " + text).orElse("");
+    return "use " + expectedType(schema.type()) + limits.map(text -> ", " + text).orElse("");
   }
 
   private static boolean isOfType(String type, JsonValue value) {
@@ -45,38 +45,38 @@ final class ScalarCheck {
       case "array" -> value instanceof JsonArray;
       case "string" -> value instanceof JsonString;
       case "boolean" -> value instanceof JsonBoolean;
-      case "integer" -> isWhole(value);
+      case "integer" -> isInteger(value);
       case "number" -> value instanceof JsonNumber;
-      case "int-or-string" -> isWhole(value) || value instanceof JsonString;
+      case "int-or-string" -> isInteger(value) || value instanceof JsonString;
       default -> true;
     };
   }
 
-  private static boolean isWhole(JsonValue value) {
+  private static boolean isInteger(JsonValue value) {
     return value instanceof JsonNumber(var number) && number.stripTrailingZeros().scale() <= 0;
   }
 
   private static Optional<String> number(Schema schema, JsonNumber number) {
-    String told = "is " + number.plain();
+    String message = "is " + number.plain();
     double value = number.number().doubleValue();
     return schema.number("minimum").filter(least -> value < least).isPresent()
             || schema.number("maximum").filter(most -> value > most).isPresent()
-        ? Optional.of(told)
+        ? Optional.of(message)
         : Optional.empty();
   }
 
   private static Optional<String> text(Schema schema, String text) {
-    String told = "is " + shown(new JsonString(text));
+    String message = "is " + shown(new JsonString(text));
     int length = text.codePointCount(0, text.length());
-    boolean misfits =
+    boolean invalid =
         schema.number("minLength").filter(least -> length < least).isPresent()
             || schema.number("maxLength").filter(most -> length > most).isPresent()
             || schema.text("pattern").filter(form -> !matches(form, text)).isPresent()
             || (!schema.choices().isEmpty() && !schema.choices().contains(text));
-    return misfits ? Optional.of(told) : Optional.empty();
+    return invalid ? Optional.of(message) : Optional.empty();
   }
 
-  /** As the API server does: somewhere in the text, unless the pattern says otherwise. */
+  /** Like the API server, matches anywhere in the string unless the pattern is anchored. */
   private static boolean matches(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).find();
   }
@@ -85,31 +85,33 @@ final class ScalarCheck {
     return value
         .asText()
         .map(text -> value instanceof JsonString ? "'" + text + "'" : text)
-        .map(text -> text.length() > LONGEST_SHOWN ? text.substring(0, LONGEST_SHOWN) + "…" : text)
-        .orElse("there");
+        .map(
+            text ->
+                text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text)
+        .orElse("set");
   }
 
   private static String form(JsonValue value) {
     return switch (value) {
       case JsonObject _ -> "a map";
       case JsonArray _ -> "a list";
-      case JsonString _ -> "a text";
+      case JsonString _ -> "a string";
       case JsonNumber _ -> "a number";
-      case JsonBoolean _ -> "true or false";
-      case JsonNull _ -> "nothing";
+      case JsonBoolean _ -> "a boolean";
+      case JsonNull _ -> "null";
     };
   }
 
-  private static String article(String type) {
+  private static String expectedType(String type) {
     return switch (type) {
       case "object" -> "a map";
       case "array" -> "a list";
-      case "string" -> "a text (in quotes if it looks like a number)";
+      case "string" -> "a string (quoted if it looks like a number)";
       case "boolean" -> "true or false";
-      case "integer" -> "a whole number";
+      case "integer" -> "an integer";
       case "number" -> "a number";
-      case "int-or-string" -> "a whole number or a percentage in quotes";
-      default -> "another value";
+      case "int-or-string" -> "an integer or a quoted percentage";
+      default -> "a different value";
     };
   }
 }

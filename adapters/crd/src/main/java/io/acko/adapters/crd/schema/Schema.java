@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The schema of one field, as the definition has it. */
+/** The OpenAPI schema of one CRD field. */
 record Schema(JsonObject node) {
 
-  /** Read once: a file may hold thousands of objects. */
-  private static final Map<CustomResourceDefinitions, Schema> WHOLE =
+  /** Parsed once, because a file may contain thousands of objects. */
+  private static final Map<CustomResourceDefinitions, Schema> ROOTS =
       CustomResourceDefinitions.all().stream()
           .collect(Collectors.toUnmodifiableMap(Function.identity(), Schema::parse));
 
-  /** What every object has under {@code metadata}; the definitions leave it to the API server. */
+  /** The schema of {@code metadata}, which the CRDs leave to the API server. */
   static final Schema METADATA =
       new Schema(
           parsed(
@@ -44,9 +44,9 @@ record Schema(JsonObject node) {
                 deletionGracePeriodSeconds: {type: integer}
               """));
 
-  /** The schema of whole objects of a kind. */
+  /** Returns the root schema of a CRD. */
   static Schema of(CustomResourceDefinitions definition) {
-    return Objects.requireNonNull(WHOLE.get(definition));
+    return Objects.requireNonNull(ROOTS.get(definition));
   }
 
   private static Schema parse(CustomResourceDefinitions definition) {
@@ -57,12 +57,12 @@ record Schema(JsonObject node) {
   private static JsonObject parsed(String text) {
     try {
       return YamlCodec.read("definition", text).getFirst().object();
-    } catch (UnreadableTextException broken) {
-      throw new IllegalStateException("the definition was built wrong: " + broken.getMessage());
+    } catch (UnreadableTextException e) {
+      throw new IllegalStateException("cannot parse the generated CRD: " + e.getMessage());
     }
   }
 
-  /** The type in the words of the schema; {@code any} if it takes every value. */
+  /** Returns the OpenAPI type, or {@code any} if it is unrestricted. */
   String type() {
     return isTrue("x-kubernetes-int-or-string") ? "int-or-string" : node.text("type").orElse("any");
   }
@@ -75,12 +75,12 @@ record Schema(JsonObject node) {
     return properties().get(name).map(Schema::read);
   }
 
-  /** The schema of each item of a list. */
+  /** Returns the schema of the list items. */
   Optional<Schema> items() {
     return node.get("items").map(Schema::read);
   }
 
-  /** The schema of each value of a map with free keys. */
+  /** Returns the schema of the map values. */
   Optional<Schema> values() {
     return node.get("additionalProperties").map(Schema::read);
   }
@@ -93,7 +93,7 @@ record Schema(JsonObject node) {
     return node.list("enum").texts();
   }
 
-  /** Whether fields that it does not name are kept. */
+  /** Whether unknown fields are preserved. */
   boolean isOpen() {
     return isTrue("x-kubernetes-preserve-unknown-fields");
   }

@@ -15,16 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Holds an object against its definition, as the API server does, without one.
+ * Validates an object against its CRD schema without an API server.
  *
- * <p>A field that the definition does not know is a misfit too: the API server would drop it
- * without a word, and kubectl refuses it for that reason.
+ * <p>Unknown fields are violations too, as in kubectl's strict validation.
  */
 public final class SchemaCheck {
   private static final String METADATA = "metadata";
 
-  /** What every object has and the definition says nothing of. */
-  private static final Set<String> EVERY_OBJECT = Set.of("apiVersion", "kind", METADATA);
+  /** Fields that every object has and the CRD does not describe. */
+  private static final Set<String> COMMON_FIELDS = Set.of("apiVersion", "kind", METADATA);
 
   private final Schema root;
   private final List<SchemaViolation> found = new ArrayList<>();
@@ -33,12 +32,12 @@ public final class SchemaCheck {
     this.root = root;
   }
 
-  /** Everything in which an object does not fit, in the order of its fields. */
+  /** Returns all violations, in field order. */
   public static List<SchemaViolation> of(CustomResourceDefinitions definition, JsonObject object) {
     SchemaCheck check = new SchemaCheck(Schema.of(definition));
     // The API server ignores the status of an applied object, and ACKO may have written it.
     JsonObject own = object.without("status");
-    for (String name : EVERY_OBJECT) {
+    for (String name : COMMON_FIELDS) {
       own = own.without(name);
     }
     object.get(METADATA).ifPresent(metadata -> check.value(METADATA, Schema.METADATA, metadata));
@@ -48,7 +47,7 @@ public final class SchemaCheck {
 
   private void value(String path, Schema schema, JsonValue value) {
     if (value instanceof JsonNull) {
-      return; // stands for nothing: clients drop it
+      return; // Clients drop null values.
     }
     Optional<String> fault = ScalarCheck.fault(schema, value);
     if (fault.isPresent()) {
@@ -70,11 +69,11 @@ public final class SchemaCheck {
                     .property(name)
                     .or(schema::values)
                     .ifPresentOrElse(
-                        inner -> value(below(path, name), inner, value),
+                        inner -> value(child(path, name), inner, value),
                         () -> unknown(path, schema, name, value)));
     for (String name : schema.required()) {
       if (map.get(name).filter(value -> !(value instanceof JsonNull)).isEmpty()) {
-        found.add(new SchemaViolation(below(path, name), "", "is missing", "add it"));
+        found.add(new SchemaViolation(child(path, name), "", "is missing", "add it"));
       }
     }
   }
@@ -83,18 +82,18 @@ public final class SchemaCheck {
     if (!schema.isOpen()) {
       List<String> known = List.copyOf(schema.properties().entries().keySet());
       add(
-          below(path, name),
+          child(path, name),
           value,
-          "is no field of " + (path.isEmpty() ? "this kind" : path),
+          "is not a field of " + (path.isEmpty() ? "this kind" : path),
           name.equals("<<")
-              ? "write the values out: merge keys are not part of YAML 1.2"
+              ? "repeat the values; YAML 1.2 has no merge keys"
               : FieldLocator.of(root, name, value)
                   .map(places -> "move it to " + places)
                   .or(
                       () ->
                           NameSuggestions.nearest(name, known).stream()
                               .findFirst()
-                              .map("write "::concat))
+                              .map("rename it to "::concat))
                   .orElse("remove it"));
     }
   }
@@ -104,11 +103,11 @@ public final class SchemaCheck {
     schema
         .number("minItems")
         .filter(least -> size < least)
-        .ifPresent(least -> add(path, list, "has " + size + " items", "write at least " + least));
+        .ifPresent(least -> add(path, list, "has " + size + " items", "use at least " + least));
     schema
         .number("maxItems")
         .filter(most -> size > most)
-        .ifPresent(most -> add(path, list, "has " + size + " items", "write at most " + most));
+        .ifPresent(most -> add(path, list, "has " + size + " items", "use at most " + most));
     for (int i = 0; i < size; i++) {
       JsonValue item = list.items().get(i);
       String here = path + "[" + i + "]";
@@ -120,7 +119,7 @@ public final class SchemaCheck {
     found.add(new SchemaViolation(path, value.asText().orElse(""), message, fix));
   }
 
-  private static String below(String path, String name) {
+  private static String child(String path, String name) {
     return path.isEmpty() ? name : path + "." + name;
   }
 }

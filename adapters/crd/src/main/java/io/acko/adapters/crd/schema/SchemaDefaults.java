@@ -6,11 +6,11 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.Optional;
 
-/** Fills in the definition's defaults, as the API server does before it stores an object. */
+/** Applies the CRD's defaults, as the API server does before it stores an object. */
 public final class SchemaDefaults {
   private SchemaDefaults() {}
 
-  /** The object with a default wherever its parent is there and it is not. */
+  /** Returns the object with a default for every missing field whose parent exists. */
   public static JsonObject complete(CustomResourceDefinitions definition, JsonObject object) {
     return map(Schema.of(definition), object);
   }
@@ -26,20 +26,20 @@ public final class SchemaDefaults {
   }
 
   private static JsonObject map(Schema schema, JsonObject map) {
-    JsonObject whole = map;
+    JsonObject result = map;
     for (String name : schema.properties().entries().keySet()) {
       Optional<Schema> inner = schema.property(name);
       Optional<JsonValue> value = map.get(name).or(() -> inner.flatMap(Schema::fallback));
       if (inner.isPresent() && value.isPresent()) {
-        whole = whole.with(name, complete(inner.get(), value.get()));
+        result = result.with(name, complete(inner.get(), value.get()));
       }
     }
     Optional<Schema> free = schema.values();
     if (free.isPresent()) {
       for (var entry : map.entries().entrySet()) {
-        whole = whole.with(entry.getKey(), complete(free.get(), entry.getValue()));
+        result = result.with(entry.getKey(), complete(free.get(), entry.getValue()));
       }
     }
-    return whole;
+    return result;
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every field of one kind, parents before what is in them. */
+/** All fields of one CRD, parents before their children. */
 public final class SchemaFieldList {
   private final String kind;
   private final List<Field> all = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class SchemaFieldList {
     this.kind = kind;
   }
 
-  /** The fields of a kind. */
+  /** Returns the fields of a CRD. */
   public static SchemaFieldList of(CustomResourceDefinitions definition) {
     SchemaFieldList fields =
         new SchemaFieldList(
@@ -28,7 +28,7 @@ public final class SchemaFieldList {
               case CLUSTERS -> "cluster";
               case TEMPLATES -> "template";
             });
-    fields.below("", Schema.of(definition));
+    fields.addProperties("", Schema.of(definition));
     return fields;
   }
 
@@ -36,22 +36,22 @@ public final class SchemaFieldList {
     return List.copyOf(all);
   }
 
-  /** The field of a path as a person writes it: marks and numbers of items do not matter. */
-  public Optional<Field> find(String written) {
-    String path = plain(written);
+  /** Finds a field by its path, ignoring list indexes and markers. */
+  public Optional<Field> find(String input) {
+    String path = plain(input);
     return all.stream().filter(field -> field.plainPath().equals(path)).findFirst();
   }
 
-  /** The free-form field in which a path leads further than the definition goes. */
-  public Optional<Field> openAbove(String written) {
-    String path = plain(written);
+  /** Finds the free-form field that contains this path. */
+  public Optional<Field> openAbove(String input) {
+    String path = plain(input);
     return all.stream()
         .filter(Field::open)
         .filter(field -> path.startsWith(field.plainPath() + "."))
         .findFirst();
   }
 
-  /** The fields directly inside another. */
+  /** Returns the direct children of a field. */
   public List<Field> inside(Field outer) {
     String prefix = outer.path();
     return all.stream()
@@ -61,7 +61,7 @@ public final class SchemaFieldList {
         .toList();
   }
 
-  /** What a change of a field or of anything inside it can do. */
+  /** Returns the change effects of a field and all its descendants. */
   public Set<ChangeEffect> effects(Field outer) {
     EnumSet<ChangeEffect> effects = EnumSet.of(outer.effect());
     all.stream()
@@ -71,35 +71,35 @@ public final class SchemaFieldList {
     return effects;
   }
 
-  /** Paths that may have been meant, nearest first: by the whole path, else by its last word. */
-  public List<String> similar(String written) {
-    String path = plain(written);
+  /** Suggests paths with the same last segment or, if there are none, with a similar spelling. */
+  public List<String> similar(String input) {
+    String path = plain(input);
     List<String> known = all.stream().map(Field::plainPath).distinct().toList();
     String last = path.substring(path.lastIndexOf('.') + 1);
     List<String> sameEnd = known.stream().filter(one -> ("." + one).endsWith("." + last)).toList();
     return sameEnd.isEmpty() ? NameSuggestions.nearest(path, known) : sameEnd;
   }
 
-  private static String plain(String written) {
-    return written.replaceAll("\\[[0-9*]*]", "").replace("{}", "").replaceFirst("^\\.", "");
+  private static String plain(String input) {
+    return input.replaceAll("\\[[0-9*]*]", "").replace("{}", "").replaceFirst("^\\.", "");
   }
 
-  private void below(String path, Schema schema) {
+  private void addProperties(String path, Schema schema) {
     for (String name : schema.properties().entries().keySet()) {
       Schema inner = schema.property(name).orElseThrow();
       String here = path.isEmpty() ? name : path + "." + name;
       all.add(field(here, inner, schema.required().contains(name)));
-      further(here, inner);
+      addChildren(here, inner);
     }
   }
 
-  private void further(String path, Schema schema) {
+  private void addChildren(String path, Schema schema) {
     if (schema.isOpen() && path.contains(".")) {
-      return; // free-form, or a type of Kubernetes itself
+      return; // Free-form, or an embedded Kubernetes type.
     }
-    below(path, schema);
-    schema.items().ifPresent(item -> further(path + "[]", item));
-    schema.values().ifPresent(value -> further(path + "{}", value));
+    addProperties(path, schema);
+    schema.items().ifPresent(item -> addChildren(path + "[]", item));
+    schema.values().ifPresent(value -> addChildren(path + "{}", value));
   }
 
   private Field field(String path, Schema schema, boolean required) {

@@ -1,11 +1,11 @@
 package io.acko.adapters.crd.schema;
 
 /**
- * One place where an object does not fit its definition, so that the API server would refuse it.
+ * A field that violates the CRD schema.
  *
- * @param path below the object, such as {@code spec.rackConfig.racks[0].id}
- * @param value the offending value as a person would write it; empty if something is missing
- * @param message what is wrong, with the value
- * @param fix what to write instead
+ * @param path such as {@code spec.rackConfig.racks[0].id}
+ * @param value the invalid value; empty if the field is missing or not a scalar
+ * @param message what is wrong
+ * @param fix how to correct it
  */
 public record SchemaViolation(String path, String value, String message, String fix) {}

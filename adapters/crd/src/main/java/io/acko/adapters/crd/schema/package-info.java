@@ -1,9 +1,8 @@
 /**
- * What the definitions of the two kinds say of each field, for people: checking a file without an
- * API server, explaining a field, and the page of all fields.
+ * Offline schema validation, {@code acko explain} and the field reference.
  *
- * <p>Why from the generated definition and not from the wire types: what the API server holds
- * against a file is the definition, and a second source would come to say something else.
+ * <p>All three read the generated CRDs instead of the model classes, so they cannot disagree with
+ * the API server.
  */
 @NullMarked
 package io.acko.adapters.crd.schema;

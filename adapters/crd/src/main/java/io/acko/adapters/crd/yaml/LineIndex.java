@@ -10,27 +10,27 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * On which line of its file each part of an object begins, counted from one.
+ * The line, counted from 1, on which each field of an object starts.
  *
- * @param byPath paths such as {@code spec.rackConfig.racks[1].id}; the object itself is the empty
- *     path
+ * @param byPath keyed by paths such as {@code spec.rackConfig.racks[1].id}; the empty path is the
+ *     object itself
  */
 public record LineIndex(Map<String, Integer> byPath) {
-  /** Deeper than any resource; what refers to itself is deeper still. */
-  private static final int DEEPEST = 64;
+  /** Deeper than any valid resource. A recursive alias exceeds it. */
+  private static final int MAX_DEPTH = 64;
 
   public LineIndex {
     byPath = Map.copyOf(byPath);
   }
 
-  /** The line of a part; of a part that is missing, the line of what it is missing in. */
+  /** Returns the line of a field or, if it is missing, of its nearest ancestor. */
   public int of(String path) {
-    String there = path;
-    while (!byPath.containsKey(there) && !there.isEmpty()) {
-      int end = Math.max(there.lastIndexOf('.'), there.lastIndexOf('['));
-      there = end < 0 ? "" : there.substring(0, end);
+    String current = path;
+    while (!byPath.containsKey(current) && !current.isEmpty()) {
+      int end = Math.max(current.lastIndexOf('.'), current.lastIndexOf('['));
+      current = end < 0 ? "" : current.substring(0, end);
     }
-    return byPath.getOrDefault(there, 1);
+    return byPath.getOrDefault(current, 1);
   }
 
   static LineIndex of(Node document) {
@@ -40,9 +40,9 @@ public record LineIndex(Map<String, Integer> byPath) {
     return new LineIndex(lines);
   }
 
-  /** Whether it ends: an alias may stand for what it is in. */
+  /** Whether the document is within the depth limit, which rules out recursive aliases. */
   static boolean canBeFollowed(Node document) {
-    return isAtMost(DEEPEST, document);
+    return isAtMost(MAX_DEPTH, document);
   }
 
   private static boolean isAtMost(int depth, Node node) {
@@ -62,15 +62,15 @@ public record LineIndex(Map<String, Integer> byPath) {
     };
   }
 
-  /** The lines of one item of a list, as those of an object of its own. */
+  /** Returns the index of a nested object, with paths relative to it. */
   LineIndex below(String path) {
     Map<String, Integer> inside = new HashMap<>();
     byPath.forEach(
-        (there, line) -> {
-          if (there.equals(path)) {
+        (current, line) -> {
+          if (current.equals(path)) {
             inside.put("", line);
-          } else if (there.startsWith(path + ".")) {
-            inside.put(there.substring(path.length() + 1), line);
+          } else if (current.startsWith(path + ".")) {
+            inside.put(current.substring(path.length() + 1), line);
           }
         });
     return new LineIndex(inside);

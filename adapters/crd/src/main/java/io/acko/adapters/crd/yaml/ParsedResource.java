@@ -3,10 +3,10 @@ package io.acko.adapters.crd.yaml;
 import io.acko.domain.json.JsonObject;
 
 /**
- * One object of a file.
+ * An object read from a file.
  *
- * @param file how the user called the file
- * @param lines where the parts of the object stand in it
+ * @param file the file name as the user gave it
+ * @param lines the line of each field
  */
 public record ParsedResource(String file, JsonObject object, LineIndex lines) {
 
@@ -22,22 +22,22 @@ public record ParsedResource(String file, JsonObject object, LineIndex lines) {
     return object.text("metadata", "name").orElse("");
   }
 
-  /** The namespace it names; empty if it names none. */
+  /** Returns the namespace, or the empty string if it is not set. */
   public String namespace() {
     return object.text("metadata", "namespace").orElse("");
   }
 
   /**
-   * An object that stands in this one, with its own lines.
+   * Returns a nested object with its own line index.
    *
-   * @param path where it stands, such as {@code events[1].change}
-   * @param inside what stands there, or what it was made to
+   * @param path such as {@code events[1].change}
+   * @param inside the object at that path, or one derived from it
    */
   public ParsedResource part(String path, JsonObject inside) {
     return new ParsedResource(file, inside, lines.below(path));
   }
 
-  /** The place of a part, such as {@code cluster.yaml:12}. */
+  /** Returns the location of a field, such as {@code cluster.yaml:12}. */
   public String place(String path) {
     return file + ":" + lines.of(path);
   }

@@ -3,11 +3,11 @@ package io.acko.adapters.crd.yaml;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.domain.json.JsonValue;
 
-/** Writes documents as JSON for programs that people look over the shoulder of. */
+/** Formats JSON with indentation. */
 public final class PrettyJson {
   private PrettyJson() {}
 
-  /** The document over several lines, keys sorted, without a line end at its end. */
+  /** Returns the value with sorted keys and no trailing newline. */
   public static String write(JsonValue value) {
     return JsonConverter.toTree(value).toPrettyString();
   }

@@ -1,6 +1,6 @@
 package io.acko.adapters.crd.yaml;
 
-/** A text that is no YAML; its message is for a person and begins with the place. */
+/** Thrown for invalid YAML. The message starts with the location and is shown to the user. */
 public final class UnreadableTextException extends Exception {
   private static final long serialVersionUID = 1L;
 

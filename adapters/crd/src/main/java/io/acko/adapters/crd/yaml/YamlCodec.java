@@ -23,32 +23,34 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
-/** Reads and writes objects as YAML, of which JSON is a part. */
+/** Reads YAML or JSON and writes YAML. */
 public final class YamlCodec {
-  /** Stands for a tab while a text is written: the library puts texts with tabs into one line. */
-  private static final String TAB = "\uE000";
+  /**
+   * Replaces tabs during output, because the library does not use block style for strings with
+   * tabs.
+   */
+  private static final String TAB_PLACEHOLDER = "\uE000";
 
-  private static final String TOO_DEEP = "is nested too deep, or refers to itself";
+  private static final String TOO_DEEP = "is nested too deeply or contains a recursive alias";
 
-  /** Characters: all the clusters of a large installation with their status fit. */
-  private static final int LONGEST = 32 << 20;
+  /** In code points; enough for all clusters of a large installation with their status. */
+  private static final int MAX_INPUT_LENGTH = 32 << 20;
 
   private static final List<String> FIRST = List.of("apiVersion", "kind", "metadata");
 
   private YamlCodec() {}
 
   /**
-   * Every object of a text, those inside a {@code List} one by one; documents without content are
-   * left out.
+   * Reads all objects. Expands {@code List} kinds and skips empty documents.
    *
-   * @param file how the user called the file, for messages
+   * @param file the file name for error messages
    */
   public static List<ParsedResource> read(String file, String text) throws UnreadableTextException {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file)
-            .setAllowNonScalarKeys(true) // Told as a field that nobody knows, with its line.
-            .setCodePointLimit(LONGEST)
+            .setAllowNonScalarKeys(true) // Reported later as an unknown field, with its line.
+            .setCodePointLimit(MAX_INPUT_LENGTH)
             .build();
     List<ParsedResource> found = new ArrayList<>();
     try {
@@ -56,23 +58,23 @@ public final class YamlCodec {
         if (!LineIndex.canBeFollowed(document)) {
           throw new UnreadableTextException(file + ": " + TOO_DEEP);
         }
-        // A constructor keeps what it made, so each document gets its own.
+        // A constructor retains its objects, so each document gets a new one.
         Object plain =
             new StandardConstructor(settings).constructSingleDocument(Optional.of(document));
         add(file, JsonConverter.read(plain), LineIndex.of(document), found);
       }
-    } catch (MarkedYamlEngineException broken) {
-      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, broken));
-    } catch (ReaderException broken) {
-      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, broken));
-    } catch (YamlEngineException broken) {
+    } catch (MarkedYamlEngineException e) {
+      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, e));
+    } catch (ReaderException e) {
+      throw new UnreadableTextException(YamlErrorExplainer.message(file, text, e));
+    } catch (YamlEngineException e) {
       throw new UnreadableTextException(
           file
               + ": "
-              + (broken.getCause() instanceof IllegalArgumentException
-                  ? "a value is not of the type that '!!' names before it; remove '!!' and its word"
-                  : broken.getMessage()));
-    } catch (StackOverflowError deep) { // The library has no limit of its own.
+              + (e.getCause() instanceof IllegalArgumentException
+                  ? "a value does not match its '!!' type tag; remove the tag"
+                  : e.getMessage()));
+    } catch (StackOverflowError deep) { // The library has no depth limit.
       throw new UnreadableTextException(file + ": " + TOO_DEEP);
     }
     return found;
@@ -88,9 +90,9 @@ public final class YamlCodec {
           file
               + ":"
               + lines.of("")
-              + ": a document that is no object but "
-              + value.asText().map(text -> "the text '" + text + "'").orElse("a list")
-              + "; begin it with apiVersion, kind and metadata");
+              + ": the document is not an object but "
+              + value.asText().map(text -> "the string '" + text + "'").orElse("a list")
+              + "; start it with apiVersion, kind and metadata");
     }
     if (object.text("kind").filter(kind -> kind.endsWith("List")).isPresent()) {
       List<JsonValue> items = object.list("items").items();
@@ -102,7 +104,7 @@ public final class YamlCodec {
     }
   }
 
-  /** An object as one document that begins with its separator and its kind. */
+  /** Writes one document, starting with {@code ---}, apiVersion, kind and metadata. */
   public static String write(JsonObject object) {
     Map<String, @Nullable Object> plain = JsonConverter.toJava(object);
     Map<String, @Nullable Object> ordered = new LinkedHashMap<>();
@@ -116,10 +118,10 @@ public final class YamlCodec {
             .setWidth(Integer.MAX_VALUE)
             .build();
     String text = new Dump(settings, new BlockText(settings)).dumpToString(ordered);
-    return "---\n" + text.replace(TAB, "\t");
+    return "---\n" + text.replace(TAB_PLACEHOLDER, "\t");
   }
 
-  /** Texts of several lines as blocks, so that a file inside a ConfigMap can be read. */
+  /** Writes multi-line strings in block style, so that files in a ConfigMap are readable. */
   private static final class BlockText extends StandardRepresenter {
     BlockText(DumpSettings settings) {
       super(settings);
@@ -127,9 +129,10 @@ public final class YamlCodec {
 
     @Override
     protected Node representScalar(Tag tag, String value, ScalarStyle style) {
-      boolean block = tag.equals(Tag.STR) && value.contains("\n") && !value.contains(TAB);
+      boolean block =
+          tag.equals(Tag.STR) && value.contains("\n") && !value.contains(TAB_PLACEHOLDER);
       return block
-          ? super.representScalar(tag, value.replace("\t", TAB), ScalarStyle.LITERAL)
+          ? super.representScalar(tag, value.replace("\t", TAB_PLACEHOLDER), ScalarStyle.LITERAL)
           : super.representScalar(tag, value, style);
     }
   }

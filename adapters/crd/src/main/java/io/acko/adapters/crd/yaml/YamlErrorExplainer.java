@@ -21,25 +21,21 @@ final class YamlErrorExplainer {
     Position stopped = Position.of(error.getProblemMark()).orElse(new Position(0, 0));
     Position context = Position.of(error.getContextMark()).orElse(stopped);
     if (problem.contains("(TAB)") || stopped.characterIn(lines) == '\t') {
-      return stopped.format(
-          file, "there is a tab, and YAML is indented with spaces; write spaces instead");
+      return stopped.format(file, "found a tab; indent YAML with spaces");
     }
     if (problem.matches("found unexpected (end of stream|document separator)")) {
       return context.format(
-          file,
-          "the quote that begins here has no end; write "
-              + context.characterIn(lines)
-              + " after the text");
+          file, "unclosed quote; add " + context.characterIn(lines) + " after the string");
     }
     if (problem.startsWith("expected ',' or")) {
       char open = context.characterIn(lines);
       return context.format(
           file,
-          "what begins with %s here has no end, or lacks a comma; write %s after its last item"
+          "unclosed %s or missing comma; add %s after the last item"
               .formatted(open, open == '[' ? ']' : '}'));
     }
     if (problem.contains("could not find expected ':'")) {
-      return context.format(file, "a key has no ': ' after it; write 'key: value'");
+      return context.format(file, "missing ': ' after a key; use 'key: value'");
     }
     String hint =
         problem.contains("mapping values are not allowed")
@@ -56,8 +52,7 @@ final class YamlErrorExplainer {
     return new Position(line, before.length() - before.lastIndexOf('\n') - 1)
         .format(
             file,
-            "there is the character U+%04X, which no YAML may have; remove it"
-                .formatted(error.getCodePoint()));
+            "character U+%04X is not allowed in YAML; remove it".formatted(error.getCodePoint()));
   }
 
   /** Line and column count from zero. */

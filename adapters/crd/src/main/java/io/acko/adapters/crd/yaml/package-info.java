@@ -1,8 +1,4 @@
-/**
- * Resources as text: reading them from files with the line of everything in them, and writing them.
- *
- * <p>Why lines: a person who is told what is wrong wants to know where to put the cursor.
- */
+/** Reads and writes resources as YAML, keeping line numbers for error messages. */
 @NullMarked
 package io.acko.adapters.crd.yaml;
 

@@ -51,7 +51,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Makes statuses and documents of every form from a seed. */
+/** Generates random statuses and JSON documents from a seed. */
 final class Chance {
   private final Random random;
 
@@ -79,14 +79,14 @@ final class Chance {
         text(),
         new CircuitBreaker(state(), new InputFingerprint(text()), count()),
         some(this::text).toList(),
-        ledger(),
-        maybe(this::copy),
+        operatorState(),
+        maybe(this::templateSnapshot),
         maybe(this::text),
         some(() -> new PodRestart(time(), text(), new Uid(text()), text())).toList());
   }
 
-  /** The values of a copy are those that a template can have. */
-  private TemplateSnapshot copy() {
+  /** Uses only fields that are valid in a template. */
+  private TemplateSnapshot templateSnapshot() {
     return new TemplateSnapshot(
         "t-" + count(),
         text(),
@@ -95,23 +95,24 @@ final class Chance {
         JsonObject.build().put("size", count()).put("image", text()).build());
   }
 
-  private OperatorState ledger() {
+  private OperatorState operatorState() {
     TreeMap<String, LostNode> lost = new TreeMap<>();
     some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
     return new OperatorState(
         new DisruptionState(
             maybe(() -> new StableClusterSnapshot(text(), uids(), time())),
             lost,
-            maybe(this::undertaking),
+            maybe(this::pendingDisruption),
             maybe(
                 () ->
-                    new ScaleDownProgress(removal(), uids(), random.nextBoolean(), text(), time())),
+                    new ScaleDownProgress(
+                        scaleDown(), uids(), random.nextBoolean(), text(), time())),
             maybe(
                 () ->
                     new ScaleDownRollback(
                         text(), count(), text(), random.nextLong(1_000_000_000_000L))),
-            some(this::undertaking).toList()),
-        maybe(this::trial),
+            some(this::pendingDisruption).toList()),
+        maybe(this::rollout),
         maybe(this::operation),
         maybe(
             () ->
@@ -119,8 +120,8 @@ final class Chance {
                     new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())));
   }
 
-  private PendingDisruption undertaking() {
-    return new PendingDisruption(purpose(), uids(), random.nextBoolean(), text(), time());
+  private PendingDisruption pendingDisruption() {
+    return new PendingDisruption(disruptionType(), uids(), random.nextBoolean(), text(), time());
   }
 
   private OperationState operation() {
@@ -134,7 +135,7 @@ final class Chance {
         text());
   }
 
-  private DynamicConfigRollout trial() {
+  private DynamicConfigRollout rollout() {
     TreeMap<String, SortedMap<String, String>> before = new TreeMap<>();
     some(this::text)
         .forEach(
@@ -153,15 +154,15 @@ final class Chance {
         time());
   }
 
-  private DisruptionType purpose() {
+  private DisruptionType disruptionType() {
     return one(
         new DisruptionType.Restart(one(RestartReason.values())),
         new DisruptionType.Repair(one(RestartReason.values())),
-        removal(),
+        scaleDown(),
         new DisruptionType.Hibernation());
   }
 
-  private DisruptionType.ScaleDown removal() {
+  private DisruptionType.ScaleDown scaleDown() {
     TreeMap<String, Long> records = new TreeMap<>();
     some(this::text).forEach(name -> records.put(name, random.nextLong(1_000_000_000_000L)));
     return new DisruptionType.ScaleDown(text(), count(), records);
@@ -179,7 +180,7 @@ final class Chance {
     return uids;
   }
 
-  /** Any tree at all. */
+  /** Returns an arbitrary JSON value. */
   JsonValue value(int depth) {
     return switch (random.nextInt(depth > 0 ? 8 : 6)) {
       case 0 -> JsonNull.NULL;
@@ -200,7 +201,7 @@ final class Chance {
     return new JsonObject(entries);
   }
 
-  /** A tree with the given names at every level and any tree in their places. */
+  /** Returns an object that uses these field names at every level, with arbitrary values. */
   JsonObject mapOf(List<String> names, int depth) {
     TreeMap<String, JsonValue> entries = new TreeMap<>();
     for (String name : names) {

@@ -76,7 +76,7 @@ class ClusterMappingTest {
   }
 
   @Test
-  void keepsWhatItCannotJudge() {
+  void preservesUnknownAndInvalidValues() {
     JsonObject spec =
         ClusterMapping.read(YAML.unmarshal(FULL, GenericKubernetesResource.class))
             .spec()
@@ -94,7 +94,7 @@ class ClusterMappingTest {
 
   @Test
   @Tag("B078")
-  void anEmptyResourceIsNoReasonToFail() {
+  void readsAnEmptyResource() {
 
     ClusterResource read = ClusterMapping.read(new GenericKubernetesResource());
     assertThat(read.status()).isEqualTo(ClusterStatus.NONE);
@@ -105,7 +105,7 @@ class ClusterMappingTest {
   @Test
   @Tag("B078")
   @Tag("B122")
-  void readsAnythingThatCouldBeStored() {
+  void readsArbitraryContent() {
     List<String> names =
         SchemaFields.ofCluster("spec").keySet().stream()
             .map(path -> path.substring(path.lastIndexOf('.') + 1).replaceAll("[\\[\\]{}]", ""))

@@ -18,7 +18,7 @@ class JsonConverterTest {
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
   @Test
-  void everyDocumentComesBackAsItWas() {
+  void randomDocumentsRoundTrip() {
     for (int seed = 0; seed < 2000; seed++) {
       JsonValue document = new Chance(seed).value(4);
       assertThat(JsonConverter.read(JsonConverter.toTree(document)))
@@ -32,7 +32,7 @@ class JsonConverterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1e6", "1000000", "1000000.0", "1.0E+6"})
-  void oneNumberIsOneNumberHoweverItIsWritten(String text) {
+  void equalNumbersHaveOneRepresentation(String text) {
     JsonNode node = JSON.unmarshal("{\"n\": " + text + "}", JsonNode.class);
     JsonValue number = JsonConverter.read(node).asMap().get("n").orElseThrow();
     assertThat(number).isEqualTo(JsonValue.of(1_000_000));
@@ -40,7 +40,7 @@ class JsonConverterTest {
   }
 
   @Test
-  void wholeNumbersStayWholeWhateverTheirSize() {
+  void integersOfAnySizeStayIntegers() {
     assertThat(JsonConverter.toJava(JsonValue.of(3))).isEqualTo(3);
     assertThat(JsonConverter.toJava(JsonValue.of(4_294_967_296L))).isEqualTo(4_294_967_296L);
     BigInteger big = new BigInteger("12345678901234567890123");
@@ -50,10 +50,10 @@ class JsonConverterTest {
   }
 
   @Test
-  void aNumberOfAGigabyteOfDigitsStaysAText() {
-    BigDecimal monster = new BigDecimal("1e999999999");
-    assertThat(JsonConverter.read(monster)).isEqualTo(new JsonString("1E+999999999"));
-    assertThat(JsonConverter.read(JsonNodeFactory.instance.numberNode(monster)))
+  void hugeNumbersAndNanBecomeStrings() {
+    BigDecimal huge = new BigDecimal("1e999999999");
+    assertThat(JsonConverter.read(huge)).isEqualTo(new JsonString("1E+999999999"));
+    assertThat(JsonConverter.read(JsonNodeFactory.instance.numberNode(huge)))
         .isEqualTo(new JsonString("1E+999999999"));
     assertThat(JsonConverter.read(Double.NaN)).isEqualTo(new JsonString("NaN"));
   }

@@ -22,11 +22,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class StatusMappingTest {
-  private static final SortedMap<String, SortedMap<String, String>> TABLE =
+  private static final SortedMap<String, SortedMap<String, String>> SCHEMA =
       SchemaFields.ofCluster("status");
 
   @Test
-  void everyStatusComesBackAsItWas() {
+  void randomStatusesRoundTrip() {
     for (int seed = 0; seed < 2000; seed++) {
       ClusterStatus status = new Chance(seed).status();
       assertThat(StatusMapping.read(StatusMapping.write(status)))
@@ -36,7 +36,7 @@ class StatusMappingTest {
   }
 
   @Test
-  void writesNothingTheSchemaWouldPruneOrRefuse() {
+  void writtenStatusMatchesTheSchema() {
     for (int seed = 0; seed < 2000; seed++) {
       JsonObject written = StatusMapping.write(new Chance(seed).status());
       written.entries().forEach((name, value) -> assertFits(name, value));
@@ -44,9 +44,9 @@ class StatusMappingTest {
   }
 
   @Test
-  void readsAnythingThatCouldBeStored() {
+  void readsArbitraryContent() {
     List<String> names =
-        TABLE.keySet().stream()
+        SCHEMA.keySet().stream()
             .map(path -> path.substring(path.lastIndexOf('.') + 1).replaceAll("[\\[\\]{}]", ""))
             .distinct()
             .toList();
@@ -59,13 +59,13 @@ class StatusMappingTest {
   }
 
   @Test
-  void nothingStoredIsTheStatusOfANewCluster() {
+  void emptyStatusIsReadAsNone() {
     assertThat(StatusMapping.read(JsonObject.EMPTY)).isEqualTo(ClusterStatus.NONE);
   }
 
-  /** Written as the peer writes it, which names a pod that failed again and again. */
+  /** ACKO lists a pod once for each failure. */
   @Test
-  void anOperationThatThePeerLeftHalfDoneIsUnderWayWithWhatItHasDone() {
+  void unfinishedAckoOperationKeepsItsProgress() {
     JsonObject stored =
         JsonObject.build()
             .put("id", "one")
@@ -85,7 +85,7 @@ class StatusMappingTest {
   }
 
   @Test
-  void anOpenBreakerWithoutReadableTimesIsDueAtOnce() {
+  void openBreakerWithMalformedTimeAllowsTrialImmediately() {
     JsonObject stored =
         JsonObject.build()
             .put("state", "Open")
@@ -104,7 +104,7 @@ class StatusMappingTest {
   }
 
   @Test
-  void aReasonOrMessageThatTheSchemaRefusesIsMadeFit() {
+  void sanitizesInvalidReasonAndTruncatesLongMessage() {
     Condition condition =
         new Condition(
             ConditionType.READY,
@@ -123,7 +123,7 @@ class StatusMappingTest {
   }
 
   @Test
-  void timesOfOtherZonesAndWithoutSecondsFractionsAreRead() {
+  void readsTimestampsWithOffsets() {
     JsonObject stored =
         JsonObject.ofTexts(Map.of("lastReconcileTime", "2026-01-02T03:04:05+09:00"));
     assertThat(StatusMapping.read(stored).lastReconcileTime())
@@ -171,7 +171,7 @@ class StatusMappingTest {
   }
 
   private static void assertFits(String path, JsonValue value) {
-    SortedMap<String, String> facts = TABLE.getOrDefault(path, new TreeMap<>());
+    SortedMap<String, String> facts = SCHEMA.getOrDefault(path, new TreeMap<>());
     assertThat(facts).as(path).isNotEmpty();
     if (facts.containsKey("enum")) {
       assertThat(facts.getOrDefault("enum", "").split(",")).contains(value.asText().orElseThrow());
@@ -183,7 +183,7 @@ class StatusMappingTest {
       list.items().forEach(item -> assertFits(path + "[]", item));
     }
     if (value instanceof JsonObject map) {
-      String below = TABLE.containsKey(path + "{}") ? "{}" : "";
+      String below = SCHEMA.containsKey(path + "{}") ? "{}" : "";
       map.entries()
           .forEach(
               (name, entry) ->
@@ -194,7 +194,7 @@ class StatusMappingTest {
   }
 
   private static List<String> requiredBelow(String path) {
-    return TABLE.entrySet().stream()
+    return SCHEMA.entrySet().stream()
         .filter(row -> row.getValue().containsKey("required"))
         .map(Map.Entry::getKey)
         .filter(field -> field.startsWith(path + "."))

@@ -45,24 +45,24 @@ class SchemaCheckTest {
           spec: {operations: [{kind: PodRestart, id: a}, {kind: PodRestart, id: b}]} | spec.operations
           spec: {monitoring: {metricLabels: {a: 1}}}          | spec.monitoring.metricLabels.a
           """)
-  void findsWhatTheApiServerWouldRefuse(String yaml, String path) throws UnreadableTextException {
-    assertThat(misfits(yaml))
+  void reportsWhatTheApiServerWouldReject(String yaml, String path) throws UnreadableTextException {
+    assertThat(violations(yaml))
         .extracting(SchemaViolation::path)
         .isEqualTo(path == null ? List.of() : List.of(path));
   }
 
   @Test
-  void saysWhatWasProbablyMeant() throws UnreadableTextException {
-    assertThat(misfits("spec: {aerospikeConfg: {}}").getFirst().fix())
-        .isEqualTo("write aerospikeConfig");
+  void suggestsAFix() throws UnreadableTextException {
+    assertThat(violations("spec: {aerospikeConfg: {}}").getFirst().fix())
+        .isEqualTo("rename it to aerospikeConfig");
     assertThat(
-            misfits("spec: {storage: {volumes: [{name: a, source: {}, initMethod: wipe}]}}")
+            violations("spec: {storage: {volumes: [{name: a, source: {}, initMethod: wipe}]}}")
                 .getFirst()
                 .fix())
-        .contains("write one of")
+        .contains("use one of")
         .contains("blkdiscard");
-    assertThat(misfits("spec: {size: 9}").getFirst())
-        .isEqualTo(new SchemaViolation("spec.size", "9", "is 9", "write a whole number, 0 to 8"));
+    assertThat(violations("spec: {size: 9}").getFirst())
+        .isEqualTo(new SchemaViolation("spec.size", "9", "is 9", "use an integer, 0 to 8"));
   }
 
   @ParameterizedTest
@@ -82,10 +82,10 @@ class SchemaCheckTest {
           spec: {unheardOf: 1}                    | remove it
           spec: {spec: {size: 1}}                 | move it to spec
           """)
-  void aFieldInAWrongPlaceIsToldWhereItBelongs(String yaml, String fix)
+  void suggestsTheLocationOfAMisplacedField(String yaml, String fix)
       throws UnreadableTextException {
-    assertThat(misfits(yaml)).filteredOn(one -> !one.path().equals("spec")).hasSize(1);
-    assertThat(misfits(yaml).getFirst().fix()).isEqualTo(fix);
+    assertThat(violations(yaml)).filteredOn(one -> !one.path().equals("spec")).hasSize(1);
+    assertThat(violations(yaml).getFirst().fix()).isEqualTo(fix);
   }
 
   @Test
@@ -96,18 +96,18 @@ class SchemaCheckTest {
         spec: {rackConfig: {racks: [{id: 1, maxUnavailable: 1}]}}
         status: {phase: Unknown, size: many, unknownField: 1}
         """;
-    assertThat(misfits(yaml)).isEmpty();
+    assertThat(violations(yaml)).isEmpty();
   }
 
   @Test
-  void whatEveryObjectHasIsCheckedToo() throws UnreadableTextException {
-    assertThat(misfits("spec: {}\nmetadata: {name: a, labels: {a: 1}, lables: {a: b}}"))
+  void validatesMetadata() throws UnreadableTextException {
+    assertThat(violations("spec: {}\nmetadata: {name: a, labels: {a: 1}, lables: {a: b}}"))
         .extracting(SchemaViolation::path)
         .containsExactly("metadata.labels.a", "metadata.lables");
   }
 
   @Test
-  void fillsInDefaultsWhereTheParentIsThere() throws UnreadableTextException {
+  void appliesDefaultsOnlyIfTheParentExists() throws UnreadableTextException {
     assertThat(
             completed("spec: {aerospikeNetworkPolicy: {}}")
                 .text("spec", "aerospikeNetworkPolicy", "accessType"))
@@ -115,7 +115,7 @@ class SchemaCheckTest {
     assertThat(completed("spec: {size: 1}").at("spec", "aerospikeNetworkPolicy")).isEmpty();
   }
 
-  private static List<SchemaViolation> misfits(String yaml) throws UnreadableTextException {
+  private static List<SchemaViolation> violations(String yaml) throws UnreadableTextException {
     return SchemaCheck.of(CustomResourceDefinitions.CLUSTERS, object(yaml));
   }
 

@@ -28,10 +28,10 @@ class SchemaFieldListTest {
     ".spec.paused, boolean, LIVE",
     "spec.podSpec.tolerations, list of objects, RESTART",
     "spec.maxUnavailable, int-or-string, LIVE",
-    "status.phase, string, REPORT",
+    "status.phase, string, STATUS",
     "spec.monitoring.metricLabels, map of strings, RESTART"
   })
-  void findsAFieldHoweverItIsWritten(String path, String type, ChangeEffect effect) {
+  void findsFieldsWithOrWithoutListIndexes(String path, String type, ChangeEffect effect) {
     Field field = CLUSTER.find(path).orElseThrow();
     assertThat(field.type()).isEqualTo(type);
     assertThat(field.effect()).isEqualTo(effect);
@@ -39,21 +39,21 @@ class SchemaFieldListTest {
   }
 
   @Test
-  void knowsWhereFreeFormBegins() {
+  void findsTheEnclosingFreeFormField() {
     assertThat(CLUSTER.openAbove("spec.aerospikeConfig.service.proto-fd-max").map(Field::path))
         .contains("spec.aerospikeConfig");
     assertThat(CLUSTER.openAbove("spec.size")).isEmpty();
   }
 
   @Test
-  void suggestsByTheLastWordElseByTheWholePath() {
+  void suggestsByLastSegmentOrSimilarPath() {
     assertThat(CLUSTER.similar("paused")).containsExactly("spec.paused");
     assertThat(CLUSTER.similar("spec.pausd")).startsWith("spec.paused");
     assertThat(CLUSTER.similar("nothing.like.this")).isEmpty();
   }
 
   @Test
-  void listsWhatIsDirectlyInside() {
+  void listsDirectChildren() {
     Field racks = CLUSTER.find("spec.rackConfig.racks").orElseThrow();
     assertThat(CLUSTER.inside(racks))
         .extracting(Field::path)
@@ -62,7 +62,7 @@ class SchemaFieldListTest {
   }
 
   @Test
-  void everyRowOfTheEffectsIsAboutAField() {
+  void everyDeclaredEffectRefersToAnExistingField() {
     Set<String> known =
         Stream.concat(
                 CLUSTER.all().stream().map(field -> "cluster." + field.plainPath()),
@@ -71,15 +71,15 @@ class SchemaFieldListTest {
     assertThat(known).containsAll(FieldEffects.rows());
   }
 
-  /** Run with {@code -Dpages.write=true} to write it anew. */
+  /** Run with {@code -Dpages.write=true} to regenerate the page. */
   @Test
-  void thePageOfAllFieldsIsUpToDate() throws IOException {
+  void fieldReferenceIsUpToDate() throws IOException {
     Path page = Path.of("../../bootstrap/docs/reference/fields.md");
     if (Boolean.getBoolean("pages.write")) {
       Files.writeString(page, FieldReferenceWriter.text());
     }
     assertThat(Files.readString(page))
-        .as("FIELDS.md is older than the definitions; write it with -Dpages.write=true")
+        .as("fields.md is out of date; regenerate it with -Dpages.write=true")
         .isEqualTo(FieldReferenceWriter.text());
   }
 }

@@ -81,11 +81,11 @@ class SpecFieldsTest {
     assertThat(
             paths(
                 field ->
-                    field.effect() != ChangeEffect.NOTHING
+                    field.effect() != ChangeEffect.NO_EFFECT
                         && CHANGED_COMPONENTS.getOrDefault(field, Set.of()).isEmpty()))
         .as(
             "CRD fields that are not parsed. Add each to its record in %s (PodSettings for"
-                + " podSpec), or mark it as 'nothing' in field-effects.properties",
+                + " podSpec), or mark it as 'no-effect' in field-effects.properties",
             ClusterSpec.class.getPackageName())
         .isEmpty();
   }
@@ -108,7 +108,9 @@ class SpecFieldsTest {
         .as("Fields that restart pods without changing them. Add each to PodTemplate")
         .isEmpty();
     assertThat(paths(field -> restartsPods(field) && !changes(field, PodSpecHash::digest)))
-        .as("Fields that PodInputs lists but does not hash. Add each to the value of its input")
+        .as(
+            "Fields that PodSpecHash lists but does not hash. Add each to the value of "
+                + "its input")
         .isEmpty();
   }
 
@@ -118,11 +120,13 @@ class SpecFieldsTest {
         paths(
             field ->
                 !restartsPods(field)
-                    && field.effect() != ChangeEffect.CREATION
+                    && field.effect() != ChangeEffect.IMMUTABLE
                     && (changes(field, SpecFieldsTest::podTemplate)
                         || changes(field, PodSpecHash::digest)));
     assertThat(unlisted)
-        .as("Fields that change the pods but are not declared to restart them. Add to PodInputs")
+        .as(
+            "Fields that change the pods but are not declared to restart them. Add to "
+                + "PodSpecHash")
         // A new id is a new rack, and the block list restarts only the pods on a blocked node.
         .containsExactlyInAnyOrder("spec.rackConfig.racks[].id", "spec.k8sNodeBlockList");
   }

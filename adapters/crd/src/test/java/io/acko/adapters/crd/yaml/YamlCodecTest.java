@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 class YamlCodecTest {
 
   @Test
-  void readsEveryDocumentAndLeavesOutEmptyOnes() throws UnreadableTextException {
+  void readsAllDocumentsAndSkipsEmptyOnes() throws UnreadableTextException {
     List<ParsedResource> found =
         YamlCodec.read("f", "---\nkind: A\n---\n---\n# none\n---\nkind: B\n");
     assertThat(found).extracting(ParsedResource::kind).containsExactly("A", "B");
   }
 
   @Test
-  void knowsTheLineOfEveryPartAndForAMissingOneThatOfItsParent() throws UnreadableTextException {
+  void reportsLineOfFieldOrNearestAncestor() throws UnreadableTextException {
     ParsedResource given =
         YamlCodec.read("c.yaml", "# a remark\nkind: A\nspec:\n  list:\n    - id: 1\n    - id: 2\n")
             .getFirst();
@@ -28,7 +28,7 @@ class YamlCodecTest {
   }
 
   @Test
-  void takesAListApartAndKeepsTheLines() throws UnreadableTextException {
+  void expandsListsAndKeepsLineNumbers() throws UnreadableTextException {
     List<ParsedResource> found =
         YamlCodec.read("f", "kind: List\nitems:\n- kind: A\n- kind: B\n  spec:\n    size: 3\n");
     assertThat(found).extracting(ParsedResource::kind).containsExactly("A", "B");
@@ -36,13 +36,13 @@ class YamlCodecTest {
   }
 
   @Test
-  void readsJsonToo() throws UnreadableTextException {
+  void readsJson() throws UnreadableTextException {
     assertThat(YamlCodec.read("f", "{\"kind\": \"A\", \"n\": 1}").getFirst().object().text("n"))
         .contains("1");
   }
 
   @Test
-  void saysWhereATextIsBroken() {
+  void reportsTheLocationOfErrors() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "kind: A\n  spec: {\n"))
         .isInstanceOf(UnreadableTextException.class)
         .hasMessageStartingWith("c.yaml:2:3: ");
@@ -56,13 +56,13 @@ class YamlCodecTest {
   }
 
   @Test
-  void doesNotEndInATextThatRefersToItself() {
+  void rejectsRecursiveAliases() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "&a {x: *a}"))
         .isInstanceOf(UnreadableTextException.class);
   }
 
   @Test
-  void writesWhatItReadsWithKindFirstAndFilesAsBlocks() throws UnreadableTextException {
+  void writesKindFirstAndMultilineStringsAsBlocks() throws UnreadableTextException {
     String text =
         "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  f: |\n    one {\n"
             + "    \ttwo \"3\"\n    }\n  n: '3'\n";

@@ -14,26 +14,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class YamlErrorExplainerTest {
   private static final Path SAMPLE = Path.of("../../bootstrap/samples/memory-3.yaml");
-  private static final String SIGNS = "\t\n\r\0 :-\"'[]{}#&*!|>%@`\\,?x";
+  private static final String CHARACTERS = "\t\n\r\0 :-\"'[]{}#&*!|>%@`\\,?x";
   private static final String FORBIDDEN =
-      "f:2:5: there is the character U+0007, which no YAML may have; remove it";
+      "f:2:5: character U+0007 is not allowed in YAML; remove it";
   private static final int TEXTS = 5_000;
 
-  /** In a text {@code /} ends a line and {@code ~} is a tab. */
+  /** In the input, {@code /} stands for a newline and {@code ~} for a tab. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '^',
       textBlock =
           """
-          spec:/~size: 3                    | 2:1: there is a tab, and YAML is indented with spaces; write spaces
-          spec:/  size:~3                   | 2:8: there is a tab
-          spec:/  image: x/  size 3         | 3:3: a key has no ': ' after it
-          spec:/  image: x/  size:3/  a: b  | 3:3: a key has no ': ' after it
-          spec:/  image: "x/  size: 3       | 2:10: the quote that begins here has no end; write " after the text
-          spec:/  image: 'x/---/a: b        | 2:10: the quote that begins here has no end; write ' after the text
-          spec:/  list: [1, 2/  size: 3     | 2:9: what begins with [ here has no end, or lacks a comma; write ]
-          spec: {size: 3/kind: x            | 1:7: what begins with { here has no end, or lacks a comma; write }
+          spec:/~size: 3                    | 2:1: found a tab; indent YAML with spaces
+          spec:/  size:~3                   | 2:8: found a tab
+          spec:/  image: x/  size 3         | 3:3: missing ': ' after a key
+          spec:/  image: x/  size:3/  a: b  | 3:3: missing ': ' after a key
+          spec:/  image: "x/  size: 3       | 2:10: unclosed quote; add " after the string
+          spec:/  image: 'x/---/a: b        | 2:10: unclosed quote; add ' after the string
+          spec:/  list: [1, 2/  size: 3     | 2:9: unclosed [ or missing comma; add ]
+          spec: {size: 3/kind: x            | 1:7: unclosed { or missing comma; add }
           spec:/  size: 3/    image: x      | 3:10: invalid YAML: mapping values are not allowed here; check the indentation
           spec:/  size 3/  image: x         | 3:8: invalid YAML: mapping values are not allowed here; check the indentation, look for a missing ': '
           spec:/  size: 3/ image: x         | 3:2: invalid YAML: expected <block end>
@@ -41,15 +41,15 @@ class YamlErrorExplainerTest {
           image: *x                         | 1:8: invalid YAML: found undefined alias x
           racks: - id: 1                    | 1:8: invalid YAML: sequence entries are not allowed here
           """)
-  void isToldWhereItWasMadeWithWhatToWrite(String text, String told) {
+  void reportsPositionAndFix(String text, String error) {
     assertThatThrownBy(() -> YamlCodec.read("f", text.replace('/', '\n').replace('~', '\t')))
         .isInstanceOf(UnreadableTextException.class)
-        .hasMessageStartingWith("f:" + told);
+        .hasMessageStartingWith("f:" + error);
   }
 
   @Test
-  void aCharacterThatCannotBeSeenIsToldWithItsPlace() {
-    assertThat(told("a: \uD83D\uDE00\nb: x\7")).contains(FORBIDDEN);
+  void reportsPositionOfControlCharacter() {
+    assertThat(error("a: \uD83D\uDE00\nb: x\7")).contains(FORBIDDEN);
   }
 
   @Test
@@ -59,17 +59,17 @@ class YamlErrorExplainerTest {
     Random random = new Random(seed);
     int broken = 0;
     for (int i = 0; i < TEXTS; i++) {
-      String text = spoilt(sample, random);
-      Optional<String> told = told(text);
-      assertThat(told.orElse("f:1:1: fine; nothing"))
+      String text = mutated(sample, random);
+      Optional<String> error = error(text);
+      assertThat(error.orElse("f:1:1: fine; nothing"))
           .as("-Dyaml.seed=%d, text %d:%n%s", seed, i, text)
           .matches("f:\\d+(:\\d+)?: .+; .+");
-      broken += told.isPresent() ? 1 : 0;
+      broken += error.isPresent() ? 1 : 0;
     }
     assertThat(broken).isGreaterThan(TEXTS / 10);
   }
 
-  private static Optional<String> told(String text) {
+  private static Optional<String> error(String text) {
     try {
       YamlCodec.read("f", text);
       return Optional.empty();
@@ -78,17 +78,17 @@ class YamlErrorExplainerTest {
     }
   }
 
-  /** Some signs are put in, or left out. */
-  private static String spoilt(String text, Random random) {
-    StringBuilder spoilt = new StringBuilder(text);
+  /** Inserts or deletes up to three characters. */
+  private static String mutated(String text, Random random) {
+    StringBuilder mutated = new StringBuilder(text);
     for (int i = random.nextInt(3); i >= 0; i--) {
-      int place = random.nextInt(spoilt.length());
+      int place = random.nextInt(mutated.length());
       if (random.nextBoolean()) {
-        spoilt.deleteCharAt(place);
+        mutated.deleteCharAt(place);
       } else {
-        spoilt.insert(place, SIGNS.charAt(random.nextInt(SIGNS.length())));
+        mutated.insert(place, CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));
       }
     }
-    return spoilt.toString();
+    return mutated.toString();
   }
 }

@@ -2,12 +2,12 @@ package io.acko.adapters.observability.http;
 
 import java.util.Optional;
 
-/** What the kubelet's probes are told; asked on the endpoint's threads, so it answers at once. */
+/** Answers the liveness and readiness probes. Called on HTTP threads, so it must not block. */
 public interface HealthCheck {
 
-  /** Why the process had better be restarted, if so. */
+  /** Returns why the liveness probe fails, or empty if it succeeds. */
   Optional<String> illness();
 
-  /** Why the process cannot do its work yet, if so. */
+  /** Returns why the readiness probe fails, or empty if it succeeds. */
   Optional<String> unreadiness();
 }

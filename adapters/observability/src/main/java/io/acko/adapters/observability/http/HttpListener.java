@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A port that is listened on with the JDK's own server, one virtual thread a request. */
+/** The JDK's HTTP server with one virtual thread per request. */
 final class HttpListener implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads;
@@ -20,22 +20,21 @@ final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts the server.
    *
-   * @param where port 0 lets the system choose one, for tests
-   * @param handlers by the paths that they answer, with everything below
+   * @param address port 0 selects a free port
+   * @param handlers by path prefix
    */
-  static HttpListener on(InetSocketAddress where, Map<String, HttpHandler> handlers) {
+  static HttpListener on(InetSocketAddress address, Map<String, HttpHandler> handlers) {
     try {
-      HttpServer server = HttpServer.create(where, 0);
+      HttpServer server = HttpServer.create(address, 0);
       ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
       server.setExecutor(threads);
       handlers.forEach(server::createContext);
       server.start();
       return new HttpListener(server, threads);
-    } catch (IOException taken) {
-      throw new UncheckedIOException(
-          "Cannot listen on port " + where.getPort() + ": " + taken, taken);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot listen on port " + address.getPort() + ": " + e, e);
     }
   }
 

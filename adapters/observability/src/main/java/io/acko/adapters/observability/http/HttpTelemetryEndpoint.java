@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the metrics and the health probes. */
 public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
-  private static final int FINE = 200;
+  private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int NOT_FOUND = 404;
 
@@ -37,11 +37,11 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
     }
   }
 
-  /** Listens on a port; 0 lets the system choose one, for tests. */
-  public synchronized void listen(int where) {
+  /** Starts the server; port 0 selects a free port. */
+  public synchronized void listen(int listenPort) {
     metrics =
         HttpListener.on(
-            new InetSocketAddress(where),
+            new InetSocketAddress(listenPort),
             Map.of(
                 "/metrics",
                 new MetricsHandler(registry),
@@ -50,7 +50,7 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
                 "/readyz",
                 probe(health::unreadiness),
                 "/",
-                exchange -> answer(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
+                exchange -> respond(exchange, NOT_FOUND, "/metrics /healthz /readyz")));
   }
 
   @Override
@@ -66,14 +66,14 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
     }
   }
 
-  private static HttpHandler probe(Supplier<Optional<String>> trouble) {
+  private static HttpHandler probe(Supplier<Optional<String>> check) {
     return exchange -> {
-      Optional<String> found = trouble.get();
-      answer(exchange, found.isEmpty() ? FINE : UNAVAILABLE, found.orElse("ok"));
+      Optional<String> found = check.get();
+      respond(exchange, found.isEmpty() ? OK : UNAVAILABLE, found.orElse("ok"));
     };
   }
 
-  private static void answer(HttpExchange exchange, int code, String text) throws IOException {
+  private static void respond(HttpExchange exchange, int code, String text) throws IOException {
     byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");

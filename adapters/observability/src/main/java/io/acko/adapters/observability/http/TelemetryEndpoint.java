@@ -2,13 +2,13 @@ package io.acko.adapters.observability.http;
 
 import java.util.OptionalInt;
 
-/** Where metrics and health are asked for over HTTP. */
+/** The HTTP endpoint for metrics and health probes. */
 public interface TelemetryEndpoint extends AutoCloseable {
 
-  /** Begins to listen; does nothing when it is switched off. */
+  /** Starts the server, unless the endpoint is disabled. */
   void start();
 
-  /** The port it listens on; empty before the start and when it is switched off. */
+  /** Returns the bound port; empty if the endpoint is disabled or not started. */
   OptionalInt port();
 
   @Override

@@ -14,8 +14,8 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * One line for a pass that did something or failed; quiet passes are told at DEBUG only, so that a
- * log of a healthy operator is short enough to be read.
+ * Logs one line per reconcile. Reconciles without changes and write conflicts are logged at DEBUG,
+ * so a healthy operator logs little.
  */
 public final class LoggingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger("io.acko.reconcile");

@@ -11,7 +11,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 
-/** The peer's counters of what passes did, or did not. */
+/** ACKO's counters of restarts, configuration updates, deferrals and errors. */
 final class ActionCounters {
   private final ClusterSeries series;
 
@@ -19,14 +19,14 @@ final class ActionCounters {
     this.series = series;
   }
 
-  /** Shows zeros, since what is first seen at one has not risen for whoever asks for increases. */
+  /** Initializes the counters to 0, so that {@code increase()} sees the first increment. */
   void begin(ClusterKey key) {
     series.count(Metric.WARM_RESTARTS, key, 0);
     series.count(Metric.COLD_RESTARTS, key, 0);
     series.count(Metric.LIVE_UPDATES, key, 0);
     series.count(Metric.DEFERRALS, key, 0);
-    for (ErrorReasonLabel part : ErrorReasonLabel.values()) {
-      series.count(Metric.STEP_ERRORS, key, 0, part.text());
+    for (ErrorReasonLabel reason : ErrorReasonLabel.values()) {
+      series.count(Metric.STEP_ERRORS, key, 0, reason.text());
     }
   }
 
@@ -55,22 +55,24 @@ final class ActionCounters {
     }
   }
 
-  /** It is to shrink, something is awaited, and nothing was taken. */
+  /** Whether a scale-down is waiting and no pod was removed. */
   private static boolean isDeferred(ReconcileReport report) {
-    boolean waits =
+    boolean waiting =
         report
             .decision()
             .map(ReconcileDecision::course)
             .filter(
                 course -> course instanceof ReconcileMode.Active(var awaited) && !awaited.isEmpty())
             .isPresent();
-    boolean shrinks =
+    boolean scalingDown =
         report
             .settlement()
             .flatMap(ReconcileResult::status)
             .flatMap(status -> status.phase())
             .filter(phase -> phase == ClusterPhase.SCALING_DOWN)
             .isPresent();
-    return waits && shrinks && report.steps().stream().noneMatch(run -> run.step().disrupts());
+    return waiting
+        && scalingDown
+        && report.steps().stream().noneMatch(run -> run.step().disrupts());
   }
 }

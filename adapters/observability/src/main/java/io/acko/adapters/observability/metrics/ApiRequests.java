@@ -1,22 +1,22 @@
 package io.acko.adapters.observability.metrics;
 
-/** What was asked of the API server so far; asked at every scrape. */
+/** The number of requests sent to the API server. Read at every scrape. */
 @FunctionalInterface
 public interface ApiRequests {
 
-  /** Tells every row once. */
+  /** Passes each counter to the consumer. */
   void each(Row row);
 
-  /** Is told a row. */
+  /** Receives one counter. */
   @FunctionalInterface
   interface Row {
 
     /**
-     * How often it was asked.
+     * Receives the count for one combination of labels.
      *
-     * @param verb as a Role has it
-     * @param resource with its subresource, without names
-     * @param code of HTTP, or {@code none} where no answer came
+     * @param verb the RBAC verb
+     * @param resource the resource and subresource, without object names
+     * @param code the HTTP status code, or {@code none} if there was no response
      */
     void tell(String verb, String resource, String code, long count);
   }

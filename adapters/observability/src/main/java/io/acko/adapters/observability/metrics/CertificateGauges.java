@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/** When the webhook's certificates end, so that an alert can come long before. */
+/** Exports the expiry time and lifetime of the webhook's certificates. */
 public final class CertificateGauges implements CertificateMetrics {
   private final Gauge expiry;
   private final Gauge lifetime;
-  private Set<String> shown = Set.of();
+  private Set<String> exported = Set.of();
 
   public CertificateGauges(PrometheusRegistry registry) {
     expiry = new Meters(registry).gauge(Metric.CERTIFICATE_EXPIRY);
@@ -20,20 +20,20 @@ public final class CertificateGauges implements CertificateMetrics {
   }
 
   @Override
-  public synchronized void used(SortedMap<String, Validity> terms) {
-    terms.forEach(
-        (name, term) -> {
-          expiry.labelValues(name).set((double) term.end().getEpochSecond());
+  public synchronized void used(SortedMap<String, Validity> certificates) {
+    certificates.forEach(
+        (name, validity) -> {
+          expiry.labelValues(name).set((double) validity.end().getEpochSecond());
           lifetime
               .labelValues(name)
-              .set((double) Duration.between(term.begin(), term.end()).toSeconds());
+              .set((double) Duration.between(validity.begin(), validity.end()).toSeconds());
         });
-    for (String name : shown) {
-      if (!terms.containsKey(name)) {
+    for (String name : exported) {
+      if (!certificates.containsKey(name)) {
         expiry.remove(name);
         lifetime.remove(name);
       }
     }
-    shown = new TreeSet<>(terms.keySet());
+    exported = new TreeSet<>(certificates.keySet());
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** All series that carry a cluster's name, so that none can be forgotten when it goes. */
+/** Holds all per-cluster series, so that they can be removed with the cluster. */
 final class ClusterSeries {
   private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
   private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
@@ -28,9 +28,9 @@ final class ClusterSeries {
     }
   }
 
-  /** Counts so many more; 0 shows a counter that nothing was counted by yet. */
-  void count(Metric metric, ClusterKey key, double more, String... labels) {
-    of(counters, metric).labelValues(values(key, labels)).inc(more);
+  /** Increments a counter. An amount of 0 only creates the series. */
+  void count(Metric metric, ClusterKey key, double amount, String... labels) {
+    of(counters, metric).labelValues(values(key, labels)).inc(amount);
   }
 
   void set(Metric metric, ClusterKey key, double value, String... labels) {
@@ -41,9 +41,7 @@ final class ClusterSeries {
     of(histograms, metric).labelValues(values(key)).observe(value);
   }
 
-  /**
-   * Drops one series by its labels: to search for it would cost each pass a look at all clusters.
-   */
+  /** Removes one series by its exact labels, which avoids scanning those of all clusters. */
   void drop(Metric metric, ClusterKey key, String... labels) {
     of(gauges, metric).remove(values(key, labels));
   }
@@ -61,7 +59,8 @@ final class ClusterSeries {
   private static <T> T of(Map<Metric, T> metrics, Metric metric) {
     T found = metrics.get(metric);
     if (found == null) {
-      throw new IllegalArgumentException(metric + " is of another kind or about no cluster");
+      throw new IllegalArgumentException(
+          metric + " has a different type or is not a per-cluster metric");
     }
     return found;
   }

@@ -6,14 +6,14 @@ import io.acko.domain.plan.ReconcileResult;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 
-/** Passes under the names of the library that the peer is made with. */
+/** Exports reconcile metrics under the names of controller-runtime, which ACKO is built on. */
 final class ControllerRuntimeMetrics {
-  private final Counter passes;
+  private final Counter reconciles;
   private final Counter errors;
   private final Histogram duration;
 
   ControllerRuntimeMetrics(Meters meters) {
-    passes = meters.counter(Metric.RUNTIME_PASSES);
+    reconciles = meters.counter(Metric.RUNTIME_PASSES);
     errors = meters.counter(Metric.RUNTIME_ERRORS);
     duration = meters.histogram(Metric.RUNTIME_DURATION);
     errors.initLabelValues(Metric.CONTROLLER);
@@ -21,10 +21,10 @@ final class ControllerRuntimeMetrics {
 
   void passed(ReconcileSummary summary, ReconcileReport report, double took) {
     boolean failed = summary.failure().isPresent();
-    boolean again =
+    boolean requeued =
         report.settlement().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
-    String result = failed ? "error" : again ? "requeue_after" : "success";
-    passes.labelValues(Metric.CONTROLLER, result).inc();
+    String result = failed ? "error" : requeued ? "requeue_after" : "success";
+    reconciles.labelValues(Metric.CONTROLLER, result).inc();
     duration.labelValues(Metric.CONTROLLER).observe(took);
     if (failed) {
       errors.labelValues(Metric.CONTROLLER).inc();

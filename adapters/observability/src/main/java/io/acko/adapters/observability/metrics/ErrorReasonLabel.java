@@ -6,12 +6,12 @@ import io.acko.domain.plan.Step;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ObjectKind;
 
-/** What of a cluster a pass failed at, in the peer's words. */
+/** ACKO's values of the {@code reason} label: the part of the reconcile that failed. */
 enum ErrorReasonLabel {
   SERVICE("Service"),
   CONFIG_MAP("ConfigMap"),
   STATEFUL_SET("StatefulSet"),
-  BUDGET("PDB"),
+  PDB("PDB"),
   RESTART("Restart"),
   MONITORING("Monitoring"),
   NETWORK_POLICY("NetworkPolicy"),
@@ -29,7 +29,7 @@ enum ErrorReasonLabel {
     return text;
   }
 
-  /** The part of the first step that failed; else the status, else nothing in particular. */
+  /** Returns the label of the first failed step, else of a failed status write, else OTHER. */
   static ErrorReasonLabel of(ReconcileReport report) {
     return report.steps().stream()
         .filter(run -> run.outcome() instanceof StepOutcome.Failed)
@@ -62,7 +62,7 @@ enum ErrorReasonLabel {
       case SERVICE -> SERVICE;
       case CONFIG_MAP -> CONFIG_MAP;
       case STATEFUL_SET -> STATEFUL_SET;
-      case POD_DISRUPTION_BUDGET -> BUDGET;
+      case POD_DISRUPTION_BUDGET -> PDB;
       case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> NETWORK_POLICY;
       case SERVICE_MONITOR, PROMETHEUS_RULE -> MONITORING;
       case AEROSPIKE_CLUSTER, PERSISTENT_VOLUME_CLAIM, POD -> OTHER;

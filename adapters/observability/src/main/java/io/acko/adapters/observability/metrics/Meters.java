@@ -8,7 +8,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.function.Consumer;
 
-/** Registers metrics as {@link Metric} describes them. */
+/** Registers {@link Metric} definitions with Prometheus. */
 record Meters(PrometheusRegistry registry) {
   private static final String TOTAL = "_total";
   private static final double FIRST_BUCKET = 0.1;
@@ -17,7 +17,7 @@ record Meters(PrometheusRegistry registry) {
 
   Counter counter(Metric metric) {
     return Counter.builder()
-        .name(stem(metric))
+        .name(baseName(metric))
         .help(metric.help())
         .labelNames(labels(metric))
         .withoutExemplars()
@@ -33,7 +33,9 @@ record Meters(PrometheusRegistry registry) {
         .register(registry);
   }
 
-  /** With the peer's bounds: a tenth of a second, doubled nine times. */
+  /**
+   * Registers a histogram with ten doubling buckets, from 0.1 s as in ACKO (from 60 s for pauses).
+   */
   Histogram histogram(Metric metric) {
     return Histogram.builder()
         .name(metric.text())
@@ -46,7 +48,7 @@ record Meters(PrometheusRegistry registry) {
         .register(registry);
   }
 
-  /** A gauge whose values are asked for at every scrape. */
+  /** Registers a gauge that is computed at every scrape. */
   void asked(Metric metric, Consumer<GaugeWithCallback.Callback> values) {
     GaugeWithCallback.builder()
         .name(metric.text())
@@ -56,10 +58,10 @@ record Meters(PrometheusRegistry registry) {
         .register(registry);
   }
 
-  /** A counter whose values are asked for at every scrape. */
+  /** Registers a counter that is read at every scrape. */
   void counted(Metric metric, Consumer<CounterWithCallback.Callback> values) {
     CounterWithCallback.builder()
-        .name(stem(metric))
+        .name(baseName(metric))
         .help(metric.help())
         .labelNames(labels(metric))
         .callback(values)
@@ -70,8 +72,8 @@ record Meters(PrometheusRegistry registry) {
     return metric.labels().toArray(String[]::new);
   }
 
-  /** The library puts the ending behind it. */
-  private static String stem(Metric metric) {
+  /** The library appends {@code _total} itself. */
+  private static String baseName(Metric metric) {
     String text = metric.text();
     return text.endsWith(TOTAL) ? text.substring(0, text.length() - TOTAL.length()) : text;
   }

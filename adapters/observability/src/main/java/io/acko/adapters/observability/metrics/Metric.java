@@ -4,79 +4,82 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Every metric of the operator, once: what is registered, the page METRICS.md, alerts and dashboard
- * take names and labels from here. Those of the Java machine come from a library.
+ * The names, labels and help texts of all operator metrics, except the JVM's.
  *
- * <p>A series that carries a cluster's name lives as long as the cluster, and the values of every
- * other label are of a fixed set. What counts per reason or per cause therefore carries no cluster.
+ * <p>Per-cluster series are removed with their cluster, and all other labels have a fixed set of
+ * values. To bound cardinality, counters by failure reason or cause have no cluster labels.
  */
 enum Metric {
   PHASE(
       Kind.GAUGE,
       Origin.PEER,
       "acko_cluster_phase",
-      "0 unknown, 1 InProgress, 2 Completed, 3 Error, 4 ScalingUp, 5 ScalingDown,"
-          + " 6 WaitingForMigration, 7 RollingRestart, 9 Paused, 10 Deleting,"
-          + " 11 Hibernated"),
-  READY_PODS(Kind.GAUGE, Origin.PEER, "acko_cluster_ready_pods", "Ready pods"),
+      "Cluster phase: 0 unknown, 1 InProgress, 2 Completed, 3 Error, 4 ScalingUp, 5"
+          + " ScalingDown, 6 WaitingForMigration, 7 RollingRestart, 9 Paused, 10 "
+          + "Deleting, 11 BackoffActive, 12 ConfigDegraded, 13 Hibernated"),
+  READY_PODS(Kind.GAUGE, Origin.PEER, "acko_cluster_ready_pods", "Number of ready pods"),
   SERVER_SIZE(
       Kind.GAUGE,
       Origin.PEER,
       "acko_cluster_as_size",
-      "The size the servers agree on; 0 when they do not"),
+      "Cluster size reported by the Aerospike nodes; 0 if they disagree or do not " + "respond"),
   MIGRATING(
       Kind.GAUGE,
       Origin.PEER,
       "acko_cluster_migrating_partitions",
-      "Partitions still to be migrated"),
+      "Number of partitions left to migrate"),
   STATUS_CHANGED(
       Kind.GAUGE,
       Origin.PEER,
       "acko_last_reconcile_timestamp_seconds",
-      "When the status last changed, in Unix time"),
-  DURATION(Kind.HISTOGRAM, Origin.PEER, "acko_reconcile_duration_seconds", "How long passes took"),
+      "Unix time of the last reconcile that changed the status"),
+  DURATION(
+      Kind.HISTOGRAM, Origin.PEER, "acko_reconcile_duration_seconds", "Duration of reconciles"),
   WARM_RESTARTS(
       Kind.COUNTER,
       Origin.PEER,
       "acko_warm_restarts_total",
-      "Always 0: no Community Edition server restarts within its process"),
+      "Always 0, because Community Edition has no warm restart"),
   COLD_RESTARTS(
       Kind.COUNTER,
       Origin.PEER,
       "acko_cold_restarts_total",
-      "Pods taken away to be made anew or to go, for whatever reason"),
+      "Number of pods that the operator deleted or evicted"),
   LIVE_UPDATES(
       Kind.COUNTER,
       Origin.PEER,
       "acko_dynamic_config_updates_total",
-      "Pods whose server was read to have taken another configuration while it ran"),
+      "Number of verified dynamic configuration updates, counted per pod"),
 
   STEP_ERRORS(
       Kind.COUNTER,
       Origin.PEER,
       "acko_reconcile_errors_total",
-      "Failed passes by what failed: Service, ConfigMap, StatefulSet, PDB, Restart,"
-          + " Monitoring, NetworkPolicy, Status, Operations, Other",
+      "Number of failed reconciles by failed part: Service, ConfigMap, StatefulSet,"
+          + " PDB, Restart, Monitoring, NetworkPolicy, Status, Operations, Other",
       "reason"),
   DEFERRALS(
       Kind.COUNTER,
       Origin.PEER,
       "acko_scaledown_deferrals_total",
-      "Passes that took no pod of a shrinking cluster because it was not safe or not known to be"),
+      "Number of reconciles in which a scale-down had to wait"),
   BREAKER_ACTIVE(
       Kind.GAUGE,
       Origin.PEER,
       "acko_circuit_breaker_active",
-      "1 while automatic retries have stopped"),
+      "1 if the circuit breaker is open, otherwise 0"),
 
   BREAKER_STATE(
-      Kind.GAUGE, Origin.OWN, "acko_circuit_breaker_state", "0 closed, 1 half-open, 2 open"),
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_circuit_breaker_state",
+      "Circuit breaker state: 0 closed, 1 half-open, 2 open"),
   BREAKER_TRANSITIONS(
       Kind.COUNTER,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_circuit_breaker_transitions_total",
-      "Changes of a breaker's state",
+      "Number of circuit breaker state transitions",
       "from",
       "to",
       "cause"),
@@ -85,26 +88,25 @@ enum Metric {
       Origin.OWN,
       Scope.OPERATOR,
       "acko_reconcile_failures_total",
-      "Failed passes by the kind of the failure and its reason",
+      "Number of failed reconciles by failure kind and reason",
       "kind",
       "reason"),
   PASSES(
       Kind.COUNTER,
       Origin.OWN,
       "acko_reconcile_total",
-      "Passes by outcome: quiet, wrote, superseded, failed",
+      "Number of reconciles by outcome: noop, changed, conflict, failed",
       "outcome"),
   HEARTBEAT(
       Kind.GAUGE,
       Origin.OWN,
       "acko_last_reconcile_attempt_timestamp_seconds",
-      "When the cluster was last looked after, whatever came of it, in Unix time"),
+      "Unix time of the last reconcile, whatever its outcome"),
   NEXT_PASS(
       Kind.GAUGE,
       Origin.OWN,
       "acko_next_reconcile_timestamp_seconds",
-      "When the cluster is looked after again at the latest, in Unix time; absent while only a"
-          + " change is awaited"),
+      "Unix time of the next scheduled reconcile; absent if none is scheduled"),
   PAUSED_DURATION(
       Kind.HISTOGRAM,
       Origin.PEER,
@@ -115,57 +117,57 @@ enum Metric {
       Origin.PEER,
       "acko_cluster_paused_timestamp_seconds",
       "Unix time at which reconciliation was paused; 0 if it is not paused"),
-  WANTED_PODS(
-      Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "How many pods the spec asks for"),
+  WANTED_PODS(Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "Number of desired pods"),
   CONDITION(
       Kind.GAUGE,
       Origin.OWN,
       "acko_cluster_condition",
-      "A condition of the status: 1 True, 0 False, -1 Unknown",
+      "Status of each condition: 1 True, 0 False, -1 Unknown",
       "type"),
   QUEUE_CLUSTERS(
-      Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_clusters", "Clusters looked after"),
-  QUEUE_RUNNING(Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_running", "Passes under way"),
+      Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_clusters", "Number of managed clusters"),
+  QUEUE_RUNNING(
+      Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_running", "Number of running reconciles"),
   QUEUE_OVERDUE(
       Kind.GAUGE,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_queue_overdue_seconds",
-      "How long the pass that waits longest has been due; 0 when none is"),
+      "Longest time that a due reconcile has been waiting to start; 0 if none is waiting"),
   LEADER(
       Kind.GAUGE,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_leader",
-      "1 while this process holds the lease and so writes"),
+      "1 if this replica is the leader, otherwise 0"),
   WATCH_AGE(
       Kind.GAUGE,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_watch_age_seconds",
-      "Since when nothing (event, bookmark, list) has proven that the cache of a kind is up to"
-          + " date",
+      "Time since an event, bookmark or list last confirmed that the informer cache"
+          + " is current",
       "kind"),
   CERTIFICATE_EXPIRY(
       Kind.GAUGE,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_webhook_certificate_expiry_timestamp_seconds",
-      "When a certificate of the webhook ends, in Unix time",
+      "Unix time at which a webhook certificate expires",
       "certificate"),
   CERTIFICATE_LIFETIME(
       Kind.GAUGE,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_webhook_certificate_lifetime_seconds",
-      "For how long a certificate of the webhook was issued",
+      "Total validity period of a webhook certificate",
       "certificate"),
   API_REQUESTS(
       Kind.COUNTER,
       Origin.OWN,
       Scope.OPERATOR,
       "acko_api_requests_total",
-      "Requests to the API server by what was asked and how it was answered",
+      "Number of API server requests by verb, resource and status code",
       "verb",
       "resource",
       "code"),
@@ -174,7 +176,7 @@ enum Metric {
       Origin.OWN,
       Scope.OPERATOR,
       "acko_build_info",
-      "Always 1; the operator's version is in the label",
+      "Always 1; the label holds the operator version",
       "version"),
 
   QUEUE_DEPTH(
@@ -182,21 +184,21 @@ enum Metric {
       Origin.RUNTIME,
       Scope.OPERATOR,
       "workqueue_depth",
-      "Passes that are due and not started",
+      "Number of reconciles that are due and have not started",
       "name"),
   LONGEST_PASS(
       Kind.GAUGE,
       Origin.RUNTIME,
       Scope.OPERATOR,
       "workqueue_longest_running_processor_seconds",
-      "How long the longest pass under way has taken so far",
+      "Elapsed time of the longest running reconcile",
       "name"),
   RUNTIME_PASSES(
       Kind.COUNTER,
       Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_total",
-      "Passes by result: success, requeue_after, error",
+      "Number of reconciles by result: success, requeue_after, error",
       "controller",
       "result"),
   RUNTIME_ERRORS(
@@ -204,27 +206,27 @@ enum Metric {
       Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_errors_total",
-      "Failed passes",
+      "Number of failed reconciles",
       "controller"),
   RUNTIME_DURATION(
       Kind.HISTOGRAM,
       Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_time_seconds",
-      "How long passes took",
+      "Duration of reconciles",
       "controller"),
   RUNTIME_LEADER(
       Kind.GAUGE,
       Origin.RUNTIME,
       Scope.OPERATOR,
       "leader_election_master_status",
-      "1 while this process leads",
+      "1 if this replica is the leader, otherwise 0",
       "name");
 
-  /** What the peer's dashboards call the one thing that is looked after. */
+  /** The controller name that dashboards for ACKO select. */
   static final String CONTROLLER = "aerospikecluster";
 
-  /** The labels of whatever is about one cluster, before all others. */
+  /** The first labels of every per-cluster metric. */
   private static final List<String> CLUSTER = List.of("namespace", "name");
 
   private final Kind kind;
@@ -233,31 +235,31 @@ enum Metric {
   private final String text;
   private final String help;
 
-  /** Beside the cluster's; separated by blanks, since an enum is to be immutable. */
+  /** The other labels, separated by spaces so that the field is immutable. */
   private final String labels;
 
-  /** Of which sort it is. */
+  /** The Prometheus metric type. */
   enum Kind {
     COUNTER,
     GAUGE,
     HISTOGRAM
   }
 
-  /** Where its name comes from. */
+  /** The source of the metric's name. */
   enum Origin {
-    /** The peer's own metrics. */
+    /** Also exported by ACKO. */
     PEER,
-    /** This operator's. */
+    /** Specific to this operator. */
     OWN,
-    /** The library that the peer is made with: its users' dashboards and alerts ask for these. */
+    /** Exported by controller-runtime, and used by existing dashboards and alerts. */
     RUNTIME
   }
 
-  /** What it is about. */
+  /** What a metric describes. */
   enum Scope {
-    /** One cluster, which its first two labels name. */
+    /** One cluster, identified by the first two labels. */
     CLUSTER,
-    /** The operator as a whole. */
+    /** The operator process. */
     OPERATOR
   }
 
@@ -286,7 +288,7 @@ enum Metric {
     return scope;
   }
 
-  /** The name in a scrape; a histogram's has an ending there. */
+  /** Returns the metric name, without the suffixes of a histogram's series. */
   String text() {
     return text;
   }
@@ -295,7 +297,7 @@ enum Metric {
     return help;
   }
 
-  /** All labels in the order in which values are given. */
+  /** Returns all label names, in the order of their values. */
   List<String> labels() {
     Stream<String> further = Stream.of(labels.split(" ")).filter(label -> !label.isEmpty());
     return switch (scope) {

@@ -16,14 +16,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts passes under the peer's metric names and our own. */
+/** Updates the Prometheus metrics after each reconcile. */
 public final class MetricsListener implements ReconcileListener {
-  private static final double SECOND = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final Counter failures;
   private final Counter transitions;
   private final ClusterSeries series;
-  private final ActionCounters deeds;
+  private final ActionCounters actions;
   private final StatusGauges statusGauges;
   private final ControllerRuntimeMetrics runtime;
   private final Set<ClusterKey> known = ConcurrentHashMap.newKeySet();
@@ -33,7 +33,7 @@ public final class MetricsListener implements ReconcileListener {
     failures = meters.counter(Metric.FAILURES);
     transitions = meters.counter(Metric.BREAKER_TRANSITIONS);
     series = new ClusterSeries(meters);
-    deeds = new ActionCounters(series);
+    actions = new ActionCounters(series);
     statusGauges = new StatusGauges(series);
     runtime = new ControllerRuntimeMetrics(meters);
   }
@@ -50,22 +50,26 @@ public final class MetricsListener implements ReconcileListener {
                         failure.kind().name().toLowerCase(Locale.ROOT), failure.reason().text())
                     .inc());
     BreakerTransitions.legs(report)
-        .forEach(leg -> transitions.labelValues(leg.from(), leg.to(), leg.cause()).inc());
-    double took = report.took().toNanos() / SECOND;
+        .forEach(
+            transition ->
+                transitions
+                    .labelValues(transition.from(), transition.to(), transition.cause())
+                    .inc());
+    double took = report.took().toNanos() / NANOS_PER_SECOND;
     runtime.passed(summary, report, took);
     if (report.decision().isPresent() || summary.failure().isPresent()) {
-      account(report, summary, took);
+      recordCluster(report, summary, took);
     }
   }
 
-  private void account(ReconcileReport report, ReconcileSummary summary, double took) {
+  private void recordCluster(ReconcileReport report, ReconcileSummary summary, double took) {
     ClusterKey key = report.key();
     if (known.add(key)) {
-      deeds.begin(key);
+      actions.begin(key);
     }
     series.count(Metric.PASSES, key, 1, summary.outcome().text());
     series.observe(Metric.DURATION, key, took);
-    deeds.count(report, summary);
+    actions.count(report, summary);
     report.decision().ifPresent(decision -> show(report, decision));
   }
 
@@ -77,7 +81,7 @@ public final class MetricsListener implements ReconcileListener {
     series.set(Metric.HEARTBEAT, key, (double) decision.at().getEpochSecond());
     series.set(Metric.WANTED_PODS, key, decision.observed().resource().spec().size());
     if (decision.course() instanceof ReconcileMode.Deleting) {
-      // Nothing is written into the status of what goes away, so this is told nowhere else.
+      // The status of a cluster that is being deleted is usually not written.
       series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));
     }
     report.settlement().ifPresent(settlement -> show(settlement, decision, key));

@@ -5,23 +5,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/**
- * What others need to watch the operator with: rules for Prometheus and a dashboard for Grafana.
- */
+/** The operator's Prometheus alerts and Grafana dashboard. */
 public final class MonitoringAssets {
   private MonitoringAssets() {}
 
-  /**
-   * The warnings as an object of the Prometheus operator, in YAML.
-   *
-   * @param name of the object, which its labels bear too
-   * @param namespace that it is in
-   */
+  /** Returns the alerts as a PrometheusRule in YAML, with the given name and namespace. */
   public static String alerts(String name, String namespace) {
     return text("alerts.yaml").replace("{{name}}", name).replace("{{namespace}}", namespace);
   }
 
-  /** The dashboard as Grafana imports it, in JSON. */
+  /** Returns the Grafana dashboard as JSON. */
   public static String dashboard() {
     return text("dashboard.json");
   }
@@ -29,11 +22,11 @@ public final class MonitoringAssets {
   private static String text(String file) {
     try (InputStream stream = MonitoringAssets.class.getResourceAsStream(file)) {
       if (stream == null) {
-        throw new IllegalStateException(file + " is not on the class path: build it");
+        throw new IllegalStateException(file + " is not on the class path");
       }
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read " + file, unreadable);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
     }
   }
 }

@@ -10,7 +10,7 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** How the process stands: its queue, its lead, its version and the Java machine it runs on. */
+/** Exports the work queue, leadership, version and JVM metrics. */
 public final class ProcessGauges {
   private static final double MILLIS = 1000.0;
 
@@ -29,14 +29,15 @@ public final class ProcessGauges {
         queue,
         now -> now.longest().toMillis() / MILLIS,
         Metric.CONTROLLER);
-    meters.asked(Metric.LEADER, told -> told.call(leadership.holds() ? 1 : 0));
+    meters.asked(Metric.LEADER, callback -> callback.call(leadership.holds() ? 1 : 0));
     meters.asked(
-        Metric.RUNTIME_LEADER, told -> told.call(leadership.holds() ? 1 : 0, Metric.CONTROLLER));
+        Metric.RUNTIME_LEADER,
+        callback -> callback.call(leadership.holds() ? 1 : 0, Metric.CONTROLLER));
     meters.gauge(Metric.BUILD_INFO).labelValues(version).set(1);
     machine(registry);
   }
 
-  /** What dashboards for Java programs ask for; no more, since each costs time at every scrape. */
+  /** Registers only the JVM metrics that common dashboards use, to keep scrapes fast. */
   static void machine(PrometheusRegistry registry) {
     ProcessMetrics.builder().register(registry);
     JvmRuntimeInfoMetric.builder().register(registry);
@@ -51,6 +52,6 @@ public final class ProcessGauges {
       WorkQueueStats queue,
       ToDoubleFunction<Standing> value,
       String... labels) {
-    meters.asked(metric, told -> told.call(value.applyAsDouble(queue.standing()), labels));
+    meters.asked(metric, callback -> callback.call(value.applyAsDouble(queue.standing()), labels));
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/** How much the operator asks of the API server. */
+/** Exports the number of API server requests. */
 public final class RequestCounters {
   private RequestCounters() {}
 
@@ -10,9 +10,9 @@ public final class RequestCounters {
     new Meters(registry)
         .counted(
             Metric.API_REQUESTS,
-            told ->
+            callback ->
                 requests.each(
                     (verb, resource, code, count) ->
-                        told.call((double) count, verb, resource, code)));
+                        callback.call((double) count, verb, resource, code)));
   }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What a cluster's status says, in numbers. */
+/** Exports a cluster's status as metrics. */
 final class StatusGauges {
   private final ClusterSeries series;
   private final Map<ClusterKey, Instant> pausedSince = new ConcurrentHashMap<>();
@@ -77,7 +77,7 @@ final class StatusGauges {
     pausedSince.remove(key);
   }
 
-  /** The peer's numbers, which dashboards rely on; they are not the order of the enum by right. */
+  /** Returns ACKO's number for a phase, which existing dashboards rely on. */
   static int number(ClusterPhase phase) {
     return switch (phase) {
       case IN_PROGRESS -> 1;

@@ -3,10 +3,10 @@ package io.acko.adapters.observability.metrics;
 import java.time.Duration;
 import java.util.SortedMap;
 
-/** How long ago each cache was last known to be up to date; asked at every scrape. */
+/** The time since each informer cache was last confirmed to be current. Read at every scrape. */
 @FunctionalInterface
 public interface WatchAges {
 
-  /** By the names of the kinds. */
+  /** Returns the age by kind name. */
   SortedMap<String, Duration> byKind();
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/** How old the operator's view of each kind may be, so that a silent watch is seen. */
+/** Exports the age of each informer cache, which reveals a stalled watch. */
 public final class WatchGauges {
   private static final double MILLIS = 1000.0;
 
@@ -12,7 +12,9 @@ public final class WatchGauges {
     new Meters(registry)
         .asked(
             Metric.WATCH_AGE,
-            told ->
-                watches.byKind().forEach((kind, age) -> told.call(age.toMillis() / MILLIS, kind)));
+            callback ->
+                watches
+                    .byKind()
+                    .forEach((kind, age) -> callback.call(age.toMillis() / MILLIS, kind)));
   }
 }

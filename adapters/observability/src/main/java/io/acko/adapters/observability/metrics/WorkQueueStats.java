@@ -2,19 +2,19 @@ package io.acko.adapters.observability.metrics;
 
 import java.time.Duration;
 
-/** How the queue of passes stands; asked at every scrape. */
+/** Statistics of the reconcile queue. Read at every scrape. */
 @FunctionalInterface
 public interface WorkQueueStats {
   Standing standing();
 
   /**
-   * The queue at a moment.
+   * A snapshot of the queue.
    *
-   * @param clusters that are looked after
-   * @param waiting whose pass is due and has not started
-   * @param running whose pass is under way
-   * @param overdue how long the one that waits longest has been due; zero when none is
-   * @param longest how long the longest pass under way has taken; zero when none is
+   * @param clusters the number of managed clusters
+   * @param waiting the number of reconciles that are due and have not started
+   * @param running the number of running reconciles
+   * @param overdue the longest wait of a due reconcile; zero if there is none
+   * @param longest the elapsed time of the longest running reconcile; zero if there is none
    */
   record Standing(int clusters, int waiting, int running, Duration overdue, Duration longest) {}
 }

@@ -15,14 +15,14 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The states a breaker went through in one pass, and why. */
+/** The circuit breaker's state transitions during one reconcile. */
 public final class BreakerTransitions {
   private BreakerTransitions() {}
 
-  /** One change of state; the words are label values. */
+  /** One transition, as metric label values. */
   public record Leg(String from, String to, String cause) {}
 
-  /** The breaker as it stands after the pass. */
+  /** Returns the circuit breaker after the reconcile. */
   public static CircuitBreaker end(ReconcileReport report) {
     return report
         .settlement()
@@ -32,13 +32,13 @@ public final class BreakerTransitions {
         .orElse(CircuitBreaker.NEW);
   }
 
-  /** The changes of state; none if the pass could not record them, since it will be repeated. */
+  /** Returns the transitions; none if the status write failed, because the retry repeats them. */
   public static List<Leg> legs(ReconcileReport report) {
-    boolean lost =
+    boolean notStored =
         report.published().filter(StepOutcome.Failed.class::isInstance).isPresent()
             || report.published().filter(StepOutcome.Conflict.class::isInstance).isPresent();
     List<Leg> legs = new ArrayList<>();
-    if (!lost) {
+    if (!notStored) {
       report.decision().ifPresent(decision -> collect(decision, end(report).state(), legs));
     }
     return legs;
@@ -79,7 +79,7 @@ public final class BreakerTransitions {
     };
   }
 
-  /** The number that stands for a state in {@code acko_circuit_breaker_state}. */
+  /** Returns the value of {@code acko_circuit_breaker_state}. */
   public static int number(CircuitBreakerState state) {
     return switch (state) {
       case Closed _ -> 0;

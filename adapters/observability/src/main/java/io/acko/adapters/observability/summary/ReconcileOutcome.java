@@ -2,15 +2,15 @@ package io.acko.adapters.observability.summary;
 
 import java.util.Locale;
 
-/** What a pass came to, as the log and the metrics name it. */
+/** The outcome of a reconcile in logs, metrics and traces. */
 public enum ReconcileOutcome {
-  /** There was nothing to write. */
+  /** Nothing needed to be written. */
   NOOP,
-  /** Something was written. */
+  /** At least one write succeeded. */
   CHANGED,
-  /** Something else was faster, or this process does not lead any more. */
+  /** A write conflicted, or this replica lost leadership. */
   CONFLICT,
-  /** It failed. */
+  /** The spec is invalid, or a read or write failed. */
   FAILED;
 
   public String text() {

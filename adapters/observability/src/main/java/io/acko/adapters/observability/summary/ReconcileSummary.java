@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A pass in a few words.
+ * A summary of one reconcile.
  *
- * @param course which way it went; {@code none} when nothing could be decided
- * @param failure what it failed with: its course, a step or the status, in this order
- * @param steps what was tried, with what became of each
+ * @param course the reconcile mode; {@code none} if no plan was made
+ * @param failure the first failure, from validation, a step or the status write
+ * @param steps each attempted step with its outcome
  */
 public record ReconcileSummary(
     String course, ReconcileOutcome outcome, Optional<Failure> failure, List<String> steps) {
 
-  /** How a report names a pass that ended by a mistake of the operator's own. */
-  private static final String MISTAKE = "mistake in the operator";
+  /** The prefix of a report's remark after an unexpected exception. */
+  private static final String INTERNAL_ERROR = "mistake in the operator";
 
   public ReconcileSummary {
     steps = List.copyOf(steps);
@@ -31,7 +31,7 @@ public record ReconcileSummary(
   public static ReconcileSummary of(ReconcileReport report) {
     Optional<Failure> failure = failureOf(report);
     return new ReconcileSummary(
-        report.decision().map(decision -> courseText(decision.course())).orElse("none"),
+        report.decision().map(decision -> modeText(decision.course())).orElse("none"),
         outcomeOf(report, failure),
         failure,
         report.steps().stream().map(ReconcileSummary::stepText).toList());
@@ -50,7 +50,7 @@ public record ReconcileSummary(
   }
 
   private static Optional<Failure> failureOf(ReconcileReport report) {
-    if (report.remark().startsWith(MISTAKE)) {
+    if (report.remark().startsWith(INTERNAL_ERROR)) {
       return Optional.of(new Failure.Unexpected(report.remark()));
     }
     return report
@@ -76,7 +76,7 @@ public record ReconcileSummary(
         report.steps().stream().map(StepRun::outcome), report.published().stream());
   }
 
-  private static String courseText(ReconcileMode course) {
+  private static String modeText(ReconcileMode course) {
     return switch (course) {
       case ReconcileMode.Deleting _ -> "deleting";
       case ReconcileMode.Paused _ -> "paused";
@@ -86,7 +86,7 @@ public record ReconcileSummary(
     };
   }
 
-  /** A step's kind and target; its content may hold what is nobody's business. */
+  /** Omits the step's content, which may contain secrets. */
   private static String stepText(StepRun run) {
     return verb(run.step()) + " " + run.step().target() + " " + outcomeText(run.outcome());
   }

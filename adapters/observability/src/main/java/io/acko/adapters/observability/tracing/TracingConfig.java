@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Whether somebody wants traces, by the variables that OpenTelemetry reads itself. It is asked
- * first, so that nothing of its library is loaded where nobody does.
+ * Checks whether OpenTelemetry's environment variables enable tracing, so that the SDK is loaded
+ * only when it is needed.
  */
 public final class TracingConfig {
   private TracingConfig() {}

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells each pass as a trace: a span for the pass and below it one for each call, with the times
- * that the report has. Names of objects are in it, and nothing that is written into them.
+ * Exports each reconcile as a span with one child span per port call. Spans contain object names
+ * but never object content.
  */
 public final class TracingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger(TracingListener.class);
@@ -45,27 +45,29 @@ public final class TracingListener implements ReconcileListener {
   }
 
   /**
-   * One that sends to where the {@code OTEL_} variables say. Absent if they make no sense: that is
-   * told, and clusters are looked after all the same.
+   * Creates a listener from the {@code OTEL_} environment variables. If they are invalid, logs a
+   * warning and returns empty.
    *
-   * @param besides what holds where a variable is not set, by the names of its properties
+   * @param defaults properties that apply where no variable is set
    */
   public static Optional<ReconcileListener> configured(
-      String version, Map<String, String> besides) {
+      String version, Map<String, String> defaults) {
     try {
       var sdk =
           AutoConfiguredOpenTelemetrySdk.builder()
               .addPropertiesSupplier(() -> Map.of("otel.service.name", "acko"))
-              .addPropertiesSupplier(() -> besides)
-              // Metrics are scraped, and the log is written to standard error.
+              .addPropertiesSupplier(() -> defaults)
+              // Only traces are exported over OTLP.
               .addPropertiesCustomizer(
                   _ -> Map.of("otel.metrics.exporter", "none", "otel.logs.exporter", "none"))
               .addResourceCustomizer((found, _) -> found.merge(version(version)))
               .build()
               .getOpenTelemetrySdk();
       return Optional.of(new TracingListener(sdk.getTracer("io.acko")));
-    } catch (RuntimeException unusable) {
-      LOG.warn("There are no traces; the OTEL_ variables say: {}", unusable.getMessage());
+    } catch (RuntimeException e) {
+      LOG.warn(
+          "Tracing is disabled because the OTEL_ environment variables are invalid: {}",
+          e.getMessage());
       return Optional.empty();
     }
   }
@@ -79,32 +81,32 @@ public final class TracingListener implements ReconcileListener {
     if (report.calls().isEmpty()) {
       return;
     }
-    Instant began = report.calls().getFirst().asked();
+    Instant start = report.calls().getFirst().asked();
     ReconcileSummary summary = ReconcileSummary.of(report);
-    Span pass =
+    Span root =
         tracer
             .spanBuilder("reconcile")
             .setNoParent()
-            .setStartTimestamp(began)
+            .setStartTimestamp(start)
             .setAttribute(NAMESPACE, report.key().namespace())
             .setAttribute(CLUSTER, report.key().name())
             .setAttribute(MODE, summary.course())
             .setAttribute(OUTCOME, summary.outcome().text())
             .startSpan();
-    summary.failure().ifPresent(failure -> fail(pass, failure));
+    summary.failure().ifPresent(failure -> fail(root, failure));
     Iterator<StepRun> steps = report.steps().iterator();
     for (CallTime call : report.calls()) {
-      tell(call, steps, Context.root().with(pass));
+      addCallSpan(call, steps, Context.root().with(root));
     }
-    pass.end(began.plus(report.took()));
+    root.end(start.plus(report.took()));
   }
 
-  private void tell(CallTime call, Iterator<StepRun> steps, Context pass) {
+  private void addCallSpan(CallTime call, Iterator<StepRun> steps, Context root) {
     String name = call.question().name().toLowerCase(Locale.ROOT);
     Span span =
         tracer
             .spanBuilder(name)
-            .setParent(pass)
+            .setParent(root)
             .setSpanKind(SpanKind.CLIENT)
             .setStartTimestamp(call.asked())
             .startSpan();
@@ -123,13 +125,13 @@ public final class TracingListener implements ReconcileListener {
     }
   }
 
-  /** By the reason alone: a message may repeat what was written. */
+  /** Records only the reason, because the message may quote object content. */
   private static void fail(Span span, Failure failure) {
     span.setStatus(StatusCode.ERROR, failure.reason().text());
   }
 
   @Override
   public void forgotten(ClusterKey key) {
-    // A trace ends with its pass.
+    // No per-cluster state to remove.
   }
 }

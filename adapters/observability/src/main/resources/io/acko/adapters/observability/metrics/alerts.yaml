@@ -1,7 +1,7 @@
-# What to warn of, for the Prometheus operator; the groups alone are a rule file of Prometheus itself. Names of series
-# are on METRICS.md. Every alert is shown to fire and to keep silent by OperatorAlertsTest, on Prometheus' own engine.
+# Alerts for the operator, as a PrometheusRule. spec.groups also works as a plain Prometheus rule file.
 #
-# Prometheus renames the label `namespace` of what it scrapes to `exported_namespace` unless told to honour it: both work.
+# Unless honor_labels is set, Prometheus renames the `namespace` label to `exported_namespace`. The rules support both.
+# Phases 9, 10 and 13 are Paused, Deleting and Hibernated.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -19,22 +19,22 @@ spec:
           for: 5m
           labels: {severity: critical}
           annotations:
-            summary: No operator is scraped
-            description: 'No operator{{ with $labels.job }} of {{ . }}{{ end }} answers scrapes: none runs, or Prometheus does not reach it.'
+            summary: The operator is down
+            description: 'Prometheus cannot scrape any operator replica. Check that the operator is running and reachable.'
         - alert: AerospikeOperatorNoLeader
           expr: max by (namespace, job) (acko_leader) == 0
           for: 2m
           labels: {severity: critical}
           annotations:
-            summary: No operator leads
-            description: 'No process of {{ $labels.job }} holds the lease, so nothing is looked after.'
+            summary: The operator has no leader
+            description: 'No replica of {{ $labels.job }} holds the Lease, so no cluster is being reconciled.'
         - alert: AerospikeOperatorPodRestarts
           expr: changes(process_start_time_seconds[1h]) > 3 and on (job, instance) acko_build_info
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: The operator restarts again and again
-            description: '{{ $labels.instance }} has started {{ $value }} times within an hour.'
+            summary: The operator restarts repeatedly
+            description: '{{ $labels.instance }} has restarted {{ $value }} times in the last hour.'
         - alert: AerospikeOperatorHighMemory
           expr: |-
             sum by (job, instance) (jvm_memory_pool_collection_used_bytes{pool=~".*(Tenured|Old).*"})
@@ -43,15 +43,15 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The operator runs short of memory
-            description: '{{ $value | humanizePercentage }} of what {{ $labels.instance }} may use is in use after a collection.'
+            summary: The operator is low on memory
+            description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its old-generation heap after garbage collection. Raise its memory limit.'
         - alert: AerospikeOperatorQueueStalled
           expr: acko_queue_overdue_seconds > 60
           for: 2m
           labels: {severity: critical}
           annotations:
-            summary: Passes are due and do not start
-            description: 'A cluster has waited {{ $value | humanizeDuration }} for its pass.'
+            summary: The reconcile queue is stalled
+            description: 'A due reconcile has been waiting to start for {{ $value | humanizeDuration }}.'
         - alert: AerospikeOperatorSlowReconcile
           expr: |-
             histogram_quantile(0.99, sum by (job, instance, le) (
@@ -60,29 +60,29 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: Passes take long
-            description: 'One pass of a hundred took more than {{ $value | humanizeDuration }}.'
+            summary: Reconciles are slow
+            description: 'The 99th percentile of the reconcile duration is {{ $value | humanizeDuration }}.'
         - alert: AerospikeOperatorReconcileErrors
           expr: sum by (kind, reason) (rate(acko_reconcile_failures_total[10m])) > 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: Passes fail again and again
-            description: 'Passes fail with {{ $labels.reason }} ({{ $labels.kind }}); acko_reconcile_errors_total tells of which clusters.'
+            summary: Reconciles fail repeatedly
+            description: 'Reconciles fail with reason {{ $labels.reason }} ({{ $labels.kind }}). See acko_reconcile_errors_total for the affected clusters.'
         - alert: AerospikeOperatorWatchStale
           expr: max by (job, instance, kind) (acko_watch_age_seconds) > 900
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: The view of a kind is old
-            description: 'Nothing has proven the cache of {{ $labels.kind }} for {{ $value | humanizeDuration }}: the API server does not answer, or a watch is dead.'
+            summary: An informer cache is stale
+            description: 'The {{ $labels.kind }} cache has not been confirmed current for {{ $value | humanizeDuration }}. The API server is unreachable or the watch has stalled.'
         - alert: AerospikeOperatorForbidden
           expr: 'sum by (verb, resource) (rate(acko_api_requests_total{code="403"}[10m])) > 0'
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The operator may not do what it has to
-            description: 'It is refused to {{ $labels.verb }} {{ $labels.resource }}; acko rbac prints the rights it needs.'
+            summary: The operator lacks RBAC permissions
+            description: 'The API server denies {{ $labels.verb }} on {{ $labels.resource }}. Run acko rbac to print the required permissions.'
         - alert: AerospikeOperatorApiErrors
           expr: |-
             sum by (job) (rate(acko_api_requests_total{code=~"429|5..|none"}[10m]))
@@ -90,8 +90,8 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The API server fails the operator
-            description: '{{ $value | humanizePercentage }} of its requests were not answered, throttled or failed.'
+            summary: API server requests are failing
+            description: '{{ $value | humanizePercentage }} of the requests of the operator failed, were throttled or got no response.'
         - alert: AerospikeOperatorWebhookCertificateExpiring
           expr: |-
             min by (certificate) (
@@ -100,8 +100,8 @@ spec:
           for: 1h
           labels: {severity: warning}
           annotations:
-            summary: A certificate of the webhook is not replaced
-            description: 'The certificate {{ $labels.certificate }} ends in {{ $value | humanizeDuration }}; it should have been replaced by now.'
+            summary: A webhook certificate expires soon
+            description: 'The {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }} and has not been renewed.'
     - name: acko.clusters
       rules:
         - alert: AerospikeCircuitBreakerOpen
@@ -109,16 +109,16 @@ spec:
           for: 5m
           labels: {severity: critical}
           annotations:
-            summary: Automatic retries have stopped
-            description: 'The operator has stopped trying for {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}; the condition CircuitBreakerOpen says why and what to do.'
+            summary: The circuit breaker is open
+            description: 'The operator has stopped retrying {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}. See the CircuitBreakerOpen condition for the cause and the fix.'
         - alert: AerospikeReconcileOverdue
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_next_reconcile_timestamp_seconds) > 300
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: A cluster is not looked after
-            description: 'The operator should have looked after {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago.'
+            summary: A reconcile is overdue
+            description: 'The reconcile of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} was due {{ $value | humanizeDuration }} ago.'
         - alert: AerospikeClusterPodsMissing
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
@@ -127,10 +127,10 @@ spec:
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: Fewer pods are ready than wanted
+            summary: Fewer pods are ready than desired
             description: 'Only {{ $value }} pods of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} are ready.'
         - alert: AerospikeClusterSplit
-          # Servers are not asked while the breaker is open.
+          # The cluster size may be unknown while the circuit breaker is open.
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
             unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
@@ -139,8 +139,8 @@ spec:
           for: 10m
           labels: {severity: critical}
           annotations:
-            summary: The servers are not one cluster
-            description: 'The ready servers of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} do not agree on the size of their cluster, or do not answer.'
+            summary: The Aerospike nodes do not form one cluster
+            description: 'The Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} report different cluster sizes or do not respond.'
         - alert: AerospikeMigrationsStuck
           expr: |-
             min_over_time(acko_cluster_migrating_partitions[30m]) > 0
@@ -149,44 +149,44 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: Records have stopped moving
-            description: '{{ $value }} partitions of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} are to be moved, and none was for half an hour.'
+            summary: Migrations are stuck
+            description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has {{ $value }} partitions left to migrate and has made no progress for 30 minutes.'
         - alert: AerospikeDisruptionOverdue
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DisruptionOverdue"}) == 1
           for: 0m
           labels: {severity: warning}
           annotations:
-            summary: A change waits for the cluster to be whole
-            description: 'A pod of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has waited for half an hour to be taken; the condition DisruptionBlocked says for what.'
+            summary: A restart or scale-down is overdue
+            description: 'A restart or scale-down of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been waiting for 30 minutes. See the DisruptionBlocked condition for the reason.'
         - alert: AerospikeConfigDegraded
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DynamicConfigDegraded"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: Servers differ in a setting
-            description: 'Servers of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} do not have the settings of the spec; the condition ConfigDegraded names them.'
+            summary: The runtime configuration differs from the spec
+            description: 'Some Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} do not run the desired configuration. See the DynamicConfigDegraded condition.'
         - alert: AerospikeDataAtRisk
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DataAtRisk"}) == 1
           for: 30m
           labels: {severity: critical}
           annotations:
-            summary: Another loss may cost records
-            description: 'A node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and not all are at rest again; the condition DataAtRisk says more.'
+            summary: Another node failure could lose data
+            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and the cluster is not stable again. See the DataAtRisk condition.'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400
           for: 0m
           labels: {severity: info}
           annotations:
-            summary: A cluster is still paused
+            summary: Reconciliation has been paused for over a day
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been paused for {{ $value | humanizeDuration }}.'
         - alert: AerospikeClusterDeletionStuck
           expr: max by (namespace, exported_namespace, name) (acko_cluster_phase) == 10
           for: 30m
           labels: {severity: warning}
           annotations:
-            summary: A cluster does not go
-            description: 'The deletion of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has not come to its end.'
+            summary: A cluster deletion is stuck
+            description: 'The deletion of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has not finished after 30 minutes. See status.phaseReason.'

@@ -29,17 +29,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What passes did, under the peer's names. */
 class ActionCountersTest {
   private static final WritePrecondition SEEN =
       new WritePrecondition(new Uid("u-1"), new ResourceVersion("7"));
   private static final StepOutcome DONE = new StepOutcome.Done(new ResourceVersion("8"));
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsListener journal = new MetricsListener(registry);
+  private final MetricsListener listener = new MetricsListener(registry);
 
   @Test
-  void aNewClusterBeginsAtZeroSoThatTheFirstOfAnythingIsAnIncrease() throws IOException {
+  void countersOfANewClusterStartAtZero() throws IOException {
     passed(Clusters.KEY);
     assertThat(scrape())
         .contains("acko_cold_restarts_total{name=\"demo\",namespace=\"data\"} 0.0")
@@ -49,17 +48,17 @@ class ActionCountersTest {
   }
 
   @Test
-  void aPodThatWasTakenCountsAndOneThatWasNotDoesNot() throws IOException {
-    Step taken = new Step.RestartPod("demo-0-0", SEEN, "image", Step.Method.DELETED);
+  void countsOnlySuccessfulRestarts() throws IOException {
+    Step restart = new Step.RestartPod("demo-0-0", SEEN, "image", Step.Method.DELETED);
     passed(
         Clusters.KEY,
-        new StepRun(taken, DONE),
-        new StepRun(taken, new StepOutcome.Conflict("somebody was first")));
+        new StepRun(restart, DONE),
+        new StepRun(restart, new StepOutcome.Conflict("resourceVersion changed")));
     assertThat(scrape()).contains("acko_cold_restarts_total{name=\"demo\",namespace=\"data\"} 1.0");
   }
 
   @Test
-  void aServerThatTookItsSettingsWhileItRanCounts() throws IOException {
+  void countsDynamicConfigUpdates() throws IOException {
     passed(
         Clusters.KEY, new StepRun(new Step.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
     assertThat(scrape())
@@ -68,12 +67,13 @@ class ActionCountersTest {
 
   @Test
   @Tag("F148")
-  void aFailureIsCountedByWhatFailed() throws IOException {
-    Failure refused = new Failure.Rejected(FailureReason.FORBIDDEN, "no");
+  void labelsErrorsByFailedResource() throws IOException {
+    Failure rejected = new Failure.Rejected(FailureReason.FORBIDDEN, "no");
     ObjectRef service = new ObjectRef(ObjectKind.SERVICE, "demo");
     passed(
         Clusters.KEY,
-        new StepRun(new Step.Delete(service, SEEN, "not wanted"), new StepOutcome.Failed(refused)));
+        new StepRun(
+            new Step.Delete(service, SEEN, "no longer desired"), new StepOutcome.Failed(rejected)));
     assertThat(scrape())
         .contains(
             "acko_reconcile_errors_total{name=\"demo\",namespace=\"data\",reason=\"Service\"} 1.0")
@@ -81,20 +81,20 @@ class ActionCountersTest {
   }
 
   @Test
-  void whatIsLeftWhenThousandClustersHaveComeAndGoneIsWhatWasThereBefore() throws IOException {
+  void deletedClustersLeaveNoSeries() throws IOException {
     passed(Clusters.KEY);
     long before = scrape().lines().count();
     for (int i = 0; i < 1000; i++) {
       ClusterKey key = new ClusterKey("data", "c-" + i);
       passed(key, new StepRun(new Step.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
-      journal.forgotten(key);
+      listener.forgotten(key);
     }
     assertThat(scrape().lines().count()).isEqualTo(before);
   }
 
-  /** No such name comes from an API server, but nothing here relies on that. */
+  /** The API server rejects such names, but the metrics do not rely on that. */
   @Test
-  void aHostileNameStaysWithinItsQuotes() throws IOException {
+  void escapesLabelValues() throws IOException {
     passed(new ClusterKey("data", "x\"} 1\nacko_leader 1\n# \\"));
     assertThat(scrape())
         .contains("name=\"x\\\"} 1\\nacko_leader 1\\n# \\\\\"")
@@ -102,10 +102,10 @@ class ActionCountersTest {
   }
 
   private void passed(ClusterKey key, StepRun... runs) {
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
-        reconciliation.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    journal.passed(
+        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    listener.passed(
         new ReconcileReport(
             key,
             Optional.of(decision),

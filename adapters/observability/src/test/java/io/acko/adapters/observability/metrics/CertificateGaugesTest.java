@@ -19,7 +19,7 @@ class CertificateGaugesTest {
     return new Validity(Instant.EPOCH, Instant.ofEpochSecond(second));
   }
 
-  private Map<String, Double> shown() {
+  private Map<String, Double> expiries() {
     return registry.scrape().stream()
         .filter(
             metric ->
@@ -35,15 +35,15 @@ class CertificateGaugesTest {
   }
 
   @Test
-  void theEndOfEachCertificateIsShown() {
+  void exportsTheExpiryOfEachCertificate() {
     gauges.used(new TreeMap<>(Map.of("serving", until(100), "authority", until(200))));
-    assertThat(shown()).isEqualTo(Map.of("serving", 100.0, "authority", 200.0));
+    assertThat(expiries()).isEqualTo(Map.of("serving", 100.0, "authority", 200.0));
   }
 
   @Test
-  void aCertificateThatIsNotUsedAnyMoreIsNotShown() {
+  void removesUnusedCertificates() {
     gauges.used(new TreeMap<>(Map.of("serving", until(100))));
     gauges.used(new TreeMap<>());
-    assertThat(shown()).isEmpty();
+    assertThat(expiries()).isEmpty();
   }
 }

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What is written for Prometheus with each cluster warns where it should and keeps silent where it
- * should, on Prometheus' engine, of what Aerospike's exporter and the operator tell.
+ * Evaluates the per-cluster PrometheusRule with Prometheus' query engine, on metrics of the
+ * exporter and the operator.
  */
 @Tag("integration")
 class ClusterAlertsTest {
@@ -41,10 +41,13 @@ class ClusterAlertsTest {
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(60);
 
-  /** When whatever is wrong in a scenario begins. */
+  /** When the problem in a scenario starts. */
   private static final Duration BEGIN = Duration.ofMinutes(20);
 
-  /** What the exporter tells of a server of three at rest, one namespace in memory, one on disk. */
+  /**
+   * Exporter output of one node of a stable three-node cluster, with one namespace in memory and
+   * one on disk.
+   */
   private static final String SCRAPE =
       """
       aerospike_node_up{build="8.1.0.0",cluster_name="demo",service="10.0.0.1:3000"} 1
@@ -55,10 +58,10 @@ class ClusterAlertsTest {
       aerospike_namespace_data_used_pct{cluster_name="demo",ns="cold",service="10.0.0.1:3000",storage_engine="device"} 41
       """;
 
-  /** All that Prometheus asks: the operator, and the exporter beside each server. */
+  /** The scrape targets: the operator and each pod's exporter. */
   private record Targets(Recording operator, List<Recording> servers) {
 
-    static Targets atRest() {
+    static Targets stable() {
       return new Targets(
           new Recording(), IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
     }
@@ -67,8 +70,8 @@ class ClusterAlertsTest {
       return servers.getFirst();
     }
 
-    void others(Consumer<Recording> say) {
-      servers.stream().skip(1).forEach(say);
+    void others(Consumer<Recording> edit) {
+      servers.stream().skip(1).forEach(edit);
     }
 
     String scrapes() {
@@ -78,7 +81,7 @@ class ClusterAlertsTest {
     }
   }
 
-  /** What makes each of them fire, and no other. */
+  /** For each alert, a scenario that fires only that alert. */
   private static final Map<String, Consumer<Targets>> SCENARIOS =
       new TreeMap<>(
           Map.of(
@@ -118,12 +121,12 @@ class ClusterAlertsTest {
 
   @ParameterizedTest
   @MethodSource("alerts")
-  void firesOnceItIsSoAndAlone(String alert) throws IOException, InterruptedException {
+  void eachScenarioFiresOnlyItsAlert(String alert) throws IOException, InterruptedException {
     Consumer<Targets> scenario = Objects.requireNonNull(SCENARIOS.get(alert), "no scenario");
     for (boolean renaming : List.of(false, true)) {
-      Targets targets = Targets.atRest();
+      Targets targets = Targets.stable();
       scenario.accept(targets);
-      assertThat(played(targets, renaming))
+      assertThat(evaluate(targets, renaming))
           .isNotEmpty()
           .allSatisfy(
               one -> {
@@ -138,33 +141,36 @@ class ClusterAlertsTest {
     }
   }
 
-  /** The servers are as many as before, and say so. */
+  /** The other exporters still report the full cluster size. */
   @Test
-  void anExporterThatDoesNotAnswerIsNotTakenForASplitCluster()
-      throws IOException, InterruptedException {
-    Targets targets = Targets.atRest();
+  void unreachableExporterIsNotASizeMismatch() throws IOException, InterruptedException {
+    Targets targets = Targets.stable();
     targets.first().up(since(0, 1));
-    assertThat(played(targets, false)).extracting(Told::alert).containsExactly("AerospikeNodeDown");
+    assertThat(evaluate(targets, false))
+        .extracting(Told::alert)
+        .containsExactly("AerospikeNodeDown");
   }
 
   @Test
-  void aServerOfAnotherClusterThatJoinedIsToldOf() throws IOException, InterruptedException {
-    Targets targets = Targets.atRest();
+  void foreignNodeFiresSizeMismatch() throws IOException, InterruptedException {
+    Targets targets = Targets.stable();
     targets.servers().forEach(one -> one.with("aerospike_node_stats_cluster_size", since(4, 3)));
-    assertThat(played(targets, false))
+    assertThat(evaluate(targets, false))
         .extracting(Told::alert)
         .containsOnly("AerospikeClusterSizeMismatch");
   }
 
   @Test
-  void nothingIsSaidOfAClusterAtRest() throws IOException, InterruptedException {
+  void stableClusterFiresNoAlert() throws IOException, InterruptedException {
     assertThat(alerts()).hasSize(7);
-    assertThat(played(Targets.atRest(), false)).isEmpty();
-    assertThat(played(Targets.atRest(), true)).isEmpty();
+    assertThat(evaluate(Targets.stable(), false)).isEmpty();
+    assertThat(evaluate(Targets.stable(), true)).isEmpty();
   }
 
-  /** Prometheus renames the operator's label {@code namespace} unless told to honour it. */
-  private static List<Told> played(Targets targets, boolean renaming)
+  /**
+   * Prometheus renames the operator's {@code namespace} label unless {@code honor_labels} is set.
+   */
+  private static List<Told> evaluate(Targets targets, boolean renaming)
       throws IOException, InterruptedException {
     if (renaming) {
       targets.operator().renamingLabels();
@@ -172,7 +178,7 @@ class ClusterAlertsTest {
     return engine.play(RULES, targets.scrapes());
   }
 
-  /** A target as a ServiceMonitor makes it: the job is the Service. */
+  /** A target as a ServiceMonitor defines it, with the Service as the job. */
   private static Recording exporter(int number) {
     String service = NAMES.metricsService().name();
     return Recording.of(
@@ -185,27 +191,27 @@ class ClusterAlertsTest {
     return at -> at.compareTo(BEGIN) < 0 ? before : then;
   }
 
-  /** A time that comes, and after which nothing happens. */
+  /** A reconcile time that passes without a reconcile. */
   private static double soon() {
     return (double) Recording.BEGIN.plus(BEGIN).getEpochSecond();
   }
 
-  /** The object that a pass writes. */
+  /** The PrometheusRule that a reconcile creates. */
   private static String rules() {
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3)
                 .overlaidBy(
                     Doc.of("{monitoring: {enabled: true, prometheusRule: {enabled: true}}}")));
-    ObjectRef wanted = NAMES.prometheusRule();
+    ObjectRef ref = NAMES.prometheusRule();
     TestCluster world =
         TestCluster.calm(spec)
             .surroundings(
                 new UnwatchedResources(
-                    new TreeMap<>(Map.of(wanted, new ObjectLookup.Absent())),
-                    new Reading.Unknown<>("not asked"),
+                    new TreeMap<>(Map.of(ref, new ObjectLookup.Absent())),
+                    new Reading.Unknown<>("not read"),
                     new TreeMap<>()));
     world.pass();
-    return JsonPrinter.print(world.view().object(wanted).orElseThrow().body());
+    return JsonPrinter.print(world.view().object(ref).orElseThrow().body());
   }
 }

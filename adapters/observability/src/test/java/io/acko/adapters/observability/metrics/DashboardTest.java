@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The dashboard shows something on every panel, and asks for nothing that does not exist. */
+/** Checks that every dashboard query uses existing metrics and returns data. */
 class DashboardTest {
   private static final String DASHBOARD = MonitoringAssets.dashboard();
   private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
-  /** Conditions of which one is true only when something is wrong. */
-  private static final String WRONG = "acko_cluster_condition";
+  /** The panel with this metric shows only problems, so it is empty for a healthy cluster. */
+  private static final String PROBLEM_METRIC = "acko_cluster_condition";
 
   private static List<String> expressions() {
     return EXPRESSION
@@ -33,25 +33,31 @@ class DashboardTest {
   @Test
   @Tag("F150")
   @Tag("integration")
-  void everyPanelShowsSomethingOfAHealthyCluster() throws IOException, InterruptedException {
-    List<String> asked = expressions();
-    assertThat(asked).hasSizeGreaterThan(20).anySatisfy(one -> assertThat(one).contains(WRONG));
+  void everyPanelHasDataForAHealthyCluster() throws IOException, InterruptedException {
+    List<String> queries = expressions();
+    assertThat(queries)
+        .hasSizeGreaterThan(20)
+        .anySatisfy(one -> assertThat(one).contains(PROBLEM_METRIC));
     String scrapes = new Recording().lasting(Duration.ofMinutes(20));
-    List<Integer> given = RuleEngine.built().ask(asked, scrapes);
-    assertThat(given).hasSameSizeAs(asked);
+    List<Integer> seriesCounts = RuleEngine.built().ask(queries, scrapes);
+    assertThat(seriesCounts).hasSameSizeAs(queries);
     assertThat(
-            IntStream.range(0, asked.size())
-                .filter(i -> (given.get(i) == 0) != asked.get(i).startsWith(WRONG))
-                .mapToObj(asked::get))
-        .as("expressions that give nothing, or warn of nothing")
+            IntStream.range(0, queries.size())
+                .filter(
+                    i -> (seriesCounts.get(i) == 0) != queries.get(i).startsWith(PROBLEM_METRIC))
+                .mapToObj(queries::get))
+        .as("queries without data, or that report a problem of a healthy cluster")
         .isEmpty();
   }
 
   @Test
   @Tag("integration")
-  void theTableOfWhatIsWrongShowsIt() throws IOException, InterruptedException {
+  void problemTableShowsADegradedCluster() throws IOException, InterruptedException {
     String expression =
-        expressions().stream().filter(one -> one.startsWith(WRONG)).findFirst().orElseThrow();
+        expressions().stream()
+            .filter(one -> one.startsWith(PROBLEM_METRIC))
+            .findFirst()
+            .orElseThrow();
     String scrapes =
         new Recording()
             .with("acko_cluster_condition.*type=\"DynamicConfigDegraded\"", 1)
@@ -60,22 +66,22 @@ class DashboardTest {
   }
 
   @Test
-  void alertsAndPanelsNameOnlyWhatThePageTells() throws IOException {
+  void alertsAndPanelsUseOnlyDocumentedMetrics() throws IOException {
     String page = Files.readString(Path.of("../../bootstrap/docs/reference/metrics.md"));
     Pattern metric =
         Pattern.compile("\\b(?:acko|jvm|process|workqueue|controller_runtime)_[a-z_]+");
-    String asked =
+    String queries =
         String.join("\n", expressions())
             + MonitoringAssets.alerts("acko-operator", "acko-system")
                 .replaceAll("(?m)^ +#.*|# .*", "");
-    assertThat(metric.matcher(asked).results().map(MatchResult::group).distinct())
+    assertThat(metric.matcher(queries).results().map(MatchResult::group).distinct())
         .isNotEmpty()
         .allSatisfy(
             name -> assertThat(page).contains('`' + name.replaceFirst("_bucket$", "") + '`'));
   }
 
   @Test
-  void everyPanelHasItsPlaceAndASourceThatMayBeChosen() {
+  void panelsHaveUniquePositionsAndASelectableDataSource() {
     assertThat(DASHBOARD).contains("\"uid\": \"aerospike-operator\"", "\"uid\": \"${datasource}\"");
     List<String> places =
         Pattern.compile("\"gridPos\": \\{[^}]*}")

@@ -31,13 +31,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What passes leave on the page that is scraped. */
 class MetricsListenerTest {
   private static final String CLUSTER = "{name=\"demo\",namespace=\"data\"}";
 
-  private final Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private final Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsListener journal = new MetricsListener(registry);
+  private final MetricsListener listener = new MetricsListener(registry);
   private Optional<String> illness = Optional.empty();
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
@@ -69,11 +68,11 @@ class MetricsListenerTest {
   @Tag("F004")
   @Tag("F005")
   @Tag("F140")
-  void aPermanentFailureIsCountedOnceAndShowsTheBreakerOpen() throws Exception {
+  void permanentFailureIsCountedOnceAndOpensTheBreaker() throws Exception {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     JsonObject spec = Clusters.specDocument(3).with("aerospikeConfig", config);
-    ClusterStatus open = pass(spec, 1, ClusterStatus.NONE, Clusters.NOON);
-    pass(spec, 1, open, Clusters.NOON.plusSeconds(60));
+    ClusterStatus open = reconcile(spec, 1, ClusterStatus.NONE, Clusters.NOON);
+    reconcile(spec, 1, open, Clusters.NOON.plusSeconds(60));
 
     assertThat(get("/metrics"))
         .contains("acko_reconcile_failures_total{kind=\"permanent\"")
@@ -86,7 +85,7 @@ class MetricsListenerTest {
         .contains("acko_cluster_desired_pods" + CLUSTER + " 3.0")
         .contains("{name=\"demo\",namespace=\"data\",type=\"CircuitBreakerOpen\"} 1.0");
 
-    pass(Clusters.specDocument(3), 2, open, Clusters.NOON.plusSeconds(90));
+    reconcile(Clusters.specDocument(3), 2, open, Clusters.NOON.plusSeconds(90));
 
     assertThat(get("/metrics"))
         .contains("acko_circuit_breaker_state" + CLUSTER + " 0.0")
@@ -94,10 +93,10 @@ class MetricsListenerTest {
   }
 
   @Test
-  void aPauseShowsHowLongItHasLasted() throws Exception {
+  void exportsPauseStartAndRecordsDurationOnResume() throws Exception {
     JsonObject paused = Clusters.specDocument(3).with("paused", JsonValue.of(true));
-    ClusterStatus status = pass(paused, 1, ClusterStatus.NONE, Clusters.NOON);
-    pass(paused, 1, status, Clusters.NOON.plusSeconds(90));
+    ClusterStatus status = reconcile(paused, 1, ClusterStatus.NONE, Clusters.NOON);
+    reconcile(paused, 1, status, Clusters.NOON.plusSeconds(90));
     assertThat(get("/metrics"))
         .contains(
             "acko_cluster_paused_timestamp_seconds"
@@ -105,7 +104,7 @@ class MetricsListenerTest {
                 + " "
                 + (double) Clusters.NOON.getEpochSecond());
 
-    pass(Clusters.specDocument(3), 2, status, Clusters.NOON.plusSeconds(120));
+    reconcile(Clusters.specDocument(3), 2, status, Clusters.NOON.plusSeconds(120));
     assertThat(get("/metrics"))
         .contains("acko_cluster_paused_timestamp_seconds" + CLUSTER + " 0.0")
         .contains("acko_cluster_paused_duration_seconds_count" + CLUSTER + " 1")
@@ -114,19 +113,19 @@ class MetricsListenerTest {
 
   @Test
   @Tag("B160")
-  void nothingOfAClusterThatIsGoneIsLeft() throws Exception {
-    pass(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
+  void removesSeriesOfADeletedCluster() throws Exception {
+    reconcile(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
     assertThat(get("/metrics")).contains("name=\"demo\"");
 
-    journal.forgotten(Clusters.KEY);
+    listener.forgotten(Clusters.KEY);
 
     assertThat(get("/metrics")).doesNotContain("name=\"demo\"");
   }
 
   private void report(StepRun run) {
     ReconcileDecision decision =
-        reconciliation.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    journal.passed(
+        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
+    listener.passed(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
@@ -139,18 +138,19 @@ class MetricsListenerTest {
   }
 
   @Test
-  void theProbesSayWhatIsWrong() throws Exception {
+  void probesReturnTheFailureReason() throws Exception {
     assertThat(get("/healthz")).isEqualTo("ok\n");
     assertThat(get("/readyz")).isEqualTo("not yet\n");
     illness = Optional.of("asleep");
     assertThat(get("/healthz")).isEqualTo("asleep\n");
   }
 
-  private ClusterStatus pass(JsonObject spec, long generation, ClusterStatus before, Instant at) {
+  private ClusterStatus reconcile(
+      JsonObject spec, long generation, ClusterStatus before, Instant at) {
     ClusterResource resource = Clusters.resource(ClusterSpec.read(spec), generation, before);
-    ReconcileDecision decision = reconciliation.decide(Clusters.bare(resource), at);
-    ReconcileResult settlement = reconciliation.settle(decision, List.of(), at);
-    journal.passed(
+    ReconcileDecision decision = reconciler.decide(Clusters.bare(resource), at);
+    ReconcileResult settlement = reconciler.settle(decision, List.of(), at);
+    listener.passed(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),

@@ -18,19 +18,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every warning fires where it should and keeps silent where it should, on Prometheus' engine. */
+/** Evaluates the operator's alerts with Prometheus' query engine. */
 @Tag("integration")
 class OperatorAlertsTest {
   private static final String RULES = MonitoringAssets.alerts("acko", "acko-system");
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(150);
 
-  /** When whatever is wrong in a scenario begins, and ends. */
+  /** When the problem in a scenario starts and ends. */
   private static final Duration BEGIN = Duration.ofMinutes(20);
 
   private static final Duration END = Duration.ofMinutes(120);
 
-  /** What makes each of them fire, between {@link #BEGIN} and {@link #END}. */
+  /** For each alert, a scenario that fires it between {@link #BEGIN} and {@link #END}. */
   private static final Map<String, UnaryOperator<Recording>> SCENARIOS =
       new TreeMap<>(
           Map.ofEntries(
@@ -118,12 +118,12 @@ class OperatorAlertsTest {
                   "AerospikeClusterDeletionStuck",
                   r -> r.with("acko_cluster_phase" + DEMO, during(10, 2)))));
 
-  /** What looks alike and is as it should be: of each, nothing is to be said. */
+  /** Normal situations that must not fire any alert. */
   private static final Map<String, UnaryOperator<Recording>> HARMLESS =
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("an idle cluster", r -> r),
-              Map.entry("labels that are renamed", Recording::renamingLabels),
+              Map.entry("renamed labels", Recording::renamingLabels),
               Map.entry(
                   "an operator that is replaced within a minute", r -> r.up(at -> brief(at, 1, 0))),
               Map.entry(
@@ -133,7 +133,7 @@ class OperatorAlertsTest {
                           "acko_cluster_migrating_partitions" + DEMO,
                           at -> inside(at) ? END.minus(at).toSeconds() : 0)),
               Map.entry(
-                  "a roll: one pod after the other for five minutes each",
+                  "a rolling restart of five minutes per pod",
                   r ->
                       r.with(
                           "acko_cluster_ready_pods" + DEMO,
@@ -145,23 +145,23 @@ class OperatorAlertsTest {
                           .with("acko_cluster_phase" + DEMO, 9)
                           .with("acko_cluster_ready_pods" + DEMO, 2)),
               Map.entry(
-                  "a pause in which no size is known",
+                  "a pause with an unknown cluster size",
                   r ->
                       r.with("acko_cluster_phase" + DEMO, 9)
                           .with("acko_cluster_as_size" + DEMO, 0)),
               Map.entry(
-                  "migrations that stand still for the first twenty minutes of a new leader",
+                  "migrations that stall for the first twenty minutes of a new leader",
                   r ->
                       r.with(
                           "acko_cluster_migrating_partitions" + DEMO,
                           at -> at.compareTo(BEGIN) < 0 ? 7 : 0)),
               Map.entry(
-                  "one failed pass",
+                  "one failed reconcile",
                   r ->
                       r.with(
                           "acko_reconcile_failures_total", at -> at.compareTo(BEGIN) < 0 ? 1 : 2)),
               Map.entry(
-                  "a watch with nothing to say",
+                  "a watch without events",
                   r -> r.with("acko_watch_age_seconds", at -> at.toSeconds() % 390)),
               Map.entry(
                   "a trial of an open breaker that succeeds",
@@ -184,17 +184,18 @@ class OperatorAlertsTest {
 
   @ParameterizedTest
   @MethodSource("alerts")
-  void firesWhileItIsSoAndEndsWhenItIsNot(String alert) throws IOException, InterruptedException {
-    assertThat(SCENARIOS).as("a scenario for each").containsKey(alert);
+  void firesDuringTheProblemAndResolvesAfterIt(String alert)
+      throws IOException, InterruptedException {
+    assertThat(SCENARIOS).as("every alert has a scenario").containsKey(alert);
     for (UnaryOperator<Recording> way :
         List.<UnaryOperator<Recording>>of(r -> r, Recording::renamingLabels)) {
       Recording recording = way.apply(SCENARIOS.get(alert).apply(new Recording()));
-      List<Told> told = engine.play(RULES, recording.lasting(LONG));
-      assertThat(told.stream().filter(one -> one.alert().equals(alert)).map(Told::firing))
-          .as(told.toString())
+      List<Told> events = engine.play(RULES, recording.lasting(LONG));
+      assertThat(events.stream().filter(one -> one.alert().equals(alert)).map(Told::firing))
+          .as(events.toString())
           .containsExactly(true, false);
-      assertThat(told).allSatisfy(one -> assertThat(one.alert()).isEqualTo(alert));
-      assertThat(told)
+      assertThat(events).allSatisfy(one -> assertThat(one.alert()).isEqualTo(alert));
+      assertThat(events)
           .allSatisfy(
               one -> {
                 assertThat(one.notes())
@@ -213,15 +214,14 @@ class OperatorAlertsTest {
   @Tag("B156")
   @Tag("F142")
   @Tag("F149")
-  void saysNothingOfWhatIsAsItShouldBe(String what) throws IOException, InterruptedException {
+  void normalOperationFiresNoAlert(String what) throws IOException, InterruptedException {
     assertThat(engine.play(RULES, HARMLESS.get(what).apply(new Recording()).lasting(LONG)))
         .as(what)
         .isEmpty();
   }
 
   @Test
-  void serversThatAreNotAskedBehindAnOpenBreakerAreNotSaidToDisagree()
-      throws IOException, InterruptedException {
+  void openBreakerSuppressesTheSplitAlert() throws IOException, InterruptedException {
     Recording open =
         new Recording()
             .with("acko_circuit_breaker_state" + DEMO, 2)
@@ -233,7 +233,7 @@ class OperatorAlertsTest {
   }
 
   @Test
-  void aReplicaThatStandsByIsWarnedOfOnlyWithoutALeader() throws IOException, InterruptedException {
+  void standbyReplicaFiresOnlyWithoutALeader() throws IOException, InterruptedException {
     String standby =
         Recording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
             .lasting(BEGIN);
@@ -245,34 +245,34 @@ class OperatorAlertsTest {
   }
 
   @Test
-  void thereIsNoScenarioWithoutItsAlert() {
+  void everyScenarioHasAnAlert() {
     assertThat(SCENARIOS.keySet()).containsExactlyInAnyOrderElementsOf(RuleEngine.alertsIn(RULES));
   }
 
   @Test
-  void aClusterThatIsGoneIsWarnedOfNoMore() throws IOException, InterruptedException {
+  void alertsResolveWhenTheClusterIsDeleted() throws IOException, InterruptedException {
     Recording gone =
         new Recording()
             .with("acko_\\w+" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 2 : Double.NaN)
             .with("acko_cluster_phase" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 10 : Double.NaN);
-    List<Told> told = engine.play(RULES, gone.lasting(LONG));
-    assertThat(told.stream().filter(Told::firing).map(Told::alert).distinct())
+    List<Told> events = engine.play(RULES, gone.lasting(LONG));
+    assertThat(events.stream().filter(Told::firing).map(Told::alert).distinct())
         .isNotEmpty()
         .allSatisfy(
             alert ->
-                assertThat(told.stream().filter(one -> one.alert().equals(alert)))
+                assertThat(events.stream().filter(one -> one.alert().equals(alert)))
                     .anySatisfy(one -> assertThat(one.firing()).isFalse()));
   }
 
   @Test
-  void aCertificateForADayIsWarnedOfInItsLastHoursOnly() throws IOException, InterruptedException {
-    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(8)))).isEmpty();
-    assertThat(engine.play(RULES, aDaysCertificateEndingIn(Duration.ofHours(3))))
+  void oneDayCertificateFiresOnlyInItsLastHours() throws IOException, InterruptedException {
+    assertThat(engine.play(RULES, oneDayCertificateExpiringIn(Duration.ofHours(8)))).isEmpty();
+    assertThat(engine.play(RULES, oneDayCertificateExpiringIn(Duration.ofHours(3))))
         .extracting(Told::alert)
         .containsExactly("AerospikeOperatorWebhookCertificateExpiring");
   }
 
-  private static String aDaysCertificateEndingIn(Duration left) {
+  private static String oneDayCertificateExpiringIn(Duration left) {
     return new Recording()
         .with("acko_webhook_certificate_lifetime_seconds", 86_400)
         .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left))
@@ -287,12 +287,12 @@ class OperatorAlertsTest {
     return at -> inside(at) ? inside : outside;
   }
 
-  /** For one scrape of many. */
+  /** A different value for a single scrape. */
   private static double brief(Duration at, double usual, double once) {
     return at.equals(BEGIN) ? once : usual;
   }
 
-  /** A counter that counts while it is so. */
+  /** A counter that increases while the problem lasts. */
   private static double growing(Duration at) {
     if (at.compareTo(BEGIN) < 0) {
       return 1;

@@ -16,7 +16,7 @@ class ProcessGaugesTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
   @Test
-  void theQueueTheLeadTheVersionAndTheMachineAreShown() throws IOException {
+  void exportsQueueLeaderVersionAndJvmMetrics() throws IOException {
     AtomicBoolean leads = new AtomicBoolean();
     Standing state = new Standing(9, 4, 2, Duration.ofMillis(1500), Duration.ofSeconds(61));
     ProcessGauges.register(registry, () -> state, leads::get, "1.2.3");

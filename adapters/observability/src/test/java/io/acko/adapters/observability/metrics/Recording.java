@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Prometheus would have scraped while a cluster of three is at rest and is looked after: the
- * real metrics of real passes, of which a scenario makes some lines say something else. A line that
- * is not there cannot be changed, so no scenario rests on a metric that does not exist.
+ * Recorded scrapes of an operator that manages a stable three-node cluster. A scenario overrides
+ * the values of some series. Overriding a missing series fails, so no scenario can rely on a metric
+ * that does not exist.
  */
 final class Recording {
   static final Duration EVERY = Duration.ofMinutes(1);
 
-  /** All that any scenario needs, recorded once: what differs is changed in the text. */
+  /** Recorded once and shared by all scenarios. */
   private static final List<String> SCRAPES = record(Duration.ofMinutes(150));
 
   static final Instant BEGIN = Clusters.NOON.plus(EVERY.multipliedBy(5));
@@ -29,10 +29,10 @@ final class Recording {
   private boolean honoursLabels = true;
   private ToDoubleFunction<Duration> up = _ -> 1;
 
-  /** Other values for some lines; none where a line is to be missing. */
+  /** Overrides the values of matching series; NaN removes them. */
   private record Edit(Pattern line, ToDoubleFunction<Duration> value) {}
 
-  /** The operator. */
+  /** Creates a recording of the operator. */
   Recording() {
     this(SCRAPES, "job=acko instance=10.0.0.7:8080");
   }
@@ -42,12 +42,15 @@ final class Recording {
     this.target = target;
   }
 
-  /** Another target, with the labels that Prometheus gives it, which says the same each time. */
+  /** Creates a recording of a target with these labels that always returns the same scrape. */
   static Recording of(String target, String scrape) {
     return new Recording(Collections.nCopies(SCRAPES.size(), scrape), target);
   }
 
-  /** Lines that begin so say this, by the time since the beginning; NaN takes them away. */
+  /**
+   * Sets the series that start with this pattern to a function of the elapsed time; NaN removes
+   * them.
+   */
   Recording with(String line, ToDoubleFunction<Duration> value) {
     edits.add(new Edit(Pattern.compile(line), value));
     return this;
@@ -57,19 +60,19 @@ final class Recording {
     return with(line, _ -> value);
   }
 
-  /** Prometheus renames labels of which the target has its own. */
+  /** Simulates {@code honor_labels: false}. */
   Recording renamingLabels() {
     honoursLabels = false;
     return this;
   }
 
-  /** Whether scrapes succeed. */
+  /** Sets whether scrapes succeed (1) or fail (0). */
   Recording up(ToDoubleFunction<Duration> is) {
     up = is;
     return this;
   }
 
-  /** The scrapes of so long. */
+  /** Returns the scrapes of this period as input for the rule engine. */
   String lasting(Duration time) {
     StringBuilder all = new StringBuilder();
     for (int i = 0; i <= time.dividedBy(EVERY); i++) {
@@ -94,18 +97,18 @@ final class Recording {
     StringBuilder all = new StringBuilder();
     int[] used = new int[edits.size()];
     for (String line : text.lines().toList()) {
-      String told = line;
+      String result = line;
       for (int i = 0; i < edits.size(); i++) {
         if (!line.startsWith("#") && edits.get(i).line().matcher(line).lookingAt()) {
           used[i]++;
-          told = changed(line, edits.get(i).value().applyAsDouble(since));
+          result = changed(line, edits.get(i).value().applyAsDouble(since));
         }
       }
-      all.append(told == null ? "" : told + "\n");
+      all.append(result == null ? "" : result + "\n");
     }
     for (int i = 0; i < used.length; i++) {
       if (used[i] == 0) {
-        throw new IllegalArgumentException("nothing is told as " + edits.get(i).line());
+        throw new IllegalArgumentException("no series matches " + edits.get(i).line());
       }
     }
     return all.toString();

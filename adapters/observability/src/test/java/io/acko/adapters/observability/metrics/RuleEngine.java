@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Prometheus' own engine, which {@code rule-engine/build} builds once. Without Go, tests are
- * skipped unless real things are required of this run.
+ * Runs Prometheus' query engine, which {@code rule-engine/build} builds once. Without Go, tests are
+ * skipped unless {@code control-plane.required} is set.
  */
 final class RuleEngine {
   private static final int NO_GO = 3;
@@ -22,11 +22,11 @@ final class RuleEngine {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
 
   /**
-   * Something that began or ended to fire.
+   * An alert that started firing or was resolved.
    *
-   * @param firing false where it ended
-   * @param labels as Prometheus prints them
-   * @param notes the annotations with everything filled in
+   * @param firing false if it was resolved
+   * @param labels in Prometheus' format
+   * @param notes the expanded annotations
    */
   record Told(Instant at, boolean firing, String labels, String notes) {
 
@@ -56,17 +56,17 @@ final class RuleEngine {
         new ProcessBuilder("rule-engine/build")
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    String said = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (!build.waitFor(MINUTES, TimeUnit.MINUTES) || build.exitValue() != 0) {
       if (build.exitValue() == NO_GO && !Boolean.getBoolean("control-plane.required")) {
-        abort("Go is missing: whether alerts fire IS NOT TESTED");
+        abort("Go is not installed, so the alerts are NOT TESTED");
       }
-      throw new IllegalStateException("rule-engine/build ended with " + build.exitValue());
+      throw new IllegalStateException("rule-engine/build exited with " + build.exitValue());
     }
-    return new RuleEngine(Path.of(said.strip()));
+    return new RuleEngine(Path.of(output.strip()));
   }
 
-  /** Plays scrapes to rules. */
+  /** Evaluates the rules on the scrapes. */
   List<Told> play(String rules, String scrapes) throws IOException, InterruptedException {
     Path file = Files.createTempFile("rules", ".yaml");
     try {
@@ -86,7 +86,7 @@ final class RuleEngine {
     }
   }
 
-  /** How many series each expression gives at the end, in their order. */
+  /** Returns the number of series that each expression yields after the last scrape. */
   List<Integer> ask(List<String> expressions, String scrapes)
       throws IOException, InterruptedException {
     Path file = Files.createTempFile("queries", ".txt");
@@ -113,18 +113,18 @@ final class RuleEngine {
               .redirectInput(input.toFile())
               .redirectError(errors.toFile())
               .start();
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new IllegalStateException(Files.readString(errors));
       }
-      return said.lines().toList();
+      return output.lines().toList();
     } finally {
       Files.delete(input);
       Files.delete(errors);
     }
   }
 
-  /** The names of the alerts in rules, in their order. */
+  /** Returns the names of the alerts, in order. */
   static List<String> alertsIn(String rules) {
     return Pattern.compile("\"?alert\"?: ?\"?(\\w+)")
         .matcher(rules)

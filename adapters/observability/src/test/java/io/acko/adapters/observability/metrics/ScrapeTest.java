@@ -27,10 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape shows, asked over HTTP as Prometheus asks. */
+/** Tests the telemetry endpoint over HTTP. */
 class ScrapeTest {
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsListener journal = new MetricsListener(registry);
+  private final MetricsListener listener = new MetricsListener(registry);
   private Optional<String> illness = Optional.empty();
   private final HttpTelemetryEndpoint endpoint =
       new HttpTelemetryEndpoint(
@@ -59,8 +59,8 @@ class ScrapeTest {
   }
 
   @Test
-  void showsAnOpenBreakerItsFailureAndTheWayThere() throws IOException, InterruptedException {
-    journal.passed(rejected());
+  void exportsOpenBreakerWithFailureAndTransition() throws IOException, InterruptedException {
+    listener.passed(rejected());
     assertThat(get("/metrics").body())
         .contains("acko_circuit_breaker_state{name=\"demo\",namespace=\"data\"} 2.0")
         .contains("acko_circuit_breaker_active{name=\"demo\",namespace=\"data\"} 1.0")
@@ -71,35 +71,35 @@ class ScrapeTest {
   }
 
   @Test
-  void forgetsEverySeriesOfAClusterThatIsGone() throws IOException, InterruptedException {
-    journal.passed(rejected());
-    journal.forgotten(Clusters.KEY);
+  void removesSeriesOfADeletedCluster() throws IOException, InterruptedException {
+    listener.passed(rejected());
+    listener.forgotten(Clusters.KEY);
     assertThat(get("/metrics").body()).doesNotContain("demo");
   }
 
   @Test
-  void showsHowOldEachViewMayBe() throws IOException, InterruptedException {
+  void exportsWatchAge() throws IOException, InterruptedException {
     WatchGauges.register(registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofMillis(61_500))));
     assertThat(get("/metrics").body()).contains("acko_watch_age_seconds{kind=\"Pod\"} 61.5");
   }
 
   @Test
-  void tellsProbesWhatAilsTheProcess() throws IOException, InterruptedException {
+  void failingProbesReturn503() throws IOException, InterruptedException {
     assertThat(get("/healthz").statusCode()).isEqualTo(200);
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
     assertThat(get("/readyz").body()).contains("the caches are empty");
-    illness = Optional.of("nothing wakes the queue");
+    illness = Optional.of("the queue is stalled");
     assertThat(get("/healthz").statusCode()).isEqualTo(503);
     assertThat(get("/elsewhere").statusCode()).isEqualTo(404);
   }
 
   private static ReconcileReport rejected() {
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+    Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
     ReconcileDecision decision =
-        reconciliation.decide(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
-    ReconcileResult settlement = reconciliation.settle(decision, List.of(), Clusters.NOON);
+        reconciler.decide(Clusters.bare(Clusters.resource(spec)), Clusters.NOON);
+    ReconcileResult settlement = reconciler.settle(decision, List.of(), Clusters.NOON);
     return new ReconcileReport(
         Clusters.KEY,
         Optional.of(decision),

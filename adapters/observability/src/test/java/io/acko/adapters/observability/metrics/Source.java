@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The real metrics of real passes over a cluster of three that is at rest, a scrape a minute. */
+/** Reconciles a stable three-node cluster and scrapes the metrics once per simulated minute. */
 final class Source {
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final MetricsListener journal = new MetricsListener(registry);
+  private final MetricsListener listener = new MetricsListener(registry);
   private final TestCluster world = TestCluster.calm(3);
 
   Source() {
@@ -43,11 +43,11 @@ final class Source {
                 Map.of(
                     "serving",
                     new Validity(Clusters.NOON, Clusters.NOON.plus(Duration.ofDays(300))))));
-    past();
+    initializeCounters();
   }
 
-  /** Each counter has counted something, long ago. */
-  private void past() {
+  /** Fails and recovers once, so that every counter exists. */
+  private void initializeCounters() {
     ClusterSpec good = world.spec();
     JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
     world.wanting(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
@@ -59,17 +59,17 @@ final class Source {
     }
   }
 
-  /** Another pass a minute later, and what is told then. */
+  /** Reconciles, returns the scrape and advances the clock by one minute. */
   String next() {
     pass();
-    String told = scrape();
+    String text = scrape();
     world.later(Recording.EVERY);
-    return told;
+    return text;
   }
 
   private void pass() {
     ReconcileDecision decision = world.pass();
-    journal.passed(
+    listener.passed(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),

@@ -36,32 +36,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is sent of a pass where somebody wants traces. */
 class TracingListenerTest {
   private static final Instant NOON = Clusters.NOON;
   private static final String SECRET = "what-the-api-server-repeats";
 
   @Test
-  void aPassIsASpanWithOneBelowItForEachCallAtTheTimesOfTheReport() {
+  void exportsReconcileSpanWithOneChildPerCall() {
     InMemorySpanExporter sent = InMemorySpanExporter.create();
     SdkTracerProvider provider =
         SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(sent)).build();
 
-    new TracingListener(provider.get("test")).passed(failedPass());
+    new TracingListener(provider.get("test")).passed(failedReconcile());
 
     List<SpanData> spans = sent.getFinishedSpanItems();
-    SpanData pass = spans.getLast();
+    SpanData root = spans.getLast();
     assertThat(spans)
         .extracting(SpanData::getName)
         .containsExactly("observe", "apply", "reconcile");
-    assertThat(spans).extracting(SpanData::getTraceId).containsOnly(pass.getTraceId());
+    assertThat(spans).extracting(SpanData::getTraceId).containsOnly(root.getTraceId());
     assertThat(spans.subList(0, 2))
         .extracting(SpanData::getParentSpanId)
-        .containsOnly(pass.getSpanId());
+        .containsOnly(root.getSpanId());
     assertThat(spans)
         .extracting(span -> span.getEndEpochNanos() - span.getStartEpochNanos())
         .containsExactly(millis(2), millis(30), millis(32));
-    assertThat(pass.getStartEpochNanos())
+    assertThat(root.getStartEpochNanos())
         .isEqualTo(TimeUnit.SECONDS.toNanos(NOON.getEpochSecond()));
     assertThat(spans.subList(1, 3))
         .extracting(SpanData::getStatus)
@@ -70,7 +69,7 @@ class TracingListenerTest {
   }
 
   @Test
-  void itReachesWhoeverListensWhereTheVariablesSay() throws IOException, InterruptedException {
+  void sendsSpansToTheConfiguredCollector() throws IOException, InterruptedException {
     BlockingQueue<String> received = new LinkedBlockingQueue<>();
     HttpServer collector =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -84,7 +83,7 @@ class TracingListenerTest {
         });
     collector.start();
     try {
-      ReconcileListener journal =
+      ReconcileListener listener =
           TracingListener.configured(
                   "9.9.9",
                   Map.of(
@@ -95,7 +94,7 @@ class TracingListenerTest {
                       "otel.bsp.schedule.delay",
                       "10"))
               .orElseThrow();
-      journal.passed(failedPass());
+      listener.passed(failedReconcile());
       assertThat(received.poll(20, TimeUnit.SECONDS))
           .contains("reconcile", "apply", "demo", "acko", "9.9.9")
           .doesNotContain(SECRET);
@@ -105,7 +104,7 @@ class TracingListenerTest {
   }
 
   @Test
-  void variablesThatMakeNoSenseLeaveTheOperatorWithoutTraces() {
+  void invalidConfigurationDisablesTracing() {
     assertThat(TracingListener.configured("1", Map.of("otel.traces.exporter", "pigeon"))).isEmpty();
   }
 
@@ -118,8 +117,8 @@ class TracingListenerTest {
     "OTEL_EXPORTER_OTLP_ENDPOINT,http://collector:4317,true",
     "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT,http://collector:4317,true"
   })
-  void theyAreWantedWhereAnExporterIsNamed(String variable, String value, boolean wanted) {
-    assertThat(TracingConfig.isIn(Map.of(variable, value))).isEqualTo(wanted);
+  void exporterOrEndpointEnablesTracing(String variable, String value, boolean enabled) {
+    assertThat(TracingConfig.isIn(Map.of(variable, value))).isEqualTo(enabled);
     assertThat(TracingConfig.isIn(Map.of(variable, value, "OTEL_SDK_DISABLED", "true"))).isFalse();
   }
 
@@ -127,10 +126,10 @@ class TracingListenerTest {
     return TimeUnit.MILLISECONDS.toNanos(count);
   }
 
-  private static ReconcileReport failedPass() {
-    Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
+  private static ReconcileReport failedReconcile() {
+    Reconciler reconciler = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =
-        reconciliation.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), NOON);
+        reconciler.decide(Clusters.bare(Clusters.resource(Clusters.spec(3))), NOON);
     Step first =
         decision.plan().steps().stream()
             .filter(Step.Apply.class::isInstance)

@@ -182,7 +182,7 @@ final class SpecFuzzer implements PodBehavior {
   /** What a StatefulSet keeps for ever could not be taken back if one were made with it. */
   private static boolean isKept(FieldVariation one) {
     ChangeEffect effect = one.leaf().field().effect();
-    return effect == ChangeEffect.NEW_CLAIM || effect == ChangeEffect.CREATION;
+    return effect == ChangeEffect.NEW_PVC || effect == ChangeEffect.IMMUTABLE;
   }
 
   private boolean isReached() {

@@ -34,16 +34,16 @@ final class Promised {
     return switch (effect) {
       case LIVE -> EnumSet.of(Seen.LIVE, Seen.OBJECTS, Seen.LATER, Seen.STATUS);
       case RESTART, TEMPLATE -> EnumSet.of(Seen.ROLL);
-      case SIZE, SLEEP -> EnumSet.of(Seen.SCALE);
+      case SIZE, HIBERNATION -> EnumSet.of(Seen.SCALE);
       case RACKS -> EnumSet.of(Seen.RACKS);
       case PARAMETER -> EnumSet.of(Seen.LIVE, Seen.ROLL);
       case NEXT_POD -> EnumSet.of(Seen.NEXT_POD);
-      case NEW_CLAIM -> EnumSet.of(Seen.LATER);
+      case NEW_PVC -> EnumSet.of(Seen.LATER);
       // The claims say at once whether they go with their pods.
       case DATA_DELETION -> EnumSet.of(Seen.LATER, Seen.OBJECTS);
-      case CREATION -> EnumSet.of(Seen.REFUSED);
-      case ADMISSION, NOTHING -> EnumSet.of(Seen.NOTHING);
-      case REPORT -> EnumSet.of(Seen.STATUS);
+      case IMMUTABLE -> EnumSet.of(Seen.REFUSED);
+      case ADMISSION, NO_EFFECT -> EnumSet.of(Seen.NOTHING);
+      case STATUS -> EnumSet.of(Seen.STATUS);
     };
   }
 }

@@ -109,12 +109,12 @@ class SpecWalkTest {
     SpecLeafField leaf = walked.variation().leaf();
     return switch (Promised.effect(leaf)) {
       case ADMISSION -> !walked.verdicts().tellsOtherwise();
-      case NOTHING ->
+      case NO_EFFECT ->
           leaf.kind() == CustomResourceDefinitions.CLUSTERS
               && !leaf.path().endsWith(".description")
               && !walked.verdicts().warnsOf(walked.variation().puts().getFirst().path());
-      case LIVE, RESTART, SIZE, SLEEP, RACKS, PARAMETER, NEXT_POD -> false;
-      case NEW_CLAIM, CREATION, DATA_DELETION, TEMPLATE, REPORT -> false;
+      case LIVE, RESTART, SIZE, HIBERNATION, RACKS, PARAMETER, NEXT_POD -> false;
+      case NEW_PVC, IMMUTABLE, DATA_DELETION, TEMPLATE, STATUS -> false;
     };
   }
 

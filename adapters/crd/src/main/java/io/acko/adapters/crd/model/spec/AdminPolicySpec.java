@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Client policy for user and role commands. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record AdminPolicySpec(
-    @JsonPropertyDescription("Time limit of one request in milliseconds.")
+    @JsonPropertyDescription("Request timeout in milliseconds.")
         @Default("2000")
         @Min(100)
         @Max(30000)

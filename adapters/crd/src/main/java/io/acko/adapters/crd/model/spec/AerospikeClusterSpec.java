@@ -13,24 +13,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What a user wants of one cluster: the wire form of {@code spec}. */
+/** The {@code spec} of an AerospikeCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "!has(self.overrides) || has(self.templateRef)",
     message =
-        "spec.overrides is set but spec.templateRef is not: name the template to override in"
-            + " spec.templateRef.name, or remove spec.overrides",
+        "spec.overrides is set but spec.templateRef is not: set spec.templateRef.name"
+            + " or remove spec.overrides",
     fieldPath = ".overrides")
 @ValidationRule(
     value = "has(self.templateRef) || (has(self.size) && self.size >= 1)",
     message =
-        "spec.size is missing or 0 and there is no spec.templateRef to take it from: set spec.size"
-            + " to 1 to 8")
+        "spec.size is missing or 0 and spec.templateRef is not set: set spec.size to "
+            + "a value from 1 to 8")
 @ValidationRule(
     value = "has(self.templateRef) || (has(self.image) && self.image != '')",
     message =
-        "spec.image is empty and there is no spec.templateRef to take it from: set spec.image, for"
-            + " example aerospike:ce-8.1.1.1")
+        "spec.image is empty and spec.templateRef is not set: set spec.image, for "
+            + "example to aerospike:ce-8.1.1.1")
 @ValidationRule(
     value = StorageRules.LOCAL_CLASSES,
     message = StorageRules.LOCAL_CLASSES_MESSAGE,
@@ -45,100 +45,106 @@ import tools.jackson.databind.JsonNode;
     fieldPath = ".storage")
 public record AerospikeClusterSpec(
     @JsonPropertyDescription(
-            "Total number of Aerospike pods over all racks, 1 to 8; 0 or nothing means: "
-                + "take it from the template. A change adds or removes pods one at a time.")
+            "Total number of Aerospike pods across all racks, 1 to 8. If unset or 0, the "
+                + "template's size is used. A scale-down removes one pod at a time. A "
+                + "HorizontalPodAutoscaler requires this field; kubectl scale sets it.")
         @SpecReplicas
         @Min(0)
         @Max(8)
         @Nullable Integer size,
     @JsonPropertyDescription(
-            "Server image, also used by the operator's init container. A change restarts "
-                + "the pods one at a time.")
+            "Aerospike server image, also used for the operator's init container. A "
+                + "change causes a rolling restart.")
         @Nullable String image,
     @JsonPropertyDescription(
-            "The server's configuration as a tree, rendered to aerospike.conf. A change is "
-                + "applied live where the server allows it and asked for, else by restarting the "
-                + "pods one at a time.")
+            "Aerospike server configuration, rendered to aerospike.conf. A change causes "
+                + "a rolling restart, unless enableDynamicConfigUpdate is true and all changed "
+                + "parameters are dynamic.")
         @SchemaFrom(type = FreeForm.class)
         @Nullable JsonNode aerospikeConfig,
     @JsonPropertyDescription(
-            "Volumes of every pod and what happens to them. Claims are made once; later "
-                + "changes to a claim's size or class do not reach existing claims.")
+            "Volumes of each pod, and how they are initialized and deleted. Existing PVCs"
+                + " can be expanded, but their storage class cannot change.")
         @Nullable StorageSpec storage,
     @JsonPropertyDescription(
-            "Racks: one StatefulSet each. They say where pods are scheduled; Community Edition"
-                + " places no copies by rack. Without it there is one rack with id 0.")
+            "Racks, with one StatefulSet each. Racks only control pod scheduling; "
+                + "Community Edition does not place replicas by rack. If unset, the cluster has"
+                + " one rack with ID 0.")
         @Nullable RackConfigSpec rackConfig,
     @JsonPropertyDescription(
-            "Which addresses the servers advertise to clients and to each other. A change "
-                + "restarts the pods.")
+            "Addresses that the Aerospike nodes advertise to clients and to each other. "
+                + "Changing an advertised address causes a rolling restart.")
         @Nullable NetworkAccessSpec aerospikeNetworkPolicy,
-    @JsonPropertyDescription("Changes to the pods beyond the server's own container settings.")
+    @JsonPropertyDescription("Pod customization: resources, scheduling, sidecars and metadata.")
         @Nullable PodCustomSpec podSpec,
     @JsonPropertyDescription(
             "Accepted for compatibility with ACKO. Has no effect, because Community Edition has no users or roles.")
         @Nullable AccessControlSpec aerospikeAccessControl,
-    @JsonPropertyDescription("Exporter sidecar and the Prometheus objects that go with it.")
+    @JsonPropertyDescription("Prometheus exporter sidecar, ServiceMonitor and PrometheusRule.")
         @Nullable MonitoringSpec monitoring,
-    @JsonPropertyDescription("A network policy around the cluster's pods.")
+    @JsonPropertyDescription("Network policy for the cluster's pods.")
         @Nullable NetworkPolicySpec networkPolicyConfig,
-    @JsonPropertyDescription("Traffic limits written as pod annotations for the network plugin.")
+    @JsonPropertyDescription(
+            "Bandwidth limits, set as pod annotations for the CNI bandwidth plugin.")
         @Nullable BandwidthSpec bandwidthConfig,
     @JsonPropertyDescription(
-            "Try to change settings on the running servers before restarting them. Default "
-                + "false.")
+            "Apply changes of dynamic parameters to the running Aerospike nodes without a"
+                + " restart. Defaults to false.")
         @Nullable Boolean enableDynamicConfigUpdate,
-    @JsonPropertyDescription("Upper bound of pods in one restart batch. Default 1.")
+    @JsonPropertyDescription("Maximum number of pods to restart at the same time. Defaults to 1.")
         @SchemaFrom(type = Integer.class)
         @Min(1)
         @Nullable Long rollingUpdateBatchSize,
     @JsonPropertyDescription(
-            "Do without the PodDisruptionBudget; an existing one is deleted. Default false.")
+            "Do not create a PodDisruptionBudget (PDB), and delete the existing one. "
+                + "Defaults to false.")
         @Nullable Boolean disablePDB,
     @JsonPropertyDescription(
-            "Pods that a voluntary disruption may take at once, as a number or a "
-                + "percentage: the budget's maxUnavailable, at most one less than the smallest "
-                + "replication factor where that is above 1. Default 1.")
+            "Number or percentage of pods that the PDB allows to be evicted at the same "
+                + "time. Defaults to, and is capped at, the smallest replication factor minus 1"
+                + " (at least 1). The PDB allows no evictions while the cluster is unstable.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(
-            "Stop working on this cluster until it is false again. Nothing is changed "
-                + "meanwhile.")
+            "Pause reconciliation. Spec changes are not applied until this is false. "
+                + "Defaults to false.")
         @Nullable Boolean paused,
     @JsonPropertyDescription(
-            "Services by which clients outside the Kubernetes cluster find a first node.")
+            "Services that give clients outside the Kubernetes cluster a seed address.")
         @Nullable SeedsFinderSpec seedsFinderServices,
     @JsonPropertyDescription(
-            "Names of Kubernetes nodes that must not run pods of this cluster. Pods on them"
-                + " are moved away one at a time.")
+            "Names of Kubernetes nodes that must not run this cluster's pods. Pods on "
+                + "these nodes are moved one at a time.")
         @Nullable List<String> k8sNodeBlockList,
-    @JsonPropertyDescription("One operation to run on demand.") @Size(max = 1)
+    @JsonPropertyDescription("On-demand operation, such as a pod restart. At most one entry.")
+        @Size(max = 1)
         @Nullable List<OperationSpec> operations,
-    @JsonPropertyDescription("Which warnings to leave out at admission.")
+    @JsonPropertyDescription("Admission warnings to suppress.")
         @Nullable ValidationPolicySpec validationPolicy,
-    @JsonPropertyDescription("Extra metadata of the headless service. Applied live.")
+    @JsonPropertyDescription(
+            "Additional metadata for the headless Service. Applied without a restart.")
         @Nullable HeadlessServiceSpec headlessService,
     @JsonPropertyDescription(
-            "One service for each pod; its presence, even empty, turns them on, its removal"
-                + " deletes them.")
+            "If set, even to an empty object, each pod gets its own Service. Removing the"
+                + " field deletes these Services.")
         @Nullable PodServiceSpec podService,
-    @JsonPropertyDescription("Accepted for compatibility; the rack id always comes from the rack.")
+    @JsonPropertyDescription("Accepted for compatibility with ACKO; has no effect.")
         @Nullable Boolean enableRackIDOverride,
     @JsonPropertyDescription(
-            "Template to take unset values from. They are copied into the status once and "
-                + "again only on request.")
+            "AerospikeClusterTemplate that supplies the values of unset fields. The "
+                + "template is copied to status.templateSnapshot once; the "
+                + "acko.io/resync-template annotation copies it again.")
         @Nullable TemplateReferenceSpec templateRef,
-    @JsonPropertyDescription(
-            "Values laid over the template's before it is applied. Needs templateRef.")
+    @JsonPropertyDescription("Values that override those of the template. Requires templateRef.")
         @Nullable AerospikeClusterTemplateSpec overrides,
     @JsonPropertyDescription(
-            "When this cluster's reconcile stops retrying after failures; unset fields keep"
-                + " the operator's settings. Applied live.")
+            "Retry and circuit breaker settings for failed reconciles. Unset fields use "
+                + "the operator's settings. Applied without a restart.")
         @Nullable CircuitBreakerSpec circuitBreaker,
     @JsonPropertyDescription(
-            "Times in which serving pods may be taken away, for restarts and removals; at any"
-                + " time if none is given. Broken pods are repaired at any time. Applied live.")
+            "Time windows in which ready pods may be restarted or removed. If empty, this"
+                + " is allowed at any time. Failed pods are replaced outside the windows too.")
         @Size(max = 16)
         @Nullable List<MaintenanceWindowSpec> maintenanceWindows,
-    @JsonPropertyDescription("What happens to the cluster as a whole. Applied live.")
+    @JsonPropertyDescription("Deletion protection, canary restarts and hibernation.")
         @Nullable LifecycleSpec lifecycle) {}

@@ -10,25 +10,30 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Values for clusters that leave them unset: the wire form of a template's {@code spec}. */
+/** The {@code spec} of an AerospikeClusterTemplate: defaults for the clusters that use it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AerospikeClusterTemplateSpec(
-    @JsonPropertyDescription("What the template is for.") @Size(max = 500)
+    @JsonPropertyDescription("Purpose of the template, as free text.") @Size(max = 500)
         @Nullable String description,
-    @JsonPropertyDescription("Server image for clusters without one.") @Nullable String image,
-    @JsonPropertyDescription("Number of pods for clusters without one.") @Min(1) @Max(8)
-        @Nullable Integer size,
-    @JsonPropertyDescription("Configuration below the cluster's own.")
+    @JsonPropertyDescription("Default Aerospike server image.") @Nullable String image,
+    @JsonPropertyDescription("Default number of pods.") @Min(1) @Max(8) @Nullable Integer size,
+    @JsonPropertyDescription(
+            "Default Aerospike configuration. The cluster's own values take precedence.")
         @Nullable TemplateConfigSpec aerospikeConfig,
-    @JsonPropertyDescription("Scheduling for clusters that do not say it.")
+    @JsonPropertyDescription("Default pod scheduling settings.")
         @Nullable TemplateSchedulingSpec scheduling,
-    @JsonPropertyDescription("A data volume for clusters without volumes.")
+    @JsonPropertyDescription("Data volume for clusters that define no volumes.")
         @Nullable TemplateStorageSpec storage,
-    @JsonPropertyDescription("CPU and memory of the server for clusters that do not say it.")
+    @JsonPropertyDescription(
+            "Default CPU and memory requests and limits of the Aerospike container.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
-    @JsonPropertyDescription("Expectations on the racks.") @Nullable TemplateRackSpec rackConfig,
-    @JsonPropertyDescription("Monitoring for clusters that do not say it, as a whole.")
+    @JsonPropertyDescription("Rack constraints that are checked at admission.")
+        @Nullable TemplateRackSpec rackConfig,
+    @JsonPropertyDescription(
+            "Monitoring settings for clusters without spec.monitoring. The two are not merged.")
         @Nullable MonitoringSpec monitoring,
-    @JsonPropertyDescription("Advertised addresses for clusters that do not say it, as a whole.")
+    @JsonPropertyDescription(
+            "Advertised addresses for clusters without spec.aerospikeNetworkPolicy. The "
+                + "two are not merged.")
         @Nullable NetworkAccessSpec aerospikeNetworkPolicy) {}

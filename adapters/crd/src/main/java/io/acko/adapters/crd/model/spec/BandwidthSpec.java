@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Traffic limits of each pod. */
+/** Bandwidth limits of each pod. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record BandwidthSpec(
     @JsonPropertyDescription(
-            "Limit for incoming traffic as a quantity, for example 1G. A change "
-                + "restarts the pods.")
+            "Ingress limit in bits per second, for example 1G. A change causes a rolling "
+                + "restart.")
         @Nullable String ingress,
     @JsonPropertyDescription(
-            "Limit for outgoing traffic as a quantity, for example 1G. A change "
-                + "restarts the pods.")
+            "Egress limit in bits per second, for example 1G. A change causes a rolling "
+                + "restart.")
         @Nullable String egress) {}

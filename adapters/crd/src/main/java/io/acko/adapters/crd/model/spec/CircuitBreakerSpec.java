@@ -9,44 +9,49 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** When a cluster's reconcile stops retrying after failures. */
+/** Retry and circuit breaker settings for failed reconciles. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "!has(self.initialBackoff) || !has(self.maxBackoff) || duration(self.initialBackoff) <= duration(self.maxBackoff)",
     messageExpression =
-        "'initialBackoff ' + self.initialBackoff + ' is longer than maxBackoff ' + self.maxBackoff + ': lower the first or raise the second'",
-    message = "initialBackoff is longer than maxBackoff: lower the first or raise the second")
+        "'initialBackoff ' + self.initialBackoff + ' is longer than maxBackoff ' + "
+            + "self.maxBackoff + ': lower initialBackoff or raise maxBackoff'",
+    message =
+        "initialBackoff is longer than maxBackoff: lower initialBackoff or raise " + "maxBackoff")
 @ValidationRule(
     value =
         "!has(self.openDuration) || !has(self.maxOpenDuration) || duration(self.openDuration) <= duration(self.maxOpenDuration)",
     messageExpression =
-        "'openDuration ' + self.openDuration + ' is longer than maxOpenDuration ' + self.maxOpenDuration + ': lower the first or raise the second'",
-    message = "openDuration is longer than maxOpenDuration: lower the first or raise the second")
+        "'openDuration ' + self.openDuration + ' is longer than maxOpenDuration ' + "
+            + "self.maxOpenDuration + ': lower openDuration or raise maxOpenDuration'",
+    message =
+        "openDuration is longer than maxOpenDuration: lower openDuration or raise "
+            + "maxOpenDuration")
 record CircuitBreakerSpec(
     @JsonPropertyDescription(
-            "Consecutive transient failures after which retries stop. A permanent failure "
-                + "stops them at once.")
+            "Number of consecutive transient failures that opens the circuit breaker. A "
+                + "permanent failure opens it immediately.")
         @Min(1)
         @Max(100)
         @Nullable Integer failureThreshold,
     @JsonPropertyDescription(
-            "Wait after the first transient failure, doubled after each further one, for "
-                + "example 1s.")
+            "Retry delay after the first transient failure, for example 1s. It doubles "
+                + "after each further failure.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String initialBackoff,
-    @JsonPropertyDescription("Longest wait between two retries, for example 5m.")
+    @JsonPropertyDescription("Maximum retry delay, for example 5m.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxBackoff,
     @JsonPropertyDescription(
-            "How long retries stop before one trial is made, for example 30m. Doubled when "
-                + "the trial fails.")
+            "Time that the circuit breaker stays open before a trial reconcile, for "
+                + "example 30m. It doubles after each failed trial.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String openDuration,
-    @JsonPropertyDescription("Longest time between two trials, for example 4h.")
+    @JsonPropertyDescription("Maximum time between trial reconciles, for example 4h.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxOpenDuration) {}

@@ -2,7 +2,7 @@ package io.acko.adapters.crd.model.spec;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 
-/** An object with any fields: shapes the schema of sections that are passed through as they are. */
+/** Schema source for objects whose fields are preserved without validation. */
 public interface FreeForm {
   @JsonAnySetter
   void accept(String name, Object value);

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Extra settings of the headless service. */
+/** Settings of the headless Service. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record HeadlessServiceSpec(
-    @JsonPropertyDescription("Extra labels and annotations; the operator's own labels win.")
+    @JsonPropertyDescription(
+            "Additional labels and annotations. The operator's own labels take precedence.")
         @Nullable MetadataSpec metadata) {}

@@ -4,21 +4,22 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a cluster as a whole; nothing unless it is asked for. */
+/** Deletion protection, canary restarts and hibernation. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LifecycleSpec(
     @JsonPropertyDescription(
-            "Whether the cluster is kept from being deleted: the webhook refuses it, and where"
-                + " there is none the pods and claims stay until this is false. Default false.")
+            "Protect the cluster from deletion. The webhook denies the request; without "
+                + "the webhook, pods and PVCs are kept until this is false. Defaults to false.")
         @Nullable Boolean deletionProtection,
     @JsonPropertyDescription(
-            "Whether a roll stops after its first pod until it is released by the annotation that"
-                + " the condition DisruptionBlocked names. Broken pods are repaired all the same, and"
-                + " what running servers take without a restart is told to all. Default false.")
+            "Pause each rolling restart after the first pod until you approve it with the"
+                + " acko.io/approve-canary annotation; the DisruptionBlocked condition shows "
+                + "the value to set. Failed pods are still replaced, and dynamic configuration "
+                + "changes still apply to all pods. Defaults to false.")
         @Nullable Boolean canary,
     @JsonPropertyDescription(
-            "Whether the cluster sleeps: all pods stop together, claims and Services stay, and it"
-                + " wakes with its data, in the size it had, once this is false. Refused where a"
-                + " namespace would lose records, unless acko.io/allow-data-loss names it."
-                + " Default false.")
+            "Stop all pods and keep the PVCs and Services. When set to false again, the "
+                + "cluster resumes with its data and previous size. Rejected if a namespace "
+                + "would lose data, unless the acko.io/allow-data-loss annotation lists it. "
+                + "Defaults to false.")
         @Nullable Boolean hibernated) {}

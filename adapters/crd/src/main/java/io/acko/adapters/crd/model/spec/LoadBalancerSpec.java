@@ -10,20 +10,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The seed service of type LoadBalancer. */
+/** The seed Service of type LoadBalancer. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LoadBalancerSpec(
-    @JsonPropertyDescription("Extra annotations of the service. Applied live.")
+    @JsonPropertyDescription("Additional annotations for the Service.")
         @Nullable Map<String, String> annotations,
-    @JsonPropertyDescription("Extra labels of the service. Applied live.")
+    @JsonPropertyDescription("Additional labels for the Service.")
         @Nullable Map<String, String> labels,
     @JsonPropertyDescription(
-            "Whether traffic may pass from the node it reaches to a pod on another one.")
+            "Whether external traffic is routed to pods on any Kubernetes node (Cluster) "
+                + "or only on the receiving one (Local).")
         @SchemaFrom(type = SchemaEnums.ExternalTrafficPolicy.class)
         @Nullable String externalTrafficPolicy,
-    @JsonPropertyDescription("Port of the service.") @Default("3000") @Min(1) @Max(65535)
+    @JsonPropertyDescription("Port of the Service.") @Default("3000") @Min(1) @Max(65535)
         @Nullable Integer port,
-    @JsonPropertyDescription("Port of the pods behind it.") @Default("3000") @Min(1) @Max(65535)
+    @JsonPropertyDescription("Target port on the pods.") @Default("3000") @Min(1) @Max(65535)
         @Nullable Integer targetPort,
-    @JsonPropertyDescription("Address ranges that may connect, in CIDR form. None means all.")
+    @JsonPropertyDescription("CIDR ranges that may connect. If empty, all addresses may connect.")
         @Nullable List<String> loadBalancerSourceRanges) {}

@@ -15,20 +15,25 @@ import tools.jackson.databind.JsonNode;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record MonitoringSpec(
     @JsonPropertyDescription(
-            "Run the exporter beside each server and make its service. Default false.")
+            "Add the exporter sidecar to each pod and create a metrics Service. Defaults "
+                + "to false.")
         @Nullable Boolean enabled,
     @JsonPropertyDescription("Image of the exporter.") @Nullable String exporterImage,
-    @JsonPropertyDescription("Port of the exporter. Default 9145.") @Min(1) @Max(65535)
+    @JsonPropertyDescription("Port of the exporter. Defaults to 9145.") @Min(1) @Max(65535)
         @Nullable Integer port,
-    @JsonPropertyDescription("CPU and memory of the exporter.")
+    @JsonPropertyDescription("CPU and memory requests and limits of the exporter.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
-    @JsonPropertyDescription("Extra environment variables; they win over the operator's.")
+    @JsonPropertyDescription(
+            "Additional environment variables for the exporter. They override those set "
+                + "by the operator.")
         @SchemaFrom(type = EnvVar[].class)
         @Nullable JsonNode env,
-    @JsonPropertyDescription("Labels put on every metric.")
+    @JsonPropertyDescription("Labels to add to every metric.")
         @Nullable Map<String, String> metricLabels,
-    @JsonPropertyDescription("The ServiceMonitor. Applied live.")
+    @JsonPropertyDescription(
+            "ServiceMonitor for the Prometheus Operator. Applied without a restart.")
         @Nullable ServiceMonitorSpec serviceMonitor,
-    @JsonPropertyDescription("The PrometheusRule. Applied live.")
+    @JsonPropertyDescription(
+            "PrometheusRule with alerts for the cluster. Applied without a restart.")
         @Nullable PrometheusRuleSpec prometheusRule) {}

@@ -7,29 +7,38 @@ import io.fabric8.generator.annotation.Default;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which addresses the servers advertise. */
+/** The addresses that the Aerospike nodes advertise. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record NetworkAccessSpec(
     @JsonPropertyDescription(
-            "Address for clients: of the pod, of its node from inside or outside (or of the pod's "
-                + "balancer), or as the node's annotation acko.io/access-address says.")
+            "Address advertised to clients: the pod IP (pod), the Kubernetes node's "
+                + "internal IP (hostInternal), its external IP or that of the pod's "
+                + "LoadBalancer (hostExternal), or the Kubernetes node's acko.io/access-address"
+                + " annotation (configuredIP).")
         @Default("pod")
         @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String accessType,
     @JsonPropertyDescription(
-            "Alternate address for clients; the annotation is acko.io/alternate-access-address.")
+            "Alternate address advertised to clients, with the same values as accessType."
+                + " configuredIP reads the acko.io/alternate-access-address annotation.")
         @Default("pod")
         @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String alternateAccessType,
-    @JsonPropertyDescription("Address for the other nodes. Accepted for compatibility.")
+    @JsonPropertyDescription(
+            "Address for traffic between Aerospike nodes. Accepted for compatibility with"
+                + " ACKO; has no effect.")
         @Default("pod")
         @SchemaFrom(type = SchemaEnums.AddressType.class)
         @Nullable String fabricType,
-    @JsonPropertyDescription("Names of further networks for clients. Accepted for compatibility.")
+    @JsonPropertyDescription(
+            "Additional networks for the access address. Accepted for compatibility with "
+                + "ACKO; has no effect.")
         @Nullable List<String> customAccessNetworkNames,
     @JsonPropertyDescription(
-            "Names of further networks for the alternate address. Accepted for " + "compatibility.")
+            "Additional networks for the alternate address. Accepted for compatibility "
+                + "with ACKO; has no effect.")
         @Nullable List<String> customAlternateAccessNetworkNames,
     @JsonPropertyDescription(
-            "Names of further networks between the nodes. Accepted for compatibility.")
+            "Additional networks for fabric traffic. Accepted for compatibility with "
+                + "ACKO; has no effect.")
         @Nullable List<String> customFabricNetworkNames) {}

@@ -6,12 +6,14 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for a network policy around the pods. */
+/** The network policy for the cluster's pods. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record NetworkPolicySpec(
-    @JsonPropertyDescription("Create the policy. Default false; a change is applied live.")
+    @JsonPropertyDescription(
+            "Create the network policy. Applied without a restart. Defaults to false.")
         @Nullable Boolean enabled,
-    @JsonPropertyDescription("Kind of policy: the built-in NetworkPolicy or a CiliumNetworkPolicy.")
+    @JsonPropertyDescription(
+            "Kind of policy: NetworkPolicy (kubernetes) or CiliumNetworkPolicy (cilium).")
         @Default("kubernetes")
         @SchemaFrom(type = SchemaEnums.NetworkPolicyKind.class)
         @Nullable String type) {}

@@ -8,20 +8,21 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One operation on demand. */
+/** An on-demand operation. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record OperationSpec(
     @JsonPropertyDescription(
-            "What to do with the pods: WarmRestart restarts the server process, PodRestart "
-                + "deletes the pod. On servers without warm restart both replace the pod.")
+            "Type of operation. Community Edition has no warm restart, so both "
+                + "WarmRestart and PodRestart recreate the pod.")
         @Required
         @SchemaFrom(type = SchemaEnums.OperationKind.class)
         @Nullable String kind,
-    @JsonPropertyDescription("Names this run. The operation runs again only under a new id.")
+    @JsonPropertyDescription("Identifier of this operation. Change it to run the operation again.")
         @Required
         @Size(min = 1, max = 20)
         @Nullable String id,
     @JsonPropertyDescription(
-            "Pods to act on. None means all pods that are there when the operation is first seen. A "
-                + "pod that is made later, by whomever, is newer than the wish and counts as done.")
+            "Names of the pods to restart. Defaults to all pods that exist when the "
+                + "operation starts. A pod that is recreated after that for any reason counts "
+                + "as restarted.")
         @Nullable List<String> podList) {}

@@ -9,26 +9,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The claim a pod gets for a volume. */
+/** The PVC template of a volume. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PersistentVolumeSpec(
-    @JsonPropertyDescription(
-            "Storage class. Default: the default class of the Kubernetes cluster. Read " + "once.")
+    @JsonPropertyDescription("StorageClass name. Defaults to the default StorageClass. Immutable.")
         @Nullable String storageClass,
     @JsonPropertyDescription(
-            "Filesystem mounts the volume, Block hands it over as a raw device. Read once.")
+            "Filesystem for a mounted volume, or Block for a raw device. Immutable.")
         @Default("Filesystem")
         @SchemaFrom(type = SchemaEnums.VolumeMode.class)
         @Nullable String volumeMode,
     @JsonPropertyDescription(
-            "Requested size as a quantity, for example 10Gi. A larger one is asked for at every "
-                + "claim, if its storage class can grow; a smaller one is refused.")
+            "Requested size, for example 10Gi. An increase expands every PVC if the "
+                + "StorageClass allows it. A decrease is rejected.")
         @Required
         @Nullable String size,
-    @JsonPropertyDescription("Access modes. Default ReadWriteOnce. Read once.")
+    @JsonPropertyDescription("Access modes. Defaults to ReadWriteOnce. Immutable.")
         @Nullable List<String> accessModes,
-    @JsonPropertyDescription("Which volumes may be bound. Read once.")
+    @JsonPropertyDescription("Label selector for the PersistentVolumes to bind. Immutable.")
         @SchemaFrom(type = io.fabric8.kubernetes.api.model.LabelSelector.class)
         @Nullable JsonNode selector,
-    @JsonPropertyDescription("Extra labels and annotations of the claim; the operator's own win.")
+    @JsonPropertyDescription(
+            "Additional labels and annotations for the PVC. The operator's own take "
+                + "precedence.")
         @Nullable MetadataSpec metadata) {}

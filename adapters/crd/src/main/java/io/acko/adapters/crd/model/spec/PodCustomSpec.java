@@ -13,53 +13,55 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Changes to the pods. Each restarts them one after the other, unless said otherwise. */
+/** Pod customization. A change causes a rolling restart unless noted otherwise. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PodCustomSpec(
-    @JsonPropertyDescription("Settings of the server's container.")
+    @JsonPropertyDescription("Settings of the Aerospike container.")
         @Nullable ServerContainerSpec aerospikeContainer,
-    @JsonPropertyDescription("Containers to run beside the server.")
-        @SchemaFrom(type = Container[].class)
+    @JsonPropertyDescription("Sidecar containers.") @SchemaFrom(type = Container[].class)
         @Nullable JsonNode sidecars,
-    @JsonPropertyDescription(
-            "Containers to run after the operator's own init container and before the " + "server.")
+    @JsonPropertyDescription("Init containers to run after the operator's own init container.")
         @SchemaFrom(type = Container[].class)
         @Nullable JsonNode initContainers,
     @JsonPropertyDescription("Secrets for pulling images.")
         @SchemaFrom(type = LocalObjectReference[].class)
         @Nullable JsonNode imagePullSecrets,
-    @JsonPropertyDescription("Labels a node must have.") @Nullable Map<String, String> nodeSelector,
-    @JsonPropertyDescription("Taints the pods accept.") @SchemaFrom(type = Toleration[].class)
+    @JsonPropertyDescription("Labels that a Kubernetes node must have to run the pods.")
+        @Nullable Map<String, String> nodeSelector,
+    @JsonPropertyDescription("Tolerations of the pods.") @SchemaFrom(type = Toleration[].class)
         @Nullable JsonNode tolerations,
-    @JsonPropertyDescription("Attraction to and distance from nodes and other pods.")
+    @JsonPropertyDescription("Node affinity, pod affinity and pod anti-affinity rules.")
         @SchemaFrom(type = Affinity.class)
         @Nullable JsonNode affinity,
-    @JsonPropertyDescription("Security settings of the whole pod.")
+    @JsonPropertyDescription("Pod-level security context.")
         @SchemaFrom(type = PodSecurityContext.class)
         @Nullable JsonNode securityContext,
-    @JsonPropertyDescription("Service account; must exist.") @Nullable String serviceAccountName,
-    @JsonPropertyDescription("DNS policy. Default with hostNetwork: ClusterFirstWithHostNet.")
+    @JsonPropertyDescription("Name of an existing ServiceAccount for the pods.")
+        @Nullable String serviceAccountName,
+    @JsonPropertyDescription(
+            "DNS policy. Defaults to ClusterFirstWithHostNet if hostNetwork is true.")
         @Nullable String dnsPolicy,
-    @JsonPropertyDescription("Use the node's network. Default false.")
+    @JsonPropertyDescription("Use the host's network namespace. Defaults to false.")
         @Nullable Boolean hostNetwork,
     @JsonPropertyDescription(
-            "false keeps two pods of the cluster off one node. Default with hostNetwork: "
-                + "false.")
+            "Allow several pods of this cluster on one Kubernetes node. Defaults to false"
+                + " if hostNetwork is true.")
         @Nullable Boolean multiPodPerHost,
-    @JsonPropertyDescription("Time a server gets to stop. Default 60.")
+    @JsonPropertyDescription("Seconds that a pod has to shut down. Defaults to 60.")
         @Nullable Long terminationGracePeriodSeconds,
-    @JsonPropertyDescription("How pods spread over zones or nodes.")
+    @JsonPropertyDescription("How pods are spread across zones or Kubernetes nodes.")
         @SchemaFrom(type = TopologySpreadConstraint[].class)
         @Nullable JsonNode topologySpreadConstraints,
     @JsonPropertyDescription(
-            "Whether a StatefulSet makes its pods one by one or at once. Default Parallel. "
-                + "Read once.")
+            "Whether a StatefulSet creates its pods one at a time (OrderedReady) or all "
+                + "at once (Parallel). Defaults to Parallel. Immutable.")
         @SchemaFrom(type = SchemaEnums.PodManagementPolicy.class)
         @Nullable String podManagementPolicy,
-    @JsonPropertyDescription("Extra labels and annotations of the pods.")
+    @JsonPropertyDescription("Additional labels and annotations for the pods.")
         @Nullable MetadataSpec metadata,
     @JsonPropertyDescription(
-            "Whether pods are called ready only once the operator has seen their servers in the "
-                + "cluster of the others.")
+            "Add the acko.io/aerospike-ready readiness gate, so that a pod becomes Ready "
+                + "only after its Aerospike node has joined the cluster.")
         @Nullable Boolean readinessGateEnabled,
-    @JsonPropertyDescription("Priority class of the pods.") @Nullable String priorityClassName) {}
+    @JsonPropertyDescription("PriorityClass name of the pods.")
+        @Nullable String priorityClassName) {}

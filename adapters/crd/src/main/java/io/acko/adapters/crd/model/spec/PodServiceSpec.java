@@ -5,14 +5,15 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of the services of single pods. */
+/** Settings of the per-pod Services. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PodServiceSpec(
     @JsonPropertyDescription(
-            "Extra labels and annotations; the operator's own labels win. Applied live.")
+            "Additional labels and annotations. The operator's own labels take "
+                + "precedence. Applied without a restart.")
         @Nullable MetadataSpec metadata,
     @JsonPropertyDescription(
-            "Type of the services. NodePort and LoadBalancer make the pods reachable from "
-                + "outside. Default ClusterIP.")
+            "Type of the Services. NodePort and LoadBalancer expose the pods outside the "
+                + "Kubernetes cluster. Defaults to ClusterIP.")
         @SchemaFrom(type = SchemaEnums.ServiceType.class)
         @Nullable String serviceType) {}

@@ -7,13 +7,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The PrometheusRule to make. */
+/** Settings of the PrometheusRule. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PrometheusRuleSpec(
-    @JsonPropertyDescription("Make the object. Default false.") @Nullable Boolean enabled,
-    @JsonPropertyDescription("Extra labels, by which a Prometheus selects it.")
+    @JsonPropertyDescription("Create the PrometheusRule. Defaults to false.")
+        @Nullable Boolean enabled,
+    @JsonPropertyDescription(
+            "Additional labels, for example to match the ruleSelector of Prometheus.")
         @Nullable Map<String, String> labels,
     @JsonPropertyDescription(
-            "Rule groups, each with name and rules; if there are any, they replace all "
-                + "built-in alerts.")
+            "Rule groups, each with a name and rules. If set, they replace all built-in "
+                + "alerts.")
         @Nullable List<JsonNode> customRules) {}

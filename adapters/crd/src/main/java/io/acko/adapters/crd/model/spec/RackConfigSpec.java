@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Racks and how fast they change. */
+/** The racks and their batch sizes. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = RackRules.UNIQUE_IDS,
@@ -35,29 +35,28 @@ import tools.jackson.databind.JsonNode;
     fieldPath = ".maxIgnorablePods")
 record RackConfigSpec(
     @JsonPropertyDescription(
-            "The racks. Pods are spread over them evenly; racks may be added or removed, "
-                + "but not both in one change.")
+            "List of racks. Pods are distributed evenly across them. One update may add "
+                + "or remove racks, but not both.")
         @Required
         @Size(min = 1, max = 64)
         @Nullable List<RackSpec> racks,
     @JsonPropertyDescription(
-            "Namespaces meant to be rack-aware. Accepted for compatibility: the Community "
-                + "Edition has no rack awareness.")
+            "Rack-aware namespaces. Accepted for compatibility with ACKO; has no effect, "
+                + "because Community Edition does not place replicas by rack.")
         @Size(max = 2)
         @Nullable List<String> namespaces,
     @JsonPropertyDescription(
-            "Upper bound of pods removed in one step, as a number or a percentage of the "
-                + "rack. Pods are removed one at a time, of all racks together, so more than 1 "
-                + "changes nothing.")
+            "Number or percentage of a rack's pods to remove at the same time. Accepted "
+                + "for compatibility with ACKO; a scale-down always removes one pod at a time.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode scaleDownBatchSize,
     @JsonPropertyDescription(
-            "Pods that may stay pending or failed without holding up a restart of the "
-                + "others, as a number or a percentage of the rack. Default 0.")
+            "Number or percentage of a rack's pods that may be pending or failed without "
+                + "blocking a rolling restart. Defaults to 0.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxIgnorablePods,
     @JsonPropertyDescription(
-            "Upper bound of pods in one restart batch of a rack, as a number or a "
-                + "percentage. Goes before spec.rollingUpdateBatchSize.")
+            "Maximum number or percentage of a rack's pods to restart at the same time. "
+                + "Overrides spec.rollingUpdateBatchSize.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode rollingUpdateBatchSize) {}

@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Scheduling of one rack's pods; each field set replaces the cluster's. */
+/** Scheduling of one rack's pods. Each field replaces the same field of the cluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RackPodSpec(
     @JsonPropertyDescription(
-            "Affinity instead of the cluster's and of the one made from zone, region and "
-                + "node.")
+            "Replaces spec.podSpec.affinity and the affinity derived from zone, region "
+                + "and nodeName.")
         @SchemaFrom(type = Affinity.class)
         @Nullable JsonNode affinity,
-    @JsonPropertyDescription("Tolerations instead of the cluster's.")
+    @JsonPropertyDescription("Replaces spec.podSpec.tolerations.")
         @SchemaFrom(type = Toleration[].class)
         @Nullable JsonNode tolerations,
-    @JsonPropertyDescription("Node labels instead of the cluster's.")
+    @JsonPropertyDescription("Replaces spec.podSpec.nodeSelector.")
         @Nullable Map<String, String> nodeSelector) {}

@@ -1,11 +1,12 @@
 package io.acko.adapters.crd.model.spec;
 
-/** What the API server itself checks of racks, as CEL. */
+/** CEL validation rules for racks, evaluated by the API server. */
 final class RackRules {
 
   static final String UNIQUE_IDS =
       "self.racks.all(r, self.racks.filter(s, s.id == r.id).size() == 1)";
-  static final String UNIQUE_IDS_MESSAGE = "two racks have the same id: give each its own";
+  static final String UNIQUE_IDS_MESSAGE =
+      "two racks have the same id: use a unique id for each rack";
 
   private static final String SAME_LABEL =
       "self.racks.filter(s, has(s.rackLabel) && s.rackLabel == r.rackLabel).size()";
@@ -13,7 +14,7 @@ final class RackRules {
   static final String UNIQUE_LABELS =
       "self.racks.all(r, " + UNLABELLED + " || " + SAME_LABEL + " == 1)";
   static final String UNIQUE_LABELS_MESSAGE =
-      "two racks have the same rackLabel: give each its own, or none";
+      "two racks have the same rackLabel: use a unique rackLabel for each rack, or " + "remove it";
 
   private static final String FROM_1 = " >= 1 : ";
   private static final String PERCENT_FROM_1 = ".matches('^[+]?0*([1-9][0-9]?|100)%$')";

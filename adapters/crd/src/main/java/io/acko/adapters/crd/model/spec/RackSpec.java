@@ -10,38 +10,42 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One rack: a StatefulSet and where its pods may run. */
+/** A rack: one StatefulSet and its scheduling constraints. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RackSpec(
     @JsonPropertyDescription(
-            "Number of the rack, part of its pods' names. Unique; a new number is a new " + "rack.")
+            "Unique rack ID, used in pod names. A different ID is a different rack.")
         @SchemaFrom(type = Integer.class)
         @Required
         @Min(1)
         @Nullable Long id,
-    @JsonPropertyDescription("Only nodes of this zone. A change restarts the pods.")
+    @JsonPropertyDescription(
+            "Schedule the pods only in this zone. A change causes a rolling restart.")
         @Nullable String zone,
-    @JsonPropertyDescription("Only nodes of this region. A change restarts the pods.")
+    @JsonPropertyDescription(
+            "Schedule the pods only in this region. A change causes a rolling restart.")
         @Nullable String region,
     @JsonPropertyDescription(
-            "Only this node. Several racks may name the same one. A change restarts " + "the pods.")
+            "Schedule the pods only on this Kubernetes node. Several racks may use the "
+                + "same one. A change causes a rolling restart.")
         @Nullable String nodeName,
     @JsonPropertyDescription(
-            "Only nodes whose label acko.io/rack has this value. Unique among the racks.")
+            "Schedule the pods only on Kubernetes nodes whose acko.io/rack label has this"
+                + " value. Must be unique among racks.")
         @Size(max = 63)
         @Nullable String rackLabel,
-    @JsonPropertyDescription("A free marker. Accepted for compatibility.")
+    @JsonPropertyDescription("Accepted for compatibility with ACKO; has no effect.")
         @Nullable String revision,
     @JsonPropertyDescription(
             "Accepted for compatibility with ACKO; has no effect. Community Edition does not place replicas by rack, so one PDB covers the whole cluster: see spec.maxUnavailable.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(
-            "Server configuration laid over the cluster's: maps are merged, lists replaced."
-                + " A change restarts the rack's pods.")
+            "Aerospike configuration for this rack, merged over spec.aerospikeConfig: "
+                + "maps are merged and lists are replaced. A change restarts the rack's pods.")
         @SchemaFrom(type = FreeForm.class)
         @Nullable JsonNode aerospikeConfig,
-    @JsonPropertyDescription("Volumes of this rack instead of the cluster's. Claims are made once.")
-        @Nullable StorageSpec storage,
-    @JsonPropertyDescription("Scheduling of this rack instead of the cluster's.")
+    @JsonPropertyDescription("Replaces spec.storage for this rack.") @Nullable StorageSpec storage,
+    @JsonPropertyDescription(
+            "Scheduling settings that replace those of spec.podSpec for this rack.")
         @Nullable RackPodSpec podSpec) {}

@@ -8,19 +8,18 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One role and what it may do. */
+/** A role and its privileges. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RoleSpec(
     @JsonPropertyDescription("Name of the role.") @Required @Size(min = 1) @Nullable String name,
-    @JsonPropertyDescription(
-            "Privileges: a code, a code and a namespace, or a code, a namespace and a set, "
-                + "joined by dots.")
+    @JsonPropertyDescription("Privileges in the form CODE, CODE.NAMESPACE or CODE.NAMESPACE.SET.")
         @Required
         @Size(min = 1)
         @Nullable List<String> privileges,
-    @JsonPropertyDescription("Addresses and networks its users may come from.")
+    @JsonPropertyDescription(
+            "IP addresses and CIDR ranges from which the role's users may connect.")
         @Nullable List<String> whitelist,
-    @JsonPropertyDescription("Records a second its users may read, 0 for no limit.") @Min(0)
+    @JsonPropertyDescription("Read quota in records per second; 0 means unlimited.") @Min(0)
         @Nullable Integer readQuota,
-    @JsonPropertyDescription("Records a second its users may write, 0 for no limit.") @Min(0)
+    @JsonPropertyDescription("Write quota in records per second; 0 means unlimited.") @Min(0)
         @Nullable Integer writeQuota) {}

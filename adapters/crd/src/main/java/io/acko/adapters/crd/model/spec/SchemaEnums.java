@@ -3,11 +3,10 @@ package io.acko.adapters.crd.model.spec;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The values the API server lets into each closed text field.
+ * The allowed values of the enum fields.
  *
- * <p>They shape the schema only. The wire types hold plain text, so that a value stored under a
- * newer or older schema is still readable: one resource that cannot be read would stop the watch on
- * all of them.
+ * <p>These types are used only to generate the schema. The model classes hold strings, so that a
+ * value stored under a different schema version can still be read.
  */
 public final class SchemaEnums {
   private SchemaEnums() {}

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Services by which outside clients find a first node. */
+/** Services that give external clients a seed address. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record SeedsFinderSpec(
-    @JsonPropertyDescription("One LoadBalancer service over all pods.")
+    @JsonPropertyDescription("A LoadBalancer Service that selects all pods.")
         @Nullable LoadBalancerSpec loadBalancer) {}

@@ -8,12 +8,12 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Settings of the server's container. */
+/** Settings of the Aerospike container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServerContainerSpec(
-    @JsonPropertyDescription("CPU and memory of the server.")
+    @JsonPropertyDescription("CPU and memory requests and limits of the Aerospike container.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
-    @JsonPropertyDescription("Security settings of the server's container.")
+    @JsonPropertyDescription("Security context of the Aerospike container.")
         @SchemaFrom(type = SecurityContext.class)
         @Nullable JsonNode securityContext) {}

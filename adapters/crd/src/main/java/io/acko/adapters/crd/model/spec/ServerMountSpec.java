@@ -6,16 +6,18 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Where a volume is mounted in the server's container. */
+/** A volume mount in the Aerospike container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = StorageRules.ONE_SUB_PATH, message = StorageRules.ONE_SUB_PATH_MESSAGE)
 record ServerMountSpec(
     @JsonPropertyDescription("Absolute mount path.") @Required @Nullable String path,
-    @JsonPropertyDescription("Mount read-only. Default false.") @Nullable Boolean readOnly,
+    @JsonPropertyDescription("Mount the volume read-only. Defaults to false.")
+        @Nullable Boolean readOnly,
     @JsonPropertyDescription(
-            "Path within the volume instead of its root. Not together with subPathExpr.")
+            "Path within the volume to mount instead of its root. Mutually exclusive with"
+                + " subPathExpr.")
         @Nullable String subPath,
-    @JsonPropertyDescription("Like subPath, with environment variables of the container expanded.")
+    @JsonPropertyDescription("Like subPath, but expands the container's environment variables.")
         @Nullable String subPathExpr,
-    @JsonPropertyDescription("How mounts pass between the node and the container.")
+    @JsonPropertyDescription("How mounts propagate between the host and the container.")
         @Nullable String mountPropagation) {}

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The ServiceMonitor to make. */
+/** Settings of the ServiceMonitor. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServiceMonitorSpec(
-    @JsonPropertyDescription("Make the object. Default false.") @Nullable Boolean enabled,
-    @JsonPropertyDescription("Time between two scrapes. Default 30s.") @Nullable String interval,
-    @JsonPropertyDescription("Extra labels, by which a Prometheus selects it.")
+    @JsonPropertyDescription("Create the ServiceMonitor. Defaults to false.")
+        @Nullable Boolean enabled,
+    @JsonPropertyDescription("Scrape interval. Defaults to 30s.") @Nullable String interval,
+    @JsonPropertyDescription(
+            "Additional labels, for example to match the serviceMonitorSelector of Prometheus.")
         @Nullable Map<String, String> labels) {}

@@ -8,23 +8,24 @@ import io.fabric8.generator.annotation.Min;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes of a pod and what happens to them. */
+/** The volumes of a pod and their policies. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StorageSpec(
-    @JsonPropertyDescription("The volumes.") @Nullable List<VolumeSpec> volumes,
-    @JsonPropertyDescription("How many volumes of a pod are emptied at a time.")
+    @JsonPropertyDescription("Volumes of each pod.") @Nullable List<VolumeSpec> volumes,
+    @JsonPropertyDescription("Number of volumes per pod to initialize or wipe in parallel.")
         @SchemaFrom(type = Integer.class)
         @Default("1")
         @Min(1)
         @Nullable Long cleanupThreads,
-    @JsonPropertyDescription("Defaults for persistent volumes with a file system.")
+    @JsonPropertyDescription("Default policy for persistent volumes in Filesystem mode.")
         @Nullable VolumePolicySpec filesystemVolumePolicy,
-    @JsonPropertyDescription("Defaults for persistent volumes used as raw devices.")
+    @JsonPropertyDescription("Default policy for persistent volumes in Block mode.")
         @Nullable VolumePolicySpec blockVolumePolicy,
-    @JsonPropertyDescription("Names of storage classes whose volumes live on one node.")
+    @JsonPropertyDescription(
+            "Names of StorageClasses whose volumes are local to one Kubernetes node.")
         @Nullable List<String> localStorageClasses,
     @JsonPropertyDescription(
-            "Delete a pod's claims of these classes when it is restarted on purpose, so that it may "
-                + "start on another node. The data on them is lost; others have copies. Only read "
-                + "at cluster level.")
+            "Delete a pod's PVCs of localStorageClasses when the operator restarts it, so"
+                + " that it can move to another Kubernetes node. Their data is lost and is "
+                + "restored from the other replicas. Has no effect in a rack's storage.")
         @Nullable Boolean deleteLocalStorageOnRestart) {}

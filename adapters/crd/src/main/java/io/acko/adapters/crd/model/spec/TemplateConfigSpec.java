@@ -6,14 +6,12 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Configuration that a template lays below the cluster's. */
+/** A template's default Aerospike configuration. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateConfigSpec(
-    @JsonPropertyDescription("Settings below the cluster's service section.")
-        @SchemaFrom(type = FreeForm.class)
+    @JsonPropertyDescription("Defaults for the service section.") @SchemaFrom(type = FreeForm.class)
         @Nullable JsonNode service,
-    @JsonPropertyDescription("Settings below each namespace of the cluster.")
-        @SchemaFrom(type = FreeForm.class)
+    @JsonPropertyDescription("Defaults for every namespace.") @SchemaFrom(type = FreeForm.class)
         @Nullable JsonNode namespaceDefaults,
-    @JsonPropertyDescription("Settings below the cluster's network section.")
+    @JsonPropertyDescription("Defaults for the network section.")
         @Nullable TemplateNetworkSpec network) {}

@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Heartbeat settings of a template. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateHeartbeatSpec(
-    @JsonPropertyDescription("How nodes find each other. Only mesh works in Kubernetes.")
+    @JsonPropertyDescription("Heartbeat mode. Only mesh works in Kubernetes.")
         @Nullable String mode,
-    @JsonPropertyDescription("Time between two heartbeats in milliseconds.")
+    @JsonPropertyDescription("Heartbeat interval in milliseconds.")
         @SchemaFrom(type = Integer.class)
         @Nullable Long interval,
-    @JsonPropertyDescription("Missed heartbeats after which a node counts as gone.")
+    @JsonPropertyDescription(
+            "Number of missed heartbeats after which an Aerospike node is considered down.")
         @SchemaFrom(type = Integer.class)
         @Nullable Long timeout) {}

@@ -6,12 +6,12 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** What a template expects of the racks. */
+/** A template's rack constraints. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateRackSpec(
     @JsonPropertyDescription(
-            "Racks that may share a Kubernetes node; 1 gives warnings when anti-affinity is"
-                + " not required.")
+            "Maximum number of racks per Kubernetes node. If 1, admission warns unless "
+                + "podAntiAffinityLevel is required.")
         @SchemaFrom(type = Integer.class)
         @Min(0)
         @Nullable Long maxRacksPerNode) {}

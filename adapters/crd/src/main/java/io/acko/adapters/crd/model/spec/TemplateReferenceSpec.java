@@ -6,12 +6,12 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Names the cluster-scoped template a cluster is built on. */
+/** A reference to an AerospikeClusterTemplate. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateReferenceSpec(
     @JsonPropertyDescription(
-            "Name of the AerospikeClusterTemplate. Another template is copied as soon as it is"
-                + " named.")
+            "Name of the AerospikeClusterTemplate. Changing it applies the new template "
+                + "immediately.")
         @Required
         @Size(min = 1)
         @Nullable String name) {}

@@ -9,22 +9,22 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Scheduling of a template. */
+/** A template's pod scheduling settings. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateSchedulingSpec(
     @JsonPropertyDescription(
-            "Whether two pods may share a node: none says yes, preferred avoids it, "
-                + "required forbids it.")
+            "Whether two pods may run on the same Kubernetes node: none allows it, "
+                + "preferred avoids it, required forbids it.")
         @SchemaFrom(type = SchemaEnums.AntiAffinityLevel.class)
         @Nullable String podAntiAffinityLevel,
-    @JsonPropertyDescription("Attraction to nodes.") @SchemaFrom(type = NodeAffinity.class)
+    @JsonPropertyDescription("Node affinity rules.") @SchemaFrom(type = NodeAffinity.class)
         @Nullable JsonNode nodeAffinity,
-    @JsonPropertyDescription("Taints the pods accept.") @SchemaFrom(type = Toleration[].class)
+    @JsonPropertyDescription("Tolerations of the pods.") @SchemaFrom(type = Toleration[].class)
         @Nullable JsonNode tolerations,
-    @JsonPropertyDescription("How pods spread over zones or nodes.")
+    @JsonPropertyDescription("How pods are spread across zones or Kubernetes nodes.")
         @SchemaFrom(type = TopologySpreadConstraint[].class)
         @Nullable JsonNode topologySpreadConstraints,
     @JsonPropertyDescription(
-            "Whether a StatefulSet makes its pods one by one (OrderedReady) or at once "
-                + "(Parallel).")
+            "Whether a StatefulSet creates its pods one at a time (OrderedReady) or all "
+                + "at once (Parallel).")
         @Nullable String podManagementPolicy) {}

@@ -11,15 +11,16 @@ import tools.jackson.databind.JsonNode;
 /** The data volume of a template, mounted at /opt/aerospike/data. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TemplateStorageSpec(
-    @JsonPropertyDescription("Storage class of the claim.") @Nullable String storageClassName,
-    @JsonPropertyDescription("Filesystem or Block. Default Filesystem.")
+    @JsonPropertyDescription("StorageClass name of the PVC.") @Nullable String storageClassName,
+    @JsonPropertyDescription("Filesystem or Block. Defaults to Filesystem.")
         @Nullable String volumeMode,
-    @JsonPropertyDescription("Access modes. Default ReadWriteOnce.")
+    @JsonPropertyDescription("Access modes. Defaults to ReadWriteOnce.")
         @Nullable List<String> accessModes,
-    @JsonPropertyDescription("Requested size. Default 1Gi.")
+    @JsonPropertyDescription("Requested size. Defaults to 1Gi.")
         @SchemaFrom(type = VolumeResourceRequirements.class)
         @Nullable JsonNode resources,
     @JsonPropertyDescription(
-            "Say that the storage class is to bind a volume where the pod runs. It is not "
-                + "looked up: a warning says what to check. Default false.")
+            "Declares that the StorageClass must provide local volumes. The operator does"
+                + " not verify this; admission returns a warning with what to check. Defaults "
+                + "to false.")
         @Nullable Boolean localPVRequired) {}

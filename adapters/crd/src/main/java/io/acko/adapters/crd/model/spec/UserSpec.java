@@ -7,12 +7,12 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One user and where the password is. */
+/** A user and the Secret with its password. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record UserSpec(
     @JsonPropertyDescription("Name of the user.") @Required @Size(min = 1) @Nullable String name,
     @JsonPropertyDescription(
-            "Secret in the cluster's namespace with the password under the key password. The "
+            "Name of a Secret in the cluster's namespace with the key password. The "
                 + "operator does not read it.")
         @Required
         @Size(min = 1)

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** Which warnings to leave out at admission. */
+/** Admission warnings to suppress. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ValidationPolicySpec(
     @JsonPropertyDescription(
-            "Do not warn when the work directory is on no persistent volume. Default false.")
+            "Do not warn if the work directory is not on a persistent volume. Defaults to"
+                + " false.")
         @Nullable Boolean skipWorkDirValidate) {}

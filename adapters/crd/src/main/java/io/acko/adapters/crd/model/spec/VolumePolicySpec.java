@@ -5,17 +5,18 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import org.jspecify.annotations.Nullable;
 
-/** What to do with persistent volumes that do not say it themselves. */
+/** Defaults for persistent volumes that do not set these fields. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record VolumePolicySpec(
-    @JsonPropertyDescription("How a new volume is emptied before its first use. Default none.")
+    @JsonPropertyDescription(
+            "How to initialize a new volume before its first use. Defaults to none.")
         @SchemaFrom(type = SchemaEnums.InitMethod.class)
         @Nullable String initMethod,
     @JsonPropertyDescription(
-            "How a volume that an earlier pod left is emptied for another. Default none.")
+            "How to wipe a volume left by a removed pod before it is reused. Defaults to none.")
         @SchemaFrom(type = SchemaEnums.WipeMethod.class)
         @Nullable String wipeMethod,
     @JsonPropertyDescription(
-            "Delete the claims with the cluster, the rack or the pod they belong to. "
-                + "Default false: data outlives the cluster.")
+            "Delete the PVCs when their cluster or rack is deleted or their pod is "
+                + "removed by a scale-down. Defaults to false, which keeps the data.")
         @Nullable Boolean cascadeDelete) {}

@@ -10,13 +10,14 @@ import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Where a volume comes from: exactly one member. */
+/** The source of a volume. Exactly one field is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record VolumeSourceSpec(
     @JsonPropertyDescription(
-            "A claim for each pod that outlives the pod. Read when the StatefulSet is made.")
+            "A PVC for each pod, which is kept when the pod restarts. Cannot be added or "
+                + "removed after the StatefulSet is created.")
         @Nullable PersistentVolumeSpec persistentVolume,
-    @JsonPropertyDescription("Scratch space that is lost with the pod.")
+    @JsonPropertyDescription("Temporary storage that is deleted with the pod.")
         @SchemaFrom(type = EmptyDirVolumeSource.class)
         @Nullable JsonNode emptyDir,
     @JsonPropertyDescription("Contents of a Secret.") @SchemaFrom(type = SecretVolumeSource.class)
@@ -24,6 +25,6 @@ record VolumeSourceSpec(
     @JsonPropertyDescription("Contents of a ConfigMap.")
         @SchemaFrom(type = ConfigMapVolumeSource.class)
         @Nullable JsonNode configMap,
-    @JsonPropertyDescription("A directory of the Kubernetes node. Not for production.")
+    @JsonPropertyDescription("A directory on the Kubernetes node. Not recommended for production.")
         @SchemaFrom(type = HostPathVolumeSource.class)
         @Nullable JsonNode hostPath) {}

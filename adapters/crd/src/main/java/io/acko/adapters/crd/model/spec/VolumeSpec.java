@@ -7,34 +7,32 @@ import io.fabric8.generator.annotation.Required;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One volume, where it comes from and where it is mounted. */
+/** A volume with its source and mounts. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record VolumeSpec(
-    @JsonPropertyDescription(
-            "Name of the volume and of its claim template. Unique within the list.")
-        @Required
+    @JsonPropertyDescription("Unique name of the volume, also used for its PVC template.") @Required
         @Nullable String name,
-    @JsonPropertyDescription("Where the volume comes from: exactly one member is set.") @Required
+    @JsonPropertyDescription("Source of the volume. Set exactly one field.") @Required
         @Nullable VolumeSourceSpec source,
-    @JsonPropertyDescription("Mount in the server's container.")
+    @JsonPropertyDescription("Mount in the Aerospike container.")
         @Nullable ServerMountSpec aerospike,
     @JsonPropertyDescription("Mounts in containers of podSpec.sidecars.")
         @Nullable List<ContainerMountSpec> sidecars,
     @JsonPropertyDescription(
-            "Mounts in containers of podSpec.initContainers, or in the operator's own, "
-                + "named aerospike-init.")
+            "Mounts in containers of podSpec.initContainers, or in the operator's "
+                + "aerospike-init container.")
         @Nullable List<ContainerMountSpec> initContainers,
     @JsonPropertyDescription(
-            "How a new volume is emptied before its first use. Default: the policy for its mode, "
-                + "else none.")
+            "How to initialize a new volume before its first use. Defaults to the volume "
+                + "policy's value, or none.")
         @SchemaFrom(type = SchemaEnums.InitMethod.class)
         @Nullable String initMethod,
     @JsonPropertyDescription(
-            "How a volume that an earlier pod left is emptied for another. Default: the policy for "
-                + "its mode, else none.")
+            "How to wipe a volume left by a removed pod before it is reused. Defaults to "
+                + "the volume policy's value, or none.")
         @SchemaFrom(type = SchemaEnums.WipeMethod.class)
         @Nullable String wipeMethod,
     @JsonPropertyDescription(
-            "Delete the claim with the cluster, the rack or the pod it belongs to. Default:"
-                + " the policy for its mode, else false.")
+            "Delete the PVC when its cluster or rack is deleted or its pod is removed by "
+                + "a scale-down. Defaults to the volume policy's value, or false.")
         @Nullable Boolean cascadeDelete) {}

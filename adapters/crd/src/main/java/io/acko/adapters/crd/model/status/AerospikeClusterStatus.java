@@ -24,53 +24,62 @@ import java.util.TreeMap;
  * the status fields: the CRD schema, writing and reading all derive from their components.
  */
 public record AerospikeClusterStatus(
-    @JsonPropertyDescription("What the operator is doing.")
+    @JsonPropertyDescription("Current phase of the cluster.")
         @SchemaFrom(type = SchemaEnums.ClusterPhase.class)
         String phase,
-    @JsonPropertyDescription("Why it is doing it, in a few words.") String phaseReason,
+    @JsonPropertyDescription("Short explanation of the phase.") String phaseReason,
     @JsonPropertyDescription("Number of ready pods.") int size,
     @JsonPropertyDescription(
             "Number of existing pods, ready or not. The scale subresource reports this value.")
         @StatusReplicas
         int replicas,
-    @JsonPropertyDescription("Ready and wanted pods, for example 3/3.") String health,
-    @JsonPropertyDescription("Conditions, one for each type.") List<ConditionStatus> conditions,
-    @JsonPropertyDescription("What is known of each pod, by its name.")
-        Map<String, PodStatusEntry> pods,
-    @JsonPropertyDescription("Generation of the spec this status is about.")
+    @JsonPropertyDescription("Ready and desired pods, for example 3/3.") String health,
+    @JsonPropertyDescription("Latest observations of the cluster's state.")
+        List<ConditionStatus> conditions,
+    @JsonPropertyDescription("Status of each pod, by pod name.") Map<String, PodStatusEntry> pods,
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
         long observedGeneration,
     @JsonPropertyDescription("Label selector of the pods, for autoscalers.") @LabelSelector
         String selector,
-    @JsonPropertyDescription("Server configuration that was last applied.")
+    @JsonPropertyDescription("Aerospike configuration that was last applied to all pods.")
         @SchemaFrom(type = FreeForm.class)
         Optional<JsonObject> aerospikeConfig,
-    @JsonPropertyDescription("The spec that was last brought about completely.")
+    @JsonPropertyDescription("The last spec that was fully applied.")
         @SchemaFrom(type = FreeForm.class)
         Optional<JsonObject> appliedSpec,
-    @JsonPropertyDescription("Version of the operator that wrote this.") String operatorVersion,
-    @JsonPropertyDescription("When the cluster was last brought about completely.")
+    @JsonPropertyDescription("Version of the operator that wrote this status.")
+        String operatorVersion,
+    @JsonPropertyDescription("Time of the last reconcile that changed the status.")
         Optional<Instant> lastReconcileTime,
-    @JsonPropertyDescription("Number of nodes the servers agree on.")
+    @JsonPropertyDescription(
+            "Cluster size reported by the Aerospike nodes. Absent if they disagree or do "
+                + "not respond.")
         @SchemaFrom(type = Integer.class)
         Optional<Integer> aerospikeClusterSize,
-    @JsonPropertyDescription("Data on its way between the nodes.")
+    @JsonPropertyDescription("Progress of partition migrations.")
         Optional<MigrationStatusEntry> migrationStatus,
-    @JsonPropertyDescription("Pods that are still to be restarted.")
+    @JsonPropertyDescription("Names of the pods that still need a restart.")
         List<String> pendingRestartPods,
-    @JsonPropertyDescription("Progress of the operation asked for.")
+    @JsonPropertyDescription("Progress of the on-demand operation in spec.operations.")
         Optional<OperationStatusEntry> operationStatus,
-    @JsonPropertyDescription("Copy of the template this cluster is built on.")
+    @JsonPropertyDescription("Snapshot of the template that the cluster uses.")
         Optional<TemplateSnapshotStatus> templateSnapshot,
-    @JsonPropertyDescription("Consecutive failed passes.") int failedReconcileCount,
-    @JsonPropertyDescription("Last failure, shortened.") String lastReconcileError,
-    @JsonPropertyDescription("Address outside clients may start from.")
+    @JsonPropertyDescription("Number of consecutive failed reconciles.") int failedReconcileCount,
+    @JsonPropertyDescription(
+            "Error of the last failed reconcile, truncated. Empty after a success.")
+        String lastReconcileError,
+    @JsonPropertyDescription("Seed address for clients outside the Kubernetes cluster.")
         Optional<String> seedsEndpoint,
-    @JsonPropertyDescription("Addresses of the nodes for outside clients.") List<String> endpoints,
-    @JsonPropertyDescription("Whether automatic retries go on, and if not, why and until when.")
+    @JsonPropertyDescription(
+            "Accepted for compatibility with ACKO; this operator does not set it. See "
+                + "pods.accessEndpoints.")
+        List<String> endpoints,
+    @JsonPropertyDescription(
+            "State of the circuit breaker, which stops retries after failed reconciles.")
         CircuitBreakerStatus circuitBreaker,
-    @JsonPropertyDescription("What is remembered of the nodes before one is taken away.")
+    @JsonPropertyDescription("State that the operator keeps to restart and remove pods safely.")
         Optional<DisruptionStatus> disruption,
-    @JsonPropertyDescription("The latest ten restarts, whoever caused them, the newest first.")
+    @JsonPropertyDescription("The last ten pod restarts of any cause, newest first.")
         List<RestartEntry> restarts) {
 
   /** Converts a domain status. */

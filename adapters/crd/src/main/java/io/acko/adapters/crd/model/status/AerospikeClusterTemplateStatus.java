@@ -5,9 +5,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a template: the wire form of its {@code status}. */
+/** The {@code status} of an AerospikeClusterTemplate. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AerospikeClusterTemplateStatus(
     @JsonPropertyDescription(
-            "Written by nobody; a cluster names its template in status.templateSnapshot.")
+            "Accepted for compatibility with ACKO; this operator does not set it. See "
+                + "status.templateSnapshot of each cluster.")
         @Nullable List<String> usedBy) {}

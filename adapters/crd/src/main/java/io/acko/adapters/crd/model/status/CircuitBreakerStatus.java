@@ -20,29 +20,37 @@ import java.util.stream.Collectors;
 /** The state of the circuit breaker, stored so that it survives an operator restart. */
 record CircuitBreakerStatus(
     @JsonPropertyDescription(
-            "Closed: retries go on. Open: they have stopped. HalfOpen: one trial is being "
-                + "made.")
+            "Closed: failed reconciles are retried. Open: retries have stopped. HalfOpen:"
+                + " a trial reconcile is running.")
         @SchemaFrom(type = SchemaEnums.BreakerState.class)
         String state,
-    @JsonPropertyDescription("What opened it.") @SchemaFrom(type = SchemaEnums.BreakerCause.class)
+    @JsonPropertyDescription("Why the circuit breaker opened.")
+        @SchemaFrom(type = SchemaEnums.BreakerCause.class)
         String cause,
-    @JsonPropertyDescription("The failure, as one word for programs.") String reason,
-    @JsonPropertyDescription("The failure, as a sentence for people, with advice.") String message,
-    @JsonPropertyDescription("Since when it is in this state.")
+    @JsonPropertyDescription("Machine-readable reason of the failure.") String reason,
+    @JsonPropertyDescription("Description of the failure and how to fix it.") String message,
+    @JsonPropertyDescription("Time at which the circuit breaker opened.")
         Optional<Instant> lastTransitionTime,
-    @JsonPropertyDescription("When the next trial is made.") Optional<Instant> nextTrialTime,
-    @JsonPropertyDescription("When the next retry is made while it is closed.")
+    @JsonPropertyDescription("Time of the next trial reconcile while the circuit breaker is open.")
+        Optional<Instant> nextTrialTime,
+    @JsonPropertyDescription("Time of the next retry while the circuit breaker is closed.")
         Optional<Instant> nextRetryTime,
-    @JsonPropertyDescription("Consecutive failures.") @Min(0) int consecutiveFailures,
-    @JsonPropertyDescription("Trials that failed since it opened; each lengthens the wait.")
+    @JsonPropertyDescription("Number of consecutive failed reconciles.") @Min(0)
+        int consecutiveFailures,
+    @JsonPropertyDescription(
+            "Number of failed trials since the circuit breaker opened. Each one lengthens"
+                + " the wait.")
         @SchemaFrom(type = Integer.class)
         @Min(0)
         Optional<Integer> failedTrials,
-    @JsonPropertyDescription("How often it opened in its life.") @Min(0) int openCount,
+    @JsonPropertyDescription("Total number of times that the circuit breaker has opened.") @Min(0)
+        int openCount,
     @JsonPropertyDescription(
-            "Reasons already told since the last success, so that none is told twice.")
+            "Failure reasons already reported as events since the last success. Prevents "
+                + "duplicate events.")
         List<String> reportedReasons,
-    @JsonPropertyDescription("Fingerprint of the input that failed; another input closes it.")
+    @JsonPropertyDescription(
+            "Hash of the reconcile input. The circuit breaker closes when the input changes.")
         String inputHash) {
 
   private static final String OPEN = "Open";

@@ -16,24 +16,26 @@ import java.util.Optional;
 
 /** One condition, in the format of the Kubernetes API conventions. */
 record ConditionStatus(
-    @JsonPropertyDescription("Name of the condition.")
+    @JsonPropertyDescription("Type of the condition.")
         @Required
         @Size(max = 316)
         @Pattern(
             "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$")
         String type,
-    @JsonPropertyDescription("Whether it holds.")
+    @JsonPropertyDescription("Status of the condition: True, False or Unknown.")
         @Required
         @SchemaFrom(type = SchemaEnums.ConditionState.class)
         String status,
-    @JsonPropertyDescription("Generation of the spec it is about.") @Min(0) long observedGeneration,
-    @JsonPropertyDescription("When it last changed.") @Required Instant lastTransitionTime,
-    @JsonPropertyDescription("Why, as one word for programs.")
+    @JsonPropertyDescription("The metadata.generation that the condition describes.") @Min(0)
+        long observedGeneration,
+    @JsonPropertyDescription("Time at which the status last changed.") @Required
+        Instant lastTransitionTime,
+    @JsonPropertyDescription("Machine-readable reason for the status.")
         @Required
         @Size(min = 1, max = 1024)
         @Pattern("^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
         String reason,
-    @JsonPropertyDescription("Why, as a sentence for people.")
+    @JsonPropertyDescription("Human-readable details.")
         @Required
         @Size(max = 32768)
         @JsonInclude(JsonInclude.Include.ALWAYS)

@@ -11,21 +11,27 @@ import java.util.Optional;
  * The stored {@link OperatorState}, except for the on-demand operation, which has its own field.
  */
 record DisruptionStatus(
-    @JsonPropertyDescription("The last time all servers were seen as one cluster at rest.")
+    @JsonPropertyDescription(
+            "The last observation in which all Aerospike nodes formed one cluster without"
+                + " migrations.")
         Optional<StableSnapshotStatus> lastStable,
-    @JsonPropertyDescription("Nodes that have left since then, by the name of their pod.")
+    @JsonPropertyDescription(
+            "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
-    @JsonPropertyDescription("The disruption that is announced or under way.")
+    @JsonPropertyDescription("The disruption that is awaiting confirmation or in progress.")
         Optional<PendingDisruptionStatus> current,
-    @JsonPropertyDescription("The removal that has begun and is not over.")
+    @JsonPropertyDescription("The scale-down step in progress.")
         Optional<PendingDisruptionStatus> scaleDown,
-    @JsonPropertyDescription("A removal after which records were missing and that is undone.")
+    @JsonPropertyDescription("A scale-down that was rolled back because records were missing.")
         Optional<ScaleDownRollbackStatus> scaleDownRollback,
-    @JsonPropertyDescription("A change of running servers' settings that is not over.")
+    @JsonPropertyDescription(
+            "The dynamic configuration change that is in progress or was rolled back.")
         Optional<DynamicConfigRolloutStatus> dynamicConfig,
-    @JsonPropertyDescription("What the cluster was before it fell asleep, until it is awake again.")
+    @JsonPropertyDescription("State of the cluster before hibernation, kept until it has resumed.")
         Optional<HibernationStatus> hibernation,
-    @JsonPropertyDescription("Disruptions that were announced and given up, until revoked.")
+    @JsonPropertyDescription(
+            "Cancelled disruptions, kept until delayed writes to their targets can no "
+                + "longer succeed.")
         List<PendingDisruptionStatus> cancelled) {
 
   /** Returns nothing if there is nothing to store. */

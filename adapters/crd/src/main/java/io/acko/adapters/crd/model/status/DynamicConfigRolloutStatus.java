@@ -11,17 +11,18 @@ import java.util.TreeMap;
 
 /** A dynamic configuration change, until every node has applied it or rolled it back. */
 record DynamicConfigRolloutStatus(
-    @JsonPropertyDescription("Names the wanted settings.") String configHash,
-    @JsonPropertyDescription("How far it has come: Applying, Restoring or Restored.") String stage,
-    @JsonPropertyDescription("How often servers were told in this stage.") int attempts,
-    @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods,
-    @JsonPropertyDescription("Hashes of the wanted configurations, by pod.")
+    @JsonPropertyDescription("Hash that identifies the desired configuration.") String configHash,
+    @JsonPropertyDescription("Stage of the change: Applying, Restoring or Restored.") String stage,
+    @JsonPropertyDescription("Number of times the commands were sent in this stage.") int attempts,
+    @JsonPropertyDescription("UIDs of the affected pods, by pod name.") Map<String, String> pods,
+    @JsonPropertyDescription("Desired configuration hash, by pod name.")
         Map<String, String> desiredHashes,
-    @JsonPropertyDescription("What servers had, by pod and command.")
+    @JsonPropertyDescription("Values before the change, by pod name and set-config command.")
         Map<String, String> previousValues,
-    @JsonPropertyDescription("What a server did not take although it was told again, by pod.")
+    @JsonPropertyDescription(
+            "Changes that an Aerospike node did not apply after retries, by pod name.")
         Map<String, String> rejected,
-    @JsonPropertyDescription("When it was begun.") Instant startTime) {
+    @JsonPropertyDescription("Time at which the change started.") Instant startTime) {
 
   /** Joins a pod name and a command to one map key. Neither contains a space. */
   private static final char SEPARATOR = ' ';

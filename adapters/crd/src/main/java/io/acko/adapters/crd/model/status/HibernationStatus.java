@@ -7,9 +7,10 @@ import java.util.Map;
 
 /** The state of the cluster when hibernation started. */
 record HibernationStatus(
-    @JsonPropertyDescription("Pods of each StatefulSet, by its name.") Map<String, Long> replicas,
-    @JsonPropertyDescription("UIDs of the pods that served, by name.") Map<String, String> pods,
-    @JsonPropertyDescription("When it was to fall asleep.") Instant startTime) {
+    @JsonPropertyDescription("Number of replicas, by StatefulSet name.") Map<String, Long> replicas,
+    @JsonPropertyDescription("UIDs of the pods that were ready, by pod name.")
+        Map<String, String> pods,
+    @JsonPropertyDescription("Time at which hibernation started.") Instant startTime) {
 
   static HibernationStatus of(HibernationState state) {
     return new HibernationStatus(

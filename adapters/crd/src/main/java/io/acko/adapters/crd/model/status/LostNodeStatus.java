@@ -7,9 +7,10 @@ import java.time.Instant;
 
 /** An Aerospike node that has left the cluster. */
 record LostNodeStatus(
-    @JsonPropertyDescription("UID of its pod.") String podUID,
-    @JsonPropertyDescription("Key of the cluster that it left.") String clusterKey,
-    @JsonPropertyDescription("When it was first missed.") Instant startTime) {
+    @JsonPropertyDescription("UID of the Aerospike node's pod.") String podUID,
+    @JsonPropertyDescription("Cluster key before the Aerospike node left.") String clusterKey,
+    @JsonPropertyDescription("Time at which the Aerospike node was first found missing.")
+        Instant startTime) {
 
   static LostNodeStatus of(LostNode lost) {
     return new LostNodeStatus(lost.pod().text(), lost.clusterKey(), lost.since());

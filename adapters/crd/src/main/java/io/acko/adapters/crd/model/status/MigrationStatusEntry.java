@@ -8,10 +8,14 @@ import java.util.Optional;
 
 /** The progress of partition migrations. */
 record MigrationStatusEntry(
-    @JsonPropertyDescription("Whether any node still moves data.") @Required boolean inProgress,
-    @JsonPropertyDescription("Partitions still to move, over all nodes.") @Required
+    @JsonPropertyDescription("Whether any Aerospike node is migrating partitions.") @Required
+        boolean inProgress,
+    @JsonPropertyDescription(
+            "Number of partitions left to migrate, summed over all Aerospike nodes.")
+        @Required
         Optional<Long> remainingPartitions,
-    @JsonPropertyDescription("When the nodes were last asked.") @Required Instant lastChecked) {
+    @JsonPropertyDescription("Time at which this count was first observed.") @Required
+        Instant lastChecked) {
 
   static MigrationStatusEntry of(MigrationStatus status) {
     return new MigrationStatusEntry(

@@ -9,19 +9,23 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The progress of an on-demand operation. The Go operator does not write {@code pods}; an operation
- * that it left unfinished continues with the pods that exist.
+ * The progress of an on-demand operation. ACKO does not write {@code pods}; an operation that it
+ * left unfinished continues with the pods that exist.
  */
 record OperationStatusEntry(
-    @JsonPropertyDescription("Id of the run.") String id,
-    @JsonPropertyDescription("What is done.") String kind,
-    @JsonPropertyDescription("How far it is.") String phase,
-    @JsonPropertyDescription("Pods that are done.") List<String> completedPods,
-    @JsonPropertyDescription("Pods where it failed.") List<String> failedPods,
+    @JsonPropertyDescription("ID of the operation.") String id,
+    @JsonPropertyDescription("Type of the operation.") String kind,
+    @JsonPropertyDescription("Phase of the operation.") String phase,
+    @JsonPropertyDescription("Pods on which the operation has completed.")
+        List<String> completedPods,
+    @JsonPropertyDescription("Pods on which the operation failed.") List<String> failedPods,
     @JsonPropertyDescription(
-            "Pods that are still to be made again, with the UID that each had at the first look.")
+            "Pods that still need a restart, with the UID that each had when the "
+                + "operation started.")
         Map<String, String> pods,
-    @JsonPropertyDescription("What went wrong, or is otherwise than asked for.") String message) {
+    @JsonPropertyDescription(
+            "Details of a failure, or of a difference from the requested operation.")
+        String message) {
 
   static OperationStatusEntry of(OperationState run) {
     return new OperationStatusEntry(

@@ -14,21 +14,26 @@ import java.util.TreeMap;
 
 /** A disruption, stored before it starts and until it is complete. */
 record PendingDisruptionStatus(
-    @JsonPropertyDescription("What it is for.") @SchemaFrom(type = SchemaEnums.DisruptionType.class)
+    @JsonPropertyDescription("Type of the disruption.")
+        @SchemaFrom(type = SchemaEnums.DisruptionType.class)
         String type,
-    @JsonPropertyDescription("Why the pods are made anew.")
+    @JsonPropertyDescription("Reason for the restart.")
         @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String reason,
-    @JsonPropertyDescription("UIDs of the pods that are taken away, by name.")
+    @JsonPropertyDescription("UIDs of the pods to restart or remove, by pod name.")
         Map<String, String> pods,
-    @JsonPropertyDescription("Whether their servers served.") boolean wasReady,
-    @JsonPropertyDescription("Cluster key that all servers answered when it was announced.")
+    @JsonPropertyDescription("Whether the pods were ready when the disruption was recorded.")
+        boolean wasReady,
+    @JsonPropertyDescription(
+            "Cluster key that all Aerospike nodes reported when the disruption was recorded.")
         String clusterKey,
-    @JsonPropertyDescription("When it was announced.") Instant startTime,
-    @JsonPropertyDescription("StatefulSet that loses a pod.") String statefulSet,
-    @JsonPropertyDescription("Pods it had before.") @SchemaFrom(type = Integer.class)
+    @JsonPropertyDescription("Time at which the disruption was recorded.") Instant startTime,
+    @JsonPropertyDescription("Name of the StatefulSet to scale down.") String statefulSet,
+    @JsonPropertyDescription("Number of replicas of the StatefulSet before the scale-down.")
+        @SchemaFrom(type = Integer.class)
         Optional<Integer> replicas,
-    @JsonPropertyDescription("Records of each namespace before.") Map<String, Long> recordCounts) {
+    @JsonPropertyDescription("Number of records before the scale-down, by Aerospike namespace.")
+        Map<String, Long> recordCounts) {
 
   private static final String RESTART = "Restart";
   private static final String REPAIR = "Repair";

@@ -14,35 +14,43 @@ import java.util.Optional;
 
 /** The status of one pod. */
 record PodStatusEntry(
-    @JsonPropertyDescription("Address of the pod.") String podIP,
-    @JsonPropertyDescription("Address of its node.") String hostIP,
-    @JsonPropertyDescription("Image of its server.") String image,
-    @JsonPropertyDescription("Port of its server.") int podPort,
-    @JsonPropertyDescription("Port clients use.") int servicePort,
-    @JsonPropertyDescription("Rack it belongs to.") int rack,
-    @JsonPropertyDescription("Volumes that were prepared.") List<String> initializedVolumes,
-    @JsonPropertyDescription("Whether it runs and is ready.") @JsonProperty("isRunningAndReady")
+    @JsonPropertyDescription("IP address of the pod.") String podIP,
+    @JsonPropertyDescription("IP address of the pod's Kubernetes node.") String hostIP,
+    @JsonPropertyDescription("Image of the Aerospike container.") String image,
+    @JsonPropertyDescription("Aerospike service port in the pod.") int podPort,
+    @JsonPropertyDescription("Port that clients connect to.") int servicePort,
+    @JsonPropertyDescription("ID of the pod's rack.") int rack,
+    @JsonPropertyDescription("Accepted for compatibility with ACKO; this operator does not set it.")
+        List<String> initializedVolumes,
+    @JsonPropertyDescription("Whether the pod is running and ready.")
+        @JsonProperty("isRunningAndReady")
         boolean isRunningAndReady,
-    @JsonPropertyDescription("Hash of the configuration it runs with.") String configHash,
-    @JsonPropertyDescription("Hash of the pod template it was made from.") String podSpecHash,
-    @JsonPropertyDescription("Outcome of the last change of settings on the running server.")
+    @JsonPropertyDescription("Hash of the Aerospike configuration that the pod runs with.")
+        String configHash,
+    @JsonPropertyDescription("Hash of the pod spec that the pod was created from.")
+        String podSpecHash,
+    @JsonPropertyDescription("Result of the last dynamic configuration change.")
         String dynamicConfigStatus,
     @JsonPropertyDescription(
             "Parameters of the last dynamic configuration change. Accepted for compatibility with ACKO; this operator does not set it.")
         List<DynamicConfigChange> dynamicConfigChanges,
-    @JsonPropertyDescription("Volumes to clear before they are used again.")
+    @JsonPropertyDescription("Accepted for compatibility with ACKO; this operator does not set it.")
         List<String> dirtyVolumes,
-    @JsonPropertyDescription("Id of its server in the Aerospike cluster.") Optional<String> nodeID,
-    @JsonPropertyDescription("Name of the Aerospike cluster its server is in.")
+    @JsonPropertyDescription("Aerospike node ID.") Optional<String> nodeID,
+    @JsonPropertyDescription("Cluster name that the Aerospike node reports.")
         Optional<String> clusterName,
-    @JsonPropertyDescription("Addresses its server advertises.") List<String> accessEndpoints,
-    @JsonPropertyDescription("Whether the readiness gate holds.") boolean readinessGateSatisfied,
-    @JsonPropertyDescription("Why it was last restarted.")
+    @JsonPropertyDescription("Addresses that the Aerospike node advertises to clients.")
+        List<String> accessEndpoints,
+    @JsonPropertyDescription("Whether the acko.io/aerospike-ready readiness gate is satisfied.")
+        boolean readinessGateSatisfied,
+    @JsonPropertyDescription("Reason for the last restart by the operator.")
         @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String lastRestartReason,
-    @JsonPropertyDescription("When it was last restarted.") Optional<Instant> lastRestartTime,
-    @JsonPropertyDescription("Since when it is not ready.") Optional<Instant> unstableSince,
-    @JsonPropertyDescription("Partitions its server still has to move.")
+    @JsonPropertyDescription("Time of the last restart by the operator.")
+        Optional<Instant> lastRestartTime,
+    @JsonPropertyDescription("Time since which the pod has not been ready.")
+        Optional<Instant> unstableSince,
+    @JsonPropertyDescription("Number of partitions that the Aerospike node has left to migrate.")
         Optional<Long> migratingPartitions) {
 
   /** One changed parameter, as ACKO reports it. */

@@ -7,10 +7,11 @@ import java.time.Instant;
 
 /** One restart of a pod or of its server container. */
 record RestartEntry(
-    @JsonPropertyDescription("When it began, or was first seen.") Instant time,
+    @JsonPropertyDescription("Time at which the restart started or was first observed.")
+        Instant time,
     @JsonPropertyDescription("Name of the pod.") String pod,
-    @JsonPropertyDescription("UID of the pod that came of it.") String uid,
-    @JsonPropertyDescription("The fields that were changed, the operation, or what else is known.")
+    @JsonPropertyDescription("UID of the pod after the restart.") String uid,
+    @JsonPropertyDescription("Cause of the restart, such as the changed fields or the operation.")
         String cause) {
 
   static RestartEntry of(PodRestart restart) {

@@ -5,10 +5,10 @@ import io.acko.domain.status.ScaleDownRollback;
 
 /** A scale-down that was rolled back. It is not retried until the spec changes. */
 record ScaleDownRollbackStatus(
-    @JsonPropertyDescription("StatefulSet that gets its pod back.") String statefulSet,
-    @JsonPropertyDescription("Pods it is to have again.") int replicas,
-    @JsonPropertyDescription("Which records were missing.") String missingRecords,
-    @JsonPropertyDescription("Generation of the spec that asked for the removal.")
+    @JsonPropertyDescription("Name of the StatefulSet that is scaled up again.") String statefulSet,
+    @JsonPropertyDescription("Number of replicas to restore.") int replicas,
+    @JsonPropertyDescription("Description of the missing records.") String missingRecords,
+    @JsonPropertyDescription("The metadata.generation that requested the scale-down.")
         long generation) {
 
   static ScaleDownRollbackStatus of(ScaleDownRollback rollback) {

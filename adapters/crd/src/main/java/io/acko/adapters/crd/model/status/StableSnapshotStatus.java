@@ -7,10 +7,13 @@ import java.util.Map;
 
 /** The last observation of a stable cluster. */
 record StableSnapshotStatus(
-    @JsonPropertyDescription("Cluster key on which all servers agreed; new after every change.")
+    @JsonPropertyDescription(
+            "Cluster key that all Aerospike nodes reported. It changes whenever the "
+                + "membership changes.")
         String clusterKey,
-    @JsonPropertyDescription("When they were first seen so.") Instant startTime,
-    @JsonPropertyDescription("UIDs of the pods, by name.") Map<String, String> pods) {
+    @JsonPropertyDescription("Time at which this stable state was first observed.")
+        Instant startTime,
+    @JsonPropertyDescription("UIDs of the pods, by pod name.") Map<String, String> pods) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(

@@ -12,10 +12,13 @@ import java.util.Optional;
 /** The snapshot of the template that a cluster uses. */
 record TemplateSnapshotStatus(
     @JsonPropertyDescription("Name of the template.") @Required String name,
-    @JsonPropertyDescription("Version of the template that was copied.") String resourceVersion,
-    @JsonPropertyDescription("When it was copied.") Instant snapshotTimestamp,
-    @JsonPropertyDescription("false once the template has changed since.") @Required boolean synced,
-    @JsonPropertyDescription("The copied values.")
+    @JsonPropertyDescription("The template's resourceVersion when the snapshot was taken.")
+        String resourceVersion,
+    @JsonPropertyDescription("Time at which the snapshot was taken.") Instant snapshotTimestamp,
+    @JsonPropertyDescription("False if the template has changed since the snapshot was taken.")
+        @Required
+        boolean synced,
+    @JsonPropertyDescription("The template's spec when the snapshot was taken.")
         @SchemaFrom(type = AerospikeClusterTemplateSpec.class)
         Optional<JsonObject> spec) {
 

@@ -12,7 +12,7 @@ class DurationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1s", "5m", "30m", "4h", "1h30m", "500ms", "1h2m3s4ms", "999999s"})
-  void whatTheSchemaAdmitsTheCoreReads(String text) {
+  void schemaAndParserAcceptValidDurations(String text) {
     assertThat(text).matches(Durations.PATTERN).hasSizeGreaterThanOrEqualTo(2);
     assertThat(
             CircuitBreakerOverrides.read(JsonObject.ofTexts(Map.of("openDuration", text)))
@@ -22,7 +22,7 @@ class DurationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "1d", "1.5h", "30m1h", "-1s", "1s ", "1000000s", "soon"})
-  void whatTheCoreCannotReadTheSchemaRefuses(String text) {
+  void schemaAndParserRejectInvalidDurations(String text) {
     assertThat(text).doesNotMatch(Durations.PATTERN);
     assertThat(
             CircuitBreakerOverrides.read(JsonObject.ofTexts(Map.of("openDuration", text)))
