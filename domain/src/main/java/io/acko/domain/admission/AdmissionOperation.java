@@ -1,14 +1,11 @@
 package io.acko.domain.admission;
 
-/** What is done to a resource. */
+/** The operation of an admission request. */
 public enum AdmissionOperation {
   CREATE,
   UPDATE,
-  /** A change of the size through the scale subresource, by a person or an autoscaler. */
+  /** A size change through the scale subresource, by a user or an autoscaler. */
   SCALE,
-  /**
-   * Blocked only while the resource's own author asks for it: a resource that nobody can delete is
-   * worse than any that is wrong.
-   */
+  /** Denied only by deletion protection, so that an invalid resource can always be deleted. */
   DELETE
 }

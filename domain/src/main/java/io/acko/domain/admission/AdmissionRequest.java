@@ -12,12 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A change that somebody asks for, and what else of the world the rules may see.
+ * A requested change to a resource, with the templates that validation needs.
  *
- * @param before the whole object as it is stored, absent if there is none
- * @param after the whole object as it would be stored; the stored one for a deletion
- * @param templates the templates that were looked for by name, each with its whole object, or with
- *     nothing if there is none of that name; a name that is missing here was not looked for
+ * @param before the stored object; empty for a creation
+ * @param after the object as it would be stored; the stored object for a deletion
+ * @param templates the result of each template lookup, by name; a missing key was not looked up
  */
 public record AdmissionRequest(
     AdmissionOperation operation,
@@ -30,7 +29,7 @@ public record AdmissionRequest(
     templates = Map.copyOf(templates);
   }
 
-  /** A request that nobody has looked up templates for yet. */
+  /** Creates a request without template lookups. */
   public static AdmissionRequest of(
       AdmissionOperation operation,
       ResourceKind kind,
@@ -39,7 +38,7 @@ public record AdmissionRequest(
     return new AdmissionRequest(operation, kind, before, after, Map.of());
   }
 
-  /** The request of the scale subresource, which carries no more than a number. */
+  /** Creates the request for the scale subresource, which carries only the new size. */
   public static AdmissionRequest scale(ClusterResource stored, int size) {
     JsonObject metadata =
         JsonObject.build()
@@ -52,7 +51,7 @@ public record AdmissionRequest(
     return of(AdmissionOperation.SCALE, ResourceKind.CLUSTER, Optional.of(before), after);
   }
 
-  /** The names of the templates that a judgement needs. */
+  /** Returns the names of the templates that must be looked up before validation. */
   public NavigableSet<String> templateNames() {
     NavigableSet<String> names = new TreeSet<>();
     Stream.concat(before.stream(), Stream.of(after))
@@ -61,7 +60,7 @@ public record AdmissionRequest(
     return names;
   }
 
-  /** The template that a cluster refers to. */
+  /** Returns the name of the template that a cluster refers to. */
   static Optional<String> templateName(JsonObject object) {
     return object.text("spec", "templateRef", "name").filter(name -> !name.isEmpty());
   }
@@ -74,8 +73,7 @@ public record AdmissionRequest(
     return new AdmissionRequest(operation, kind, before, other, templates);
   }
 
-  /** What is known of a template. */
   ReadResult<JsonObject> template(String name) {
-    return templates.getOrDefault(name, new ReadResult.Unknown<>("not looked for"));
+    return templates.getOrDefault(name, new ReadResult.Unknown<>("the template was not looked up"));
   }
 }

@@ -4,33 +4,33 @@ import io.acko.domain.failure.Finding;
 import io.acko.domain.failure.Severity;
 import java.util.List;
 
-/** Whether a change may be stored; findings are in the order of the rules, then of the document. */
+/** Whether a change is admitted. Findings are ordered by rule, then by position in the document. */
 public sealed interface AdmissionResult {
 
-  /** What the author should know, whether it is stored or not. */
+  /** Returns the warnings, which are reported whether or not the change is admitted. */
   List<Finding> warnings();
 
-  /** It may not, because what it must be judged by cannot be seen now. */
+  /** Denies a change because the state needed to validate it cannot be read at the moment. */
   static AdmissionResult unknown(String path, String why) {
     Finding finding =
         new Finding(
-            "world-unknown",
+            "state-unknown",
             Severity.REFUSE,
             path,
             "",
-            "cannot be judged now: " + why,
-            "try again in a moment");
+            "cannot be validated at the moment: " + why,
+            "try again in a few seconds");
     return new Denied(List.of(finding), List.of());
   }
 
-  /** It may be stored. */
+  /** The change is admitted. */
   record Allowed(List<Finding> warnings) implements AdmissionResult {
     public Allowed {
       warnings = List.copyOf(warnings);
     }
   }
 
-  /** It may not, and these are all the reasons. */
+  /** The change is denied; {@code findings} lists every error. */
   record Denied(List<Finding> findings, List<Finding> warnings) implements AdmissionResult {
     public Denied {
       findings = List.copyOf(findings);

@@ -8,26 +8,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A value that is filled in where none is.
+ * A default value for one field.
  *
- * @param when whether an object needs it
+ * @param when whether the default applies to an object
  */
 record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
 
   /**
-   * The object with the value, if it needs it and has none.
+   * Returns the object with the default, if it applies and the field is unset.
    *
-   * <p>A stored object that has gone on without it goes on so: filled in by an unrelated change, it
-   * would restart pods that nobody asked to restart.
+   * <p>The default is not added to a stored object that has been running without it, because an
+   * unrelated update would then restart the pods.
    */
   JsonObject in(JsonObject object, Optional<JsonObject> stored) {
-    boolean open = isOpen(object) && when.test(object);
-    boolean wentWithout = stored.filter(before -> when.test(before) && isOpen(before)).isPresent();
-    return open && !wentWithout ? put(object, List.of(path.split("\\."))) : object;
+    boolean unset = isUnset(object) && when.test(object);
+    boolean storedWithout =
+        stored.filter(before -> when.test(before) && isUnset(before)).isPresent();
+    return unset && !storedWithout ? put(object, List.of(path.split("\\."))) : object;
   }
 
-  /** Whether nothing is there; zero and the empty text are nothing, as in the peer. */
-  private boolean isOpen(JsonObject object) {
+  /** As in ACKO, zero and the empty string count as unset. */
+  private boolean isUnset(JsonObject object) {
     return FieldPath.parse(path)
         .in(object)
         .filter(
@@ -37,7 +38,7 @@ record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
         .isEmpty();
   }
 
-  /** The object with the value; as it is where something else than a map is in the way. */
+  /** Leaves the object unchanged if a parent of the field is not a map. */
   private JsonObject put(JsonObject map, List<String> names) {
     String name = names.getFirst();
     if (names.size() == 1) {

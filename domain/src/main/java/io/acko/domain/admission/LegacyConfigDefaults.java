@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the peer's webhook has written into server configurations, and what is only kept. */
+/**
+ * The defaults that ACKO's webhook wrote into {@code aerospikeConfig}. They are preserved on
+ * update, but never added.
+ */
 final class LegacyConfigDefaults {
   private static final String CONFIG = "spec.aerospikeConfig.";
 
   private LegacyConfigDefaults() {}
 
-  /** One for each value that the stored object has as the peer wrote it. */
+  /** Returns one default for each field in which the stored object has ACKO's default value. */
   static List<FieldDefault> of(AdmissionRequest request) {
     Optional<JsonObject> template = template(request);
     if (request.before().isEmpty() || template.isEmpty()) {
@@ -39,7 +42,10 @@ final class LegacyConfigDefaults {
     return defaults;
   }
 
-  /** What template and overrides say, since nothing may beat that; nothing if it is unknown. */
+  /**
+   * Returns the template with its overrides, which take precedence over defaults; empty if the
+   * template is unknown.
+   */
   private static Optional<JsonObject> template(AdmissionRequest request) {
     JsonObject overrides = request.after().map("spec").map("overrides");
     return AdmissionRequest.templateName(request.after())

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Fills in what a resource leaves open and what must not change later by itself, such as the tag of
- * an image.
+ * Sets defaults for fields whose value must not change with the operator version, such as the
+ * exporter image.
  *
- * <p>What the server or the renderer completes alike is left open: written into the spec it would
- * beat a template. Where the peer has written it already, a change that drops it gets it back,
- * because the pods bear a digest of the configuration and would all restart for nothing.
+ * <p>Defaults that the server or the renderer applies anyway are not written into the spec, where
+ * they would override a template. If ACKO has already written one and an update drops it, it is
+ * restored: otherwise the configuration hash would change and every pod would restart.
  */
 public final class SpecDefaulter {
   private static final JsonArray READ_WRITE_ONCE = JsonArray.ofTexts(List.of("ReadWriteOnce"));
 
   private SpecDefaulter() {}
 
-  /** The object with its defaults; the same object if nothing is missing. */
+  /** Returns the object with its defaults; the same object if none is missing. */
   public static JsonObject complete(AdmissionRequest request) {
     JsonObject object = request.after();
     for (FieldDefault one : defaults(request)) {

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Judges a request by every rule; a pure function that answers for any document. */
+/**
+ * Validates an admission request against all rules. It is a pure function that accepts any
+ * document.
+ */
 public final class SpecValidator {
   private static final ReadResult<JsonObject> NO_TEMPLATE = new ReadResult.NotFound<>();
 
@@ -23,49 +26,49 @@ public final class SpecValidator {
           Severity.REFUSE,
           "spec.lifecycle.deletionProtection",
           "true",
-          "is true: the cluster is not to be deleted",
-          "set it to false first, if the cluster and its data may go");
+          "is true, so the cluster cannot be deleted",
+          "to delete the cluster and its data, set it to false first");
 
   private SpecValidator() {}
 
-  /** Whether the change may be stored, with everything that is to be said of it. */
+  /** Returns whether the change is admitted, with all errors and warnings. */
   public static AdmissionResult judge(AdmissionRequest request) {
     if (request.operation() == AdmissionOperation.DELETE) {
       return deletion(request);
     }
-    if (isDying(request)) {
+    if (isTerminating(request)) {
       return new AdmissionResult.Allowed(List.of());
     }
     Optional<ValidationInput> before =
-        request.before().map(object -> subject(request, object, Optional.empty()));
-    ValidationInput after = subject(request, request.after(), before);
+        request.before().map(object -> input(request, object, Optional.empty()));
+    ValidationInput after = input(request, request.after(), before);
     ValidationRatchet ratchet =
         before
             .map(stored -> ValidationRatchet.of(RuleCatalog.findings(stored), stored.effective()))
             .orElseGet(() -> ValidationRatchet.of(List.of(), JsonObject.EMPTY));
-    Map<Boolean, List<Finding>> byRefusal =
+    Map<Boolean, List<Finding>> byError =
         RuleCatalog.findings(after).stream()
             .map(one -> ratchet.judge(one, after.effective()))
             .collect(Collectors.partitioningBy(one -> one.severity().refuses()));
-    List<Finding> refusals = byRefusal.getOrDefault(true, List.of());
-    List<Finding> warnings = byRefusal.getOrDefault(false, List.of());
-    return refusals.isEmpty()
+    List<Finding> errors = byError.getOrDefault(true, List.of());
+    List<Finding> warnings = byError.getOrDefault(false, List.of());
+    return errors.isEmpty()
         ? new AdmissionResult.Allowed(warnings)
-        : new AdmissionResult.Denied(refusals, warnings);
+        : new AdmissionResult.Denied(errors, warnings);
   }
 
-  /** A deletion that has begun is asked for again without harm. */
+  /** A repeated delete request for a terminating resource is always allowed. */
   private static AdmissionResult deletion(AdmissionRequest request) {
-    boolean kept =
+    boolean isProtected =
         request.kind() == ResourceKind.CLUSTER
             && LifecycleSettings.in(request.after().map("spec")).isProtected()
-            && !isDying(request);
-    return kept
+            && !isTerminating(request);
+    return isProtected
         ? new AdmissionResult.Denied(List.of(PROTECTED), List.of())
         : new AdmissionResult.Allowed(List.of());
   }
 
-  private static ValidationInput subject(
+  private static ValidationInput input(
       AdmissionRequest request, JsonObject object, Optional<ValidationInput> before) {
     return switch (request.kind()) {
       case CLUSTER -> ValidationInputFactory.ofCluster(object, template(request, object), before);
@@ -78,10 +81,10 @@ public final class SpecValidator {
   }
 
   /**
-   * A resource that is being deleted changes only to lose its finalizers. A new one that says so of
-   * itself, as the copy of a dying one does, is judged like any other: it will not be deleted.
+   * A terminating resource is updated only to remove its finalizers. A creation is validated even
+   * if it has a deletionTimestamp, as a copied resource may: the API server drops that field.
    */
-  private static boolean isDying(AdmissionRequest request) {
+  private static boolean isTerminating(AdmissionRequest request) {
     return request.operation() != AdmissionOperation.CREATE
         && request.after().text("metadata", "deletionTimestamp").isPresent();
   }

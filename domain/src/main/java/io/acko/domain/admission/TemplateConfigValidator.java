@@ -11,8 +11,8 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 
 /**
- * What is to be said of a template's piece of server configuration: what would be said of a cluster
- * that adds no more to it than a name and a storage engine.
+ * Validates the partial Aerospike configuration of a template, as that of a cluster which adds only
+ * a namespace name and a storage engine.
  */
 final class TemplateConfigValidator {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -32,8 +32,8 @@ final class TemplateConfigValidator {
             .put("aerospikeConfig", cluster(config))
             .build();
     return ConfigValidator.findings(ClusterSpec.read(spec), NAMES).stream()
-        .filter(finding -> isTemplates(finding.path(), config))
-        .map(finding -> finding.withPath(own(finding.path())))
+        .filter(finding -> isSetByTemplate(finding.path(), config))
+        .map(finding -> finding.withPath(templatePath(finding.path())))
         .toList();
   }
 
@@ -46,14 +46,14 @@ final class TemplateConfigValidator {
         .with("namespaces", JsonArray.of(namespace.overlaidBy(config.map("namespaceDefaults"))));
   }
 
-  /** Whether the template says something there, and not what was added to it. */
-  private static boolean isTemplates(String path, JsonObject config) {
+  /** Excludes findings about the fields that were added for validation. */
+  private static boolean isSetByTemplate(String path, JsonObject config) {
     JsonObject spec = JsonObject.build().put("aerospikeConfig", config).build();
     JsonObject object = JsonObject.build().put("spec", spec).build();
-    return FieldPath.parse(own(path)).in(object).isPresent();
+    return FieldPath.parse(templatePath(path)).in(object).isPresent();
   }
 
-  private static String own(String path) {
+  private static String templatePath(String path) {
     return path.startsWith(NAMESPACE)
         ? CONFIG + "namespaceDefaults." + path.substring(NAMESPACE.length())
         : path;

@@ -16,27 +16,27 @@ public record ValidatedSpec(List<Finding> findings) {
 
   /** Validates the spec, both on its own and as an update of the last applied spec. */
   public static ValidatedSpec of(ClusterResource resource) {
-    ValidationInput subject =
+    ValidationInput input =
         ValidationInputFactory.ofCluster(
             resource.key(), resource.written(), resource.template().values());
-    List<Finding> findings = new ArrayList<>(RuleCatalog.findings(subject));
-    ValidationInputFactory.sinceReached(resource, subject)
+    List<Finding> findings = new ArrayList<>(RuleCatalog.findings(input));
+    ValidationInputFactory.sinceReached(resource, input)
         .map(RuleCatalog::sinceReached)
         .ifPresent(findings::addAll);
     return new ValidatedSpec(findings);
   }
 
-  /** What a reconcile pass goes on in spite of, for whoever has neither webhook nor preview. */
+  /** Returns the findings that do not stop the reconcile of a running cluster. */
   public List<Finding> warnings() {
     return findings.stream().filter(one -> one.severity() != Severity.REFUSE).toList();
   }
 
   /**
-   * What keeps a reconcile pass from going on: the same findings as a refusal, for a cluster that
-   * came here without the webhook.
+   * Returns the errors that stop a reconcile. They are the ones that the webhook would have
+   * reported.
    *
-   * @param running whether anything of the cluster runs, so that what only may break later is no
-   *     reason to leave it alone
+   * @param running whether the cluster has pods; a problem that may only arise later does not stop
+   *     its reconcile
    */
   public List<Finding> violations(boolean running) {
     return findings.stream()

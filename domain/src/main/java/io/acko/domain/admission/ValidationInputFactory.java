@@ -13,7 +13,7 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes subjects of documents; every document makes one. */
+/** Creates the validation input for any document, however malformed. */
 public final class ValidationInputFactory {
   private static final ClusterSpec NO_CLUSTER = ClusterSpec.read(JsonObject.EMPTY);
 
@@ -21,7 +21,7 @@ public final class ValidationInputFactory {
 
   private ValidationInputFactory() {}
 
-  /** A cluster as it is or would be stored. */
+  /** Creates the input for a cluster in an admission request. */
   public static ValidationInput ofCluster(
       JsonObject object, ReadResult<JsonObject> template, Optional<ValidationInput> before) {
     ObjectNames names = names(object);
@@ -43,9 +43,9 @@ public final class ValidationInputFactory {
   }
 
   /**
-   * A cluster as a reconcile pass sees it; it judges what is wanted, not how it came about.
+   * Creates the input for a cluster in a reconcile, which validates the desired state only.
    *
-   * @param template the values below the spec, known and absent where it refers to none
+   * @param template the template's values; not found if the spec refers to no template
    */
   public static ValidationInput ofCluster(
       ClusterKey key, JsonObject spec, ReadResult<JsonObject> template) {
@@ -56,22 +56,20 @@ public final class ValidationInputFactory {
         object, template.map(values -> JsonObject.EMPTY.with("spec", values)), Optional.empty());
   }
 
-  /**
-   * The subject of a resource beside what that reached before, if it ever reached anything else.
-   */
+  /** Returns the input as an update of the last applied spec, if that exists and differs. */
   public static Optional<ValidationInput> sinceReached(
-      ClusterResource resource, ValidationInput subject) {
+      ClusterResource resource, ValidationInput input) {
     return resource
         .status()
         .appliedSpec()
-        .filter(reached -> !reached.equals(resource.spec().document()))
-        // It has its template's values already.
-        .map(reached -> reached.without("templateRef").without("overrides"))
-        .map(reached -> ofCluster(resource.key(), reached, NO_TEMPLATE))
-        .map(subject::since);
+        .filter(applied -> !applied.equals(resource.spec().document()))
+        // The applied spec already contains the template's values.
+        .map(applied -> applied.without("templateRef").without("overrides"))
+        .map(applied -> ofCluster(resource.key(), applied, NO_TEMPLATE))
+        .map(input::since);
   }
 
-  /** A template as it is or would be stored. */
+  /** Creates the input for a template in an admission request. */
   public static ValidationInput ofTemplate(JsonObject object, Optional<ValidationInput> before) {
     return new ValidationInput(
         ResourceKind.TEMPLATE,
@@ -85,7 +83,7 @@ public final class ValidationInputFactory {
         before);
   }
 
-  /** A name that the API server will make up has a beginning and five characters more. */
+  /** The API server appends five characters to {@code generateName}. */
   private static ObjectNames names(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     String name =

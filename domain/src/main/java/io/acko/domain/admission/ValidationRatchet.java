@@ -9,15 +9,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells what a change brings in from what was there before.
+ * Downgrades an error to a warning if the stored object already has it (validation ratcheting).
  *
- * <p>A rule that is younger than a resource must not lock it: its owner could not even take a
- * finalizer off. So what the stored object has broken already, at the same value, is told and not
- * refused. Items of lists are known by their names, so that it may move.
+ * <p>Otherwise a rule that is newer than a resource would block every update, even the removal of a
+ * finalizer. List items are identified by name, so they may be reordered.
  */
 record ValidationRatchet(Set<Key> stored) {
 
-  /** A finding as far as it must be the same; the message has every value that it depends on. */
+  /** The identity of a finding. The message contains every value that the finding depends on. */
   private record Key(String rule, String place, String value, String message) {
     static Key of(Finding finding, JsonObject object) {
       return new Key(
@@ -34,10 +33,12 @@ record ValidationRatchet(Set<Key> stored) {
     return new ValidationRatchet(stored);
   }
 
-  /** The finding, as a warning if the stored object has it, too. */
+  /** Returns the finding, as a warning if the stored object has it too. */
   Finding judge(Finding finding, JsonObject object) {
     return finding.severity().refuses() && stored.contains(Key.of(finding, object))
-        ? finding.withSeverity(Severity.WARN).withNote("not refused, it was there before")
+        ? finding
+            .withSeverity(Severity.WARN)
+            .withNote("allowed because the stored resource already has this error")
         : finding;
   }
 }

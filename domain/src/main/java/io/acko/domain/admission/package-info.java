@@ -1,9 +1,9 @@
 /**
- * Admission: whether a change of a cluster or template may be stored, and what is filled in before.
+ * Validation and defaulting of clusters and templates.
  *
- * <p>Why: what can be known to be wrong is refused while its author still looks at it, and not by a
- * server that ends at start. The reconcile pass and the command line ask the same rules, so a
- * cluster is as safe where no webhook runs.
+ * <p>Errors are reported when the user applies a change, instead of when a server fails to start.
+ * The webhook, the reconcile and the CLI run the same rules, so a cluster is equally safe without
+ * the webhook.
  */
 @NullMarked
 package io.acko.domain.admission;

@@ -6,19 +6,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A place in a document as findings name it: {@code racks[1].id}, {@code labels["a.b/c"]}. */
+/**
+ * The path of a field in a JSON document, such as {@code racks[1].id} or {@code labels["a.b/c"]}.
+ */
 public record FieldPath(List<Step> steps) {
   private static final Pattern STEP =
       Pattern.compile("\\[\"([^\"]*)\"]|\\[(\\d{1,9})]|([^.\\[\\]]+)");
   private static final List<String> IDENTITIES = List.of("name", "id", "containerName");
 
-  /** From a value to one inside it. */
+  /** One step of a path. */
   public sealed interface Step {}
 
-  /** To the value of a name. */
+  /** Selects a map entry by key. */
   public record Entry(String name) implements Step {}
 
-  /** To an item of a list, counted from 0. */
+  /** Selects a list item by 0-based index. */
   public record Item(int index) implements Step {}
 
   public FieldPath {
@@ -38,7 +40,7 @@ public record FieldPath(List<Step> steps) {
     return new FieldPath(steps);
   }
 
-  /** The text of a path one entry further. */
+  /** Appends a map key to a path. */
   public static String entry(String path, String name) {
     if (!isPlain(name)) {
       return path + "[\"" + name.replace('"', '\'') + "\"]";
@@ -46,7 +48,7 @@ public record FieldPath(List<Step> steps) {
     return path.isEmpty() ? name : path + "." + name;
   }
 
-  /** Looked at for every field that any rule asks for, so by hand. */
+  /** Avoids a regular expression, because this runs for every field that a rule reads. */
   private static boolean isPlain(String name) {
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
@@ -57,28 +59,30 @@ public record FieldPath(List<Step> steps) {
     return !name.isEmpty();
   }
 
-  /** The text of a path one item further. */
+  /** Appends a list index to a path. */
   public static String item(String path, int index) {
     return path + "[" + index + "]";
   }
 
-  /** What is there. */
+  /** Returns the value at this path. */
   public Optional<JsonValue> in(JsonValue document) {
-    List<JsonValue> way = way(document);
-    return way.size() == steps.size() + 1 ? Optional.of(way.getLast()) : Optional.empty();
+    List<JsonValue> valuesAlong = valuesAlong(document);
+    return valuesAlong.size() == steps.size() + 1
+        ? Optional.of(valuesAlong.getLast())
+        : Optional.empty();
   }
 
-  /** How many steps of it there are in a document. */
+  /** Returns how many steps of this path exist in a document. */
   public int reach(JsonValue document) {
-    return way(document).size() - 1;
+    return valuesAlong(document).size() - 1;
   }
 
-  /** It with every item told by its name or id instead of its number, where it has one. */
+  /** Returns this path with each list index replaced by the item's name or id, if it has one. */
   public String identity(JsonValue document) {
-    List<JsonValue> way = way(document);
+    List<JsonValue> valuesAlong = valuesAlong(document);
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < steps.size(); i++) {
-      JsonValue at = i + 1 < way.size() ? way.get(i + 1) : JsonNull.NULL;
+      JsonValue at = i + 1 < valuesAlong.size() ? valuesAlong.get(i + 1) : JsonNull.NULL;
       text.append('/')
           .append(
               switch (steps.get(i)) {
@@ -95,17 +99,17 @@ public record FieldPath(List<Step> steps) {
         .findFirst();
   }
 
-  /** The document and what is at each step, as far as it leads. */
-  private List<JsonValue> way(JsonValue document) {
-    List<JsonValue> way = new ArrayList<>(List.of(document));
+  /** Returns the document followed by the value at each step that exists. */
+  private List<JsonValue> valuesAlong(JsonValue document) {
+    List<JsonValue> valuesAlong = new ArrayList<>(List.of(document));
     for (Step step : steps) {
-      Optional<JsonValue> next = next(way.getLast(), step);
+      Optional<JsonValue> next = next(valuesAlong.getLast(), step);
       if (next.isEmpty()) {
-        return way;
+        return valuesAlong;
       }
-      way.add(next.get());
+      valuesAlong.add(next.get());
     }
-    return way;
+    return valuesAlong;
   }
 
   private static Optional<JsonValue> item(List<JsonValue> items, int index) {

@@ -17,18 +17,17 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted map that never changes, in two arrays.
+ * An immutable sorted map backed by two arrays.
  *
- * <p>It is to a sorted map what {@link List#copyOf} is to a list, and the JDK has none: a record
- * that is handed one need not copy it. Views and documents are copied with one part changed many
- * times in a pass, and as trees they were an eighth of its time (ADR 0048).
+ * <p>The JDK has no sorted equivalent of {@link List#copyOf}, so records would have to copy
+ * defensively. Copying tree maps took an eighth of the reconcile time (ADR 0048).
  */
-@SuppressWarnings("JdkObsolete") // Records ask for a SortedMap, and none navigates in it.
+@SuppressWarnings("JdkObsolete") // Records declare SortedMap and need no navigation.
 public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
     implements SortedMap<K, V> {
 
-  /** Among so few texts, to look for an equal one is faster than to put them in order. */
-  private static final int FEW = 12;
+  /** Up to this size, a linear search of string keys is faster than a binary search. */
+  private static final int LINEAR_SEARCH_LIMIT = 12;
 
   private final Object[] keys;
   private final Object[] values;
@@ -38,11 +37,11 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
     this.values = values;
   }
 
-  /** The entries of a map in the natural order of their keys; a table is its own copy. */
+  /** Copies a map in natural key order. An instance of this class is returned as is. */
   public static <K extends Comparable<? super K>, V> ImmutableSortedMap<K, V> copyOf(
       Map<K, V> map) {
-    if (map instanceof ImmutableSortedMap<K, V> table) {
-      return table;
+    if (map instanceof ImmutableSortedMap<K, V> immutable) {
+      return immutable;
     }
     TreeMap<K, V> sorted =
         map instanceof TreeMap<K, V> tree && tree.comparator() == null ? tree : new TreeMap<>(map);
@@ -86,7 +85,7 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
   }
 
   private int indexOf(Object key) {
-    if (!(key instanceof String text) || keys.length > FEW) {
+    if (!(key instanceof String text) || keys.length > LINEAR_SEARCH_LIMIT) {
       return Arrays.binarySearch(keys, key);
     }
     int at = keys.length - 1;
@@ -96,12 +95,12 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
     return at;
   }
 
-  @SuppressWarnings("unchecked") // Nothing else is put there.
+  @SuppressWarnings("unchecked") // The array holds only keys.
   K key(int at) {
     return (K) keys[at];
   }
 
-  @SuppressWarnings("unchecked") // Nothing else is put there.
+  @SuppressWarnings("unchecked") // The array holds only values.
   V value(int at) {
     return (V) values[at];
   }
@@ -130,7 +129,7 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
   }
 
   @Override
-  @SuppressWarnings("unchecked") // Nothing else is put there.
+  @SuppressWarnings("unchecked") // The array holds only values.
   public List<V> values() {
     return (List<V>) List.of(values);
   }
@@ -147,13 +146,13 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof ImmutableSortedMap<?, ?> table
-        ? Arrays.equals(keys, table.keys) && Arrays.equals(values, table.values)
+    return other instanceof ImmutableSortedMap<?, ?> immutable
+        ? Arrays.equals(keys, immutable.keys) && Arrays.equals(values, immutable.values)
         : super.equals(other);
   }
 
   @Override
-  @SuppressWarnings("RedundantOverride") // Equality is that of every map, only found sooner.
+  @SuppressWarnings("RedundantOverride") // equals is only optimized, not changed.
   public int hashCode() {
     return super.hashCode();
   }
@@ -188,7 +187,7 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
     return copyOf(new TreeMap<>(this).tailMap(from));
   }
 
-  /** Items that are known to differ. */
+  /** A set view of items that are known to be distinct. */
   private static final class InOrder<T> extends AbstractSet<T> {
     private final List<T> items;
 

@@ -3,10 +3,10 @@ package io.acko.domain.json;
 import java.util.Collection;
 import java.util.List;
 
-/** A list of values. */
+/** An immutable JSON array. */
 public record JsonArray(List<JsonValue> items) implements JsonValue {
 
-  /** The list without items. */
+  /** The empty array. */
   public static final JsonArray EMPTY = new JsonArray(List.of());
 
   public JsonArray {
@@ -25,14 +25,14 @@ public record JsonArray(List<JsonValue> items) implements JsonValue {
     return new JsonArray(texts.stream().<JsonValue>map(JsonString::new).toList());
   }
 
-  /** The scalars of this list as texts. */
+  /** Returns the scalar items as strings. */
   public List<String> texts() {
     return items.isEmpty()
         ? List.of()
         : items.stream().flatMap(item -> item.asText().stream()).toList();
   }
 
-  /** The maps of this list. */
+  /** Returns the items that are objects. */
   public List<JsonObject> maps() {
     return items.isEmpty()
         ? List.of()

@@ -1,4 +1,4 @@
 package io.acko.domain.json;
 
-/** True or false. */
+/** A JSON boolean. */
 public record JsonBoolean(boolean value) implements JsonValue {}

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Where two documents differ, as a person would name the places. */
+/** Finds the fields in which two documents differ. */
 public final class JsonDiff {
   private JsonDiff() {}
 
-  /** The smallest places that differ, in the order of their names. */
+  /** Returns the most specific paths that differ, in key order. */
   public static List<String> between(JsonObject before, JsonObject after) {
-    List<String> places = new ArrayList<>();
-    collect("", before, after, places);
-    return List.copyOf(places);
+    List<String> paths = new ArrayList<>();
+    collect("", before, after, paths);
+    return List.copyOf(paths);
   }
 
-  private static void collect(String path, JsonValue before, JsonValue after, List<String> places) {
+  private static void collect(String path, JsonValue before, JsonValue after, List<String> paths) {
     if (before.equals(after)) {
       return;
     }
@@ -24,16 +24,16 @@ public final class JsonDiff {
       TreeSet<String> names = new TreeSet<>(was.entries().keySet());
       names.addAll(is.entries().keySet());
       for (String name : names) {
-        collect(FieldPath.entry(path, name), in(was.get(name)), in(is.get(name)), places);
+        collect(FieldPath.entry(path, name), in(was.get(name)), in(is.get(name)), paths);
       }
     } else if (before instanceof JsonArray(List<JsonValue> was)
         && after instanceof JsonArray(List<JsonValue> is)
         && was.size() == is.size()) {
       for (int i = 0; i < was.size(); i++) {
-        collect(FieldPath.item(path, i), was.get(i), is.get(i), places);
+        collect(FieldPath.item(path, i), was.get(i), is.get(i), paths);
       }
     } else {
-      places.add(path);
+      paths.add(path);
     }
   }
 

@@ -6,9 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * A short digest of a document: the first eight bytes of SHA-256 over its JSON, as 16 hex digits.
- */
+/** Hashes a document: the first eight bytes of the SHA-256 of its JSON, as 16 hex digits. */
 public final class JsonDigest {
   private static final int BYTES = 8;
 
@@ -24,7 +22,7 @@ public final class JsonDigest {
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(Arrays.copyOf(full, BYTES));
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java platform has SHA-256", missing);
+      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 }

@@ -3,34 +3,37 @@ package io.acko.domain.json;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** A number; 1e6, 1000000 and 1000000.0 are one value. */
+/** A JSON number. 1e6, 1000000 and 1000000.0 are equal. */
 public record JsonNumber(BigDecimal number) implements JsonValue {
-  /** More than any number of 64 bits has; 1e999999999 would be a text that fills the memory. */
-  private static final int MOST_ZEROS = 400;
+  /**
+   * Exceeds the exponent of any double. Without a limit, printing 1e999999999 would exhaust the
+   * heap.
+   */
+  private static final int MAX_PLAIN_SCALE = 400;
 
-  /** Of a number that may fit into 32 bits. */
-  private static final int MOST_DIGITS = 10;
+  /** The maximum number of digits of an int. */
+  private static final int MAX_INT_DIGITS = 10;
 
   public JsonNumber {
     number = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
   }
 
-  /** This as a whole number, if it is one that fits. */
+  /** Returns the value if it is an integer that fits an int. */
   Optional<Integer> small() {
-    // Without trailing zeros, what has no decimals has no positive scale.
+    // Trailing zeros are stripped, so an integer never has a positive scale.
     boolean whole =
-        number.scale() <= 0 && (long) number.precision() - number.scale() <= MOST_DIGITS;
+        number.scale() <= 0 && (long) number.precision() - number.scale() <= MAX_INT_DIGITS;
     return whole && number.longValue() == number.intValue()
         ? Optional.of(number.intValue())
         : Optional.empty();
   }
 
   /**
-   * The digits without an exponent, since neither the server nor a person writes one. Only what no
-   * document can mean keeps it, and so is refused as a number.
+   * Returns the number without an exponent, as {@code aerospike.conf} requires. An extreme value
+   * keeps its exponent and then fails validation.
    */
   public String plain() {
-    return Math.abs((long) number.scale()) <= MOST_ZEROS
+    return Math.abs((long) number.scale()) <= MAX_PLAIN_SCALE
         ? number.toPlainString()
         : number.toString();
   }

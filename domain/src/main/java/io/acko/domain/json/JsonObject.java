@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A map from names to values, sorted by name. */
+/** An immutable JSON object, sorted by key. */
 public final class JsonObject implements JsonValue {
 
-  /** The map without entries. */
+  /** The empty object. */
   public static final JsonObject EMPTY = new JsonObject(new TreeMap<>());
 
   private final ImmutableSortedMap<String, JsonValue> own;
@@ -24,12 +24,12 @@ public final class JsonObject implements JsonValue {
     return new JsonObject(new TreeMap<>(entries));
   }
 
-  /** A map with one entry. */
+  /** Creates an object with one entry. */
   public static JsonObject of(String name, JsonValue value) {
     return EMPTY.with(name, value);
   }
 
-  /** A map with one string entry. */
+  /** Creates an object with one string entry. */
   public static JsonObject of(String name, String text) {
     return of(name, JsonValue.of(text));
   }
@@ -38,14 +38,14 @@ public final class JsonObject implements JsonValue {
     return own;
   }
 
-  /** A map of texts, such as labels. */
+  /** Creates an object from a string map, such as labels. */
   public static JsonObject ofTexts(Map<String, String> texts) {
     TreeMap<String, JsonValue> entries = new TreeMap<>();
     texts.forEach((key, text) -> entries.put(key, new JsonString(text)));
     return new JsonObject(entries);
   }
 
-  /** Starts a map that leaves out what is absent. */
+  /** Returns a new builder. */
   public static JsonObjectBuilder build() {
     return new JsonObjectBuilder();
   }
@@ -54,7 +54,7 @@ public final class JsonObject implements JsonValue {
     return Optional.ofNullable(own.get(name));
   }
 
-  /** The value under a path of names, if every name on the way is there. */
+  /** Returns the value at a path of keys. */
   public Optional<JsonValue> at(String... path) {
     @Nullable JsonValue found = this;
     for (String name : path) {
@@ -63,49 +63,49 @@ public final class JsonObject implements JsonValue {
     return Optional.ofNullable(found);
   }
 
-  /** The text under a path of names, if there is a scalar. */
+  /** Returns the scalar at a path of keys as a string. */
   public Optional<String> text(String... path) {
     return at(path).flatMap(JsonValue::asText);
   }
 
-  /** The text under a name, unless it is absent or empty. */
+  /** Returns a scalar as a string, unless it is absent or empty. */
   public Optional<String> nonEmptyText(String name) {
     return text(name).filter(text -> !text.isEmpty());
   }
 
-  /** The integer under a name, if there is one that fits 32 bits. */
+  /** Returns a value if it is an integer that fits an int. */
   public Optional<Integer> integer(String name) {
     return get(name).flatMap(JsonValue::asInteger);
   }
 
-  /** Whether the value under a name is {@code true}; false if it is absent. */
+  /** Returns whether a value is {@code true}; false if it is absent. */
   public boolean isTrue(String name) {
     return text(name).filter("true"::equals).isPresent();
   }
 
-  /** The choice whose text is under a name, if there is one. */
+  /** Returns the choice whose text equals the value. */
   public <T> Optional<T> choice(String name, T[] choices, Function<T, String> textOf) {
     return text(name)
         .flatMap(
             text -> Stream.of(choices).filter(one -> textOf.apply(one).equals(text)).findAny());
   }
 
-  /** The map under a name, for a section whose presence matters even when it is empty. */
+  /** Returns a nested object, for a section whose presence matters even when it is empty. */
   public Optional<JsonObject> optionalMap(String name) {
     return get(name).map(JsonValue::asMap);
   }
 
-  /** The map under a name, or the empty map. */
+  /** Returns a nested object, or the empty object. */
   public JsonObject map(String name) {
     return own.get(name) instanceof JsonObject map ? map : EMPTY;
   }
 
-  /** The list under a name, or the empty list. */
+  /** Returns a nested array, or the empty array. */
   public JsonArray list(String name) {
     return own.get(name) instanceof JsonArray list ? list : JsonArray.EMPTY;
   }
 
-  /** The scalars of this map as texts: labels, annotations, data. */
+  /** Returns the scalar entries as a string map. */
   public SortedMap<String, String> texts() {
     TreeMap<String, String> texts = new TreeMap<>();
     own.forEach((key, value) -> value.asText().ifPresent(text -> texts.put(key, text)));
@@ -120,7 +120,10 @@ public final class JsonObject implements JsonValue {
     return new JsonObject(own.without(name));
   }
 
-  /** This map with another laid over it: maps merge recursively, everything else is replaced. */
+  /**
+   * Overlays this object with another. Objects are merged recursively; all other values are
+   * replaced.
+   */
   public JsonObject overlaidBy(JsonObject over) {
     TreeMap<String, JsonValue> merged = new TreeMap<>(own);
     over.own.forEach(
@@ -147,6 +150,6 @@ public final class JsonObject implements JsonValue {
 
   @Override
   public String toString() {
-    return "MapValue[entries=" + own + "]";
+    return "JsonObject[entries=" + own + "]";
   }
 }

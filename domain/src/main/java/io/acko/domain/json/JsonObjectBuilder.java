@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Collects the entries of a map, leaving out what is absent or empty. */
+/** Builds a {@link JsonObject}, omitting absent values. */
 public final class JsonObjectBuilder {
   private final TreeMap<String, JsonValue> entries = new TreeMap<>();
 
@@ -37,7 +37,7 @@ public final class JsonObjectBuilder {
     return put(name, text.map(JsonValue::of));
   }
 
-  /** Puts a map or list unless it is empty, since the API server does not keep empty ones. */
+  /** Puts an object or array unless it is empty, because the API server drops empty ones. */
   public JsonObjectBuilder putUnlessEmpty(String name, JsonValue value) {
     return value.isEmpty() ? this : put(name, value);
   }

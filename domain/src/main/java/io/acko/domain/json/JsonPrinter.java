@@ -5,9 +5,8 @@ import java.util.Iterator;
 /**
  * Prints a document as compact JSON with sorted keys.
  *
- * <p>The escapes are those of Go's encoder ({@code <}, {@code >} and {@code &} as unicode escapes),
- * because the configuration hash of the peer is taken over that text, and an equal hash is what
- * lets a running cluster be taken over without a restart.
+ * <p>It escapes {@code <}, {@code >} and {@code &} as Go's encoder does. ACKO computes the
+ * configuration hash from that text, and an equal hash allows a takeover without a restart.
  */
 public final class JsonPrinter {
   private JsonPrinter() {}
@@ -49,7 +48,9 @@ public final class JsonPrinter {
     out.append(']');
   }
 
-  /** Copies stretches without escapes whole: most texts are one, and every digest passes here. */
+  /**
+   * Copies runs without escapes in one piece, because every hash computation passes through here.
+   */
   private static void quote(StringBuilder out, String text) {
     out.append('"');
     int copied = 0;
@@ -78,7 +79,7 @@ public final class JsonPrinter {
       case '\t' -> "\\t";
       case '\b' -> "\\b";
       case '\f' -> "\\f";
-      // Scripts are full of them, and a formatter takes its time.
+      // These are frequent in scripts, and String.format is slow.
       case '<' -> "\\u003c";
       case '>' -> "\\u003e";
       case '&' -> "\\u0026";

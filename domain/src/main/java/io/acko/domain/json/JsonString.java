@@ -1,4 +1,4 @@
 package io.acko.domain.json;
 
-/** A text. */
+/** A JSON string. */
 public record JsonString(String text) implements JsonValue {}

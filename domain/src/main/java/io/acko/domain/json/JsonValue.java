@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** One node of a document tree; the six forms are those of JSON. */
+/** An immutable JSON value. */
 public sealed interface JsonValue
     permits JsonObject, JsonArray, JsonString, JsonNumber, JsonBoolean, JsonNull {
 
-  /** As many digits as a number that fits can have. */
+  /** An integer with at most as many digits as an int. */
   Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,10}");
 
-  /** The text of a scalar as a person would write it; empty for maps, lists and null. */
+  /** Returns a scalar as a string; empty for objects, arrays and null. */
   default Optional<String> asText() {
     return switch (this) {
       case JsonString(String text) -> Optional.of(text);
@@ -21,7 +21,7 @@ public sealed interface JsonValue
     };
   }
 
-  /** The whole number this is, if it is one that fits; a text of digits counts as a number. */
+  /** Returns the value if it is an integer that fits an int. A string of digits is accepted too. */
   default Optional<Integer> asInteger() {
     return switch (this) {
       case JsonNumber number -> number.small();
@@ -33,17 +33,17 @@ public sealed interface JsonValue
     };
   }
 
-  /** This as a map, or the empty map for every other form. */
+  /** Returns this as an object, or the empty object if it is not one. */
   default JsonObject asMap() {
     return this instanceof JsonObject map ? map : JsonObject.EMPTY;
   }
 
-  /** This as a list, or the empty list for every other form. */
+  /** Returns this as an array, or the empty array if it is not one. */
   default JsonArray asList() {
     return this instanceof JsonArray list ? list : JsonArray.EMPTY;
   }
 
-  /** Whether this carries nothing: null, an empty map or an empty list. */
+  /** Returns whether this is null, an empty object or an empty array. */
   default boolean isEmpty() {
     return switch (this) {
       case JsonObject map -> map.entries().isEmpty();

@@ -1,7 +1,6 @@
 /**
- * A JSON-like tree of values: how configuration, embedded Kubernetes fragments and whole objects
- * travel through the core without a library. Maps are sorted by key, so equal trees print and
- * digest equally.
+ * An immutable JSON tree, which lets the domain handle configuration and Kubernetes objects without
+ * a library. Objects are sorted by key, so equal trees have equal text and hashes.
  */
 @NullMarked
 package io.acko.domain.json;

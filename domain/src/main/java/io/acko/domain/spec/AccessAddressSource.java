@@ -4,21 +4,21 @@ import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
 /**
- * How an address that servers tell clients is found.
+ * The source of an access address, which an Aerospike node advertises to clients.
  *
- * @param nodePort whether the port is one that the host has for the pod's Service
+ * @param nodePort whether the advertised port is the node port of the pod's Service
  */
 public record AccessAddressSource(AccessAddressType channel, Origin origin, boolean nodePort) {
 
-  /** Where an address comes from. */
+  /** Where the address comes from. */
   public enum Origin {
     POD,
     HOST,
-    /** The host's address for the outside, which the pod itself cannot know. */
+    /** The ExternalIP of the Kubernetes node, which the downward API does not provide. */
     HOST_EXTERNAL,
-    /** What the administrator wrote on the host. */
+    /** An annotation that the administrator sets on the Kubernetes node. */
     HOST_CONFIGURED,
-    /** What the pod's own balancer was given. */
+    /** The address of the pod's LoadBalancer Service. */
     BALANCER
   }
 
@@ -41,7 +41,7 @@ public record AccessAddressSource(AccessAddressType channel, Origin origin, bool
     };
   }
 
-  /** What stands in the file for the address. */
+  /** Returns the placeholder for the address in {@code aerospike.conf}. */
   public String address() {
     return switch (origin) {
       case POD -> "MY_POD_IP";
@@ -50,12 +50,12 @@ public record AccessAddressSource(AccessAddressType channel, Origin origin, bool
     };
   }
 
-  /** Whether the pod cannot know it by itself and has to be told. */
+  /** Returns whether the operator must pass the address or the port to the pod. */
   public boolean isTold() {
     return nodePort || isAddressTold();
   }
 
-  /** Whether the address itself has to be told. */
+  /** Returns whether the operator must pass the address to the pod. */
   public boolean isAddressTold() {
     return switch (origin) {
       case POD, HOST -> false;

@@ -1,6 +1,9 @@
 package io.acko.domain.spec;
 
-/** The two addresses that a server tells clients: the usual one, and the one for those that ask. */
+/**
+ * The two addresses that an Aerospike node advertises: the access address and the alternate access
+ * address.
+ */
 public enum AccessAddressType {
   ACCESS("accessType", "access", "MY_ACCESS"),
   ALTERNATE("alternateAccessType", "alternate-access", "MY_ALTERNATE_ACCESS");
@@ -15,32 +18,32 @@ public enum AccessAddressType {
     this.placeholder = placeholder;
   }
 
-  /** The field of {@code aerospikeNetworkPolicy} that says which kind of address it is. */
+  /** Returns the field of {@code aerospikeNetworkPolicy} that selects the address type. */
   public String field() {
     return field;
   }
 
-  /** The server's setting that has the address. */
+  /** Returns the Aerospike parameter for the address. */
   public String addressSetting() {
     return setting + "-address";
   }
 
-  /** The server's setting that has the port, where it is not the server's own. */
+  /** Returns the Aerospike parameter for the port. */
   public String portSetting() {
     return setting + "-port";
   }
 
-  /** What stands for the address until it is known. */
+  /** Returns the placeholder for the address in {@code aerospike.conf}. */
   public String addressPlaceholder() {
     return placeholder + "_ADDRESS";
   }
 
-  /** What stands for the port until it is known. */
+  /** Returns the placeholder for the port in {@code aerospike.conf}. */
   public String portPlaceholder() {
     return placeholder + "_PORT";
   }
 
-  /** The annotation of a host that gives the address where the host itself has none to tell. */
+  /** Returns the Kubernetes node annotation that holds the address for {@code configuredIP}. */
   public String hostAnnotation() {
     return "acko.io/" + addressSetting();
   }

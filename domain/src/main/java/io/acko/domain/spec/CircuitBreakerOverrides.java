@@ -9,8 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code spec.circuitBreaker} changes of the operator's breaker policy; nonsense changes
- * nothing.
+ * {@code spec.circuitBreaker}, which overrides the operator's settings. Invalid values are ignored.
  */
 public record CircuitBreakerOverrides(
     Optional<Integer> threshold,
@@ -41,7 +40,7 @@ public record CircuitBreakerOverrides(
         maxOpenDuration.orElse(operator.maxOpenDuration()));
   }
 
-  /** Reads {@code 1h30m}, {@code 45s} or {@code 500ms}; absent for anything else and for zero. */
+  /** Parses {@code 1h30m}, {@code 45s} or {@code 500ms}; empty for zero and for invalid input. */
   public static Optional<Duration> duration(String text) {
     Matcher form = DURATION.matcher(text);
     if (text.isEmpty() || !form.matches()) {

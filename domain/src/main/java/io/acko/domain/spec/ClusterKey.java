@@ -1,6 +1,6 @@
 package io.acko.domain.spec;
 
-/** Where an AerospikeCluster is found: its namespace and name. */
+/** The namespace and name of an AerospikeCluster. */
 public record ClusterKey(String namespace, String name) implements Comparable<ClusterKey> {
   @Override
   public int compareTo(ClusterKey other) {

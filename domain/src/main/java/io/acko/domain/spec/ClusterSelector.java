@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Which clusters an operator looks after, by their labels, in the words of {@code kubectl -l}: so
- * several operators share a fleet.
+ * A label selector in {@code kubectl -l} syntax that limits which clusters an operator manages.
  *
- * <p>It is judged here and not by the API server, so that an operator still knows of the others'
- * clusters what its webhook needs to know.
+ * <p>It is evaluated here instead of by the API server, because the webhook must also see the
+ * clusters of other operators.
  */
 public record ClusterSelector(List<Requirement> requirements) {
-  /** Every cluster. */
+  /** Selects all clusters. */
   public static final ClusterSelector ALL = new ClusterSelector(List.of());
 
   private static final String WORD = "[A-Za-z0-9](?:[\\w.-]*[A-Za-z0-9])?";
@@ -34,10 +33,10 @@ public record ClusterSelector(List<Requirement> requirements) {
   }
 
   /**
-   * One thing that is asked of the labels.
+   * One requirement of the selector.
    *
-   * @param values those that count; absent where any does
-   * @param negated whether the contrary is asked; a label that is not there then fits
+   * @param values the matching values; empty if the label only has to exist
+   * @param negated whether the match is inverted; a missing label then satisfies the requirement
    */
   public record Requirement(String key, Optional<Set<String>> values, boolean negated) {
     boolean fits(Map<String, String> labels) {
@@ -48,7 +47,7 @@ public record ClusterSelector(List<Requirement> requirements) {
     }
   }
 
-  /** Reads one; absent where the text is none. An empty text selects every cluster. */
+  /** Parses a selector; empty if it is malformed. A blank text selects all clusters. */
   public static Optional<ClusterSelector> parse(String text) {
     if (text.isBlank()) {
       return Optional.of(ALL);
@@ -83,7 +82,7 @@ public record ClusterSelector(List<Requirement> requirements) {
     return new Requirement(found.group("there"), Optional.empty(), found.group("not").equals("!"));
   }
 
-  /** Whether a cluster with these labels is one of them. */
+  /** Returns whether the labels satisfy every requirement. */
   public boolean selects(Map<String, String> labels) {
     return requirements.stream().allMatch(one -> one.fits(labels));
   }

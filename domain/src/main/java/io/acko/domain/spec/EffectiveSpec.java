@@ -8,53 +8,53 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The spec of a cluster with its template's values where it leaves them open.
+ * Merges a template into the spec of a cluster.
  *
- * <p>The cluster's own values win over {@code overrides}, and those over the template; what the
- * peer's webhook would have filled in before is filled in after all of them, so that it beats none.
+ * <p>The cluster's own values take precedence over {@code overrides}, and those over the template.
+ * Defaults are applied last, so they override none of them.
  */
 public final class EffectiveSpec {
   private EffectiveSpec() {}
 
   /**
-   * Lays the template under a spec; a pure function of any two documents.
+   * Returns the effective spec. It accepts any two documents.
    *
    * @param template the spec of the template; empty if there is none
    */
   public static JsonObject of(JsonObject spec, JsonObject template, ObjectNames names) {
-    JsonObject below = TemplateOverridesMerge.overridden(template, spec.map("overrides"));
-    if (below.isEmpty()) {
+    JsonObject base = TemplateOverridesMerge.overridden(template, spec.map("overrides"));
+    if (base.isEmpty()) {
       return spec;
     }
     JsonObject effective = spec;
-    effective = orElse(effective, "size", below, EffectiveSpec::isNone);
-    effective = orElse(effective, "image", below, EffectiveSpec::isNone);
-    effective = new TemplateConfigMerge(below.map("aerospikeConfig")).under(effective);
-    effective = new TemplatePodMerge(below, names).under(effective);
-    effective = withStorage(effective, below);
-    effective = withMonitoring(effective, below);
-    return orElse(effective, "aerospikeNetworkPolicy", below, JsonValue::isEmpty);
+    effective = orElse(effective, "size", base, EffectiveSpec::isNone);
+    effective = orElse(effective, "image", base, EffectiveSpec::isNone);
+    effective = new TemplateConfigMerge(base.map("aerospikeConfig")).under(effective);
+    effective = new TemplatePodMerge(base, names).under(effective);
+    effective = withStorage(effective, base);
+    effective = withMonitoring(effective, base);
+    return orElse(effective, "aerospikeNetworkPolicy", base, JsonValue::isEmpty);
   }
 
-  private static JsonObject withMonitoring(JsonObject spec, JsonObject below) {
+  private static JsonObject withMonitoring(JsonObject spec, JsonObject base) {
     return spec.get("monitoring").filter(own -> !own.isEmpty()).isPresent()
-            || !(below.get("monitoring").orElse(null) instanceof JsonObject monitoring)
+            || !(base.get("monitoring").orElse(null) instanceof JsonObject monitoring)
         ? spec
         : spec.with("monitoring", MonitoringDefaults.complete(monitoring));
   }
 
-  private static JsonObject withStorage(JsonObject spec, JsonObject below) {
+  private static JsonObject withStorage(JsonObject spec, JsonObject base) {
     JsonObject storage = spec.map("storage");
-    boolean open =
+    boolean unset =
         storage.list("volumes").isEmpty()
             && spec.get("storage").stream()
                 .allMatch(own -> own.isEmpty() || own instanceof JsonObject);
-    return open && below.get("storage").orElse(null) instanceof JsonObject data
+    return unset && base.get("storage").orElse(null) instanceof JsonObject data
         ? spec.with("storage", storage.with("volumes", JsonArray.of(dataVolume(data))))
         : spec;
   }
 
-  /** The one volume of a template, as the peer builds it. */
+  /** Builds the template's data volume as ACKO does. */
   private static JsonObject dataVolume(JsonObject storage) {
     JsonValue modes =
         storage
@@ -78,13 +78,13 @@ public final class EffectiveSpec {
   }
 
   private static JsonObject orElse(
-      JsonObject spec, String field, JsonObject below, Predicate<JsonValue> isOpen) {
-    Optional<JsonValue> other = below.get(field).filter(value -> !value.isEmpty());
-    boolean open = spec.get(field).stream().allMatch(isOpen);
-    return open && other.isPresent() ? spec.with(field, other.get()) : spec;
+      JsonObject spec, String field, JsonObject base, Predicate<JsonValue> isUnset) {
+    Optional<JsonValue> other = base.get(field).filter(value -> !value.isEmpty());
+    boolean unset = spec.get(field).stream().allMatch(isUnset);
+    return unset && other.isPresent() ? spec.with(field, other.get()) : spec;
   }
 
-  /** No size and no name: nothing, zero or the empty text. */
+  /** Returns whether a value counts as unset: absent, zero or the empty string. */
   static boolean isNone(JsonValue value) {
     return value.isEmpty()
         || value.asText().filter(text -> text.isEmpty() || text.equals("0")).isPresent();

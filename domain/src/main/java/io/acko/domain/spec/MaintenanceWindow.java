@@ -16,22 +16,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A time of the week, in UTC, in which serving pods may be taken away.
+ * A weekly period, in UTC, during which ready pods may be disrupted.
  *
- * @param days on which it begins
- * @param start when it begins
- * @param length how long it is open; may reach into the next day
+ * @param days the days on which it starts
+ * @param start the start time
+ * @param length the duration, which may extend into the following days
  */
 public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration length) {
-  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration MAX_DURATION = Duration.ofDays(7);
 
   public MaintenanceWindow {
     days = Set.copyOf(days);
   }
 
   /**
-   * Reads {@code {days: [Sat, Sun], start: "22:00", duration: "4h"}}; no days are all days. Absent
-   * if it cannot be read, which opens nothing.
+   * Parses {@code {days: [Sat, Sun], start: "22:00", duration: "4h"}}; empty if it is malformed.
+   * Without days, the window opens every day.
    */
   public static Optional<MaintenanceWindow> read(JsonObject window) {
     Set<DayOfWeek> days = new TreeSet<>();
@@ -47,8 +47,8 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
       LocalTime start = LocalTime.parse(window.text("start").orElse(""));
       Duration length =
           Duration.parse("PT" + window.text("duration").orElse("").toUpperCase(Locale.ROOT));
-      boolean sound = length.isPositive() && length.compareTo(LONGEST) <= 0;
-      return sound ? Optional.of(new MaintenanceWindow(all, start, length)) : Optional.empty();
+      boolean valid = length.isPositive() && length.compareTo(MAX_DURATION) <= 0;
+      return valid ? Optional.of(new MaintenanceWindow(all, start, length)) : Optional.empty();
     } catch (DateTimeException unreadable) {
       return Optional.empty();
     }
@@ -64,12 +64,12 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
     return found.stream().findFirst();
   }
 
-  /** Whether it is open at a time. */
+  /** Returns whether the window is open at this time. */
   public boolean isOpen(Instant time) {
     return start(time).filter(begun -> time.isBefore(begun.plus(length))).isPresent();
   }
 
-  /** When it opens next, not counting the time itself. */
+  /** Returns the first start of the window strictly after this time. */
   Instant opensAfter(Instant time) {
     ZonedDateTime at = time.atZone(ZoneOffset.UTC);
     ZonedDateTime next = at.with(start);
@@ -79,7 +79,7 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
     return next.toInstant();
   }
 
-  /** When it began last. */
+  /** Returns the most recent start of the window. */
   private Optional<Instant> start(Instant time) {
     ZonedDateTime at = time.atZone(ZoneOffset.UTC);
     for (int back = 0; back <= 7; back++) {

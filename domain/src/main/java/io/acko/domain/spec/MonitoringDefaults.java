@@ -4,7 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.Optional;
 
-/** What enabled monitoring is where it is not told; the peer's values. */
+/** Applies ACKO's defaults to {@code spec.monitoring}. */
 public final class MonitoringDefaults {
   public static final String IMAGE = MonitoringSettings.IMAGE;
   public static final int PORT = MonitoringSettings.PORT;
@@ -12,26 +12,26 @@ public final class MonitoringDefaults {
 
   private MonitoringDefaults() {}
 
-  /** Monitoring with everything it needs; as it is if it is not enabled. */
+  /** Returns the section with its defaults; unchanged if monitoring is disabled. */
   public static JsonObject complete(JsonObject monitoring) {
     if (!isEnabled(monitoring)) {
       return monitoring;
     }
-    JsonObject whole = orElse(monitoring, "exporterImage", JsonValue.of(IMAGE));
-    whole = orElse(whole, "port", JsonValue.of(PORT));
-    JsonObject scraping = whole.map("serviceMonitor");
+    JsonObject completed = orElse(monitoring, "exporterImage", JsonValue.of(IMAGE));
+    completed = orElse(completed, "port", JsonValue.of(PORT));
+    JsonObject scraping = completed.map("serviceMonitor");
     return isEnabled(scraping)
-        ? whole.with("serviceMonitor", orElse(scraping, "interval", JsonValue.of(INTERVAL)))
-        : whole;
+        ? completed.with("serviceMonitor", orElse(scraping, "interval", JsonValue.of(INTERVAL)))
+        : completed;
   }
 
   private static boolean isEnabled(JsonObject section) {
     return section.text("enabled").equals(Optional.of("true"));
   }
 
-  private static JsonObject orElse(JsonObject map, String field, JsonValue otherwise) {
+  private static JsonObject orElse(JsonObject map, String field, JsonValue defaultValue) {
     return map.get(field).filter(value -> !EffectiveSpec.isNone(value)).isPresent()
         ? map
-        : map.with(field, otherwise);
+        : map.with(field, defaultValue);
   }
 }

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** The kinds of object that the operator reads or writes. */
+/** The kinds of Kubernetes object that the operator reads or writes. */
 public enum ObjectKind {
   AEROSPIKE_CLUSTER("acko.io/v1alpha1", "AerospikeCluster", "aerospikeclusters"),
   SERVICE("v1", "Service", "services"),
@@ -14,29 +14,29 @@ public enum ObjectKind {
   POD_DISRUPTION_BUDGET("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets"),
   PERSISTENT_VOLUME_CLAIM("v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
   NETWORK_POLICY("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies"),
-  /** Of a network that not every Kubernetes cluster has. */
+  /** Available only if Cilium is installed. */
   CILIUM_NETWORK_POLICY("cilium.io/v2", "CiliumNetworkPolicy", "ciliumnetworkpolicies"),
   POD("v1", "Pod", "pods"),
   SERVICE_MONITOR("monitoring.coreos.com/v1", "ServiceMonitor", "servicemonitors"),
   PROMETHEUS_RULE("monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules");
 
   /**
-   * Kinds that an API server need not know. No watch follows them: they are looked up where a pass
-   * needs them.
+   * Kinds whose CRDs may not be installed. They are not watched, but read when a reconcile needs
+   * them.
    */
-  private static final Set<ObjectKind> LOOKED_UP = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE);
+  private static final Set<ObjectKind> UNWATCHED = EnumSet.of(SERVICE_MONITOR, PROMETHEUS_RULE);
 
-  private static final List<ObjectKind> FOLLOWED =
+  private static final List<ObjectKind> WATCHED =
       Arrays.stream(values()).filter(kind -> !kind.isLookedUp()).toList();
 
-  /** The kinds that a watch follows. */
+  /** Returns the kinds that are watched. */
   public static List<ObjectKind> followed() {
-    return FOLLOWED;
+    return WATCHED;
   }
 
-  /** Whether no watch follows it. */
+  /** Returns whether this kind is read on demand instead of watched. */
   public boolean isLookedUp() {
-    return LOOKED_UP.contains(this);
+    return UNWATCHED.contains(this);
   }
 
   private final String apiVersion;
@@ -61,7 +61,7 @@ public enum ObjectKind {
     return plural;
   }
 
-  /** Whether its definition comes with something else, which need not be installed. */
+  /** Returns whether this is a watched kind whose CRD may not be installed. */
   public boolean mayBeUnserved() {
     return this == CILIUM_NETWORK_POLICY;
   }

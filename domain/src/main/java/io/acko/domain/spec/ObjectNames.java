@@ -7,54 +7,58 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The names and labels of everything made for a cluster; frozen, because pods and claims bear them.
+ * The names, labels and annotations of a cluster's objects. They must not change, because existing
+ * pods and PVCs have them.
  */
 public record ObjectNames(ClusterKey cluster) {
 
   public static final String RACK_LABEL = "acko.io/rack";
 
-  /** The label of a claim that bears the UID of the cluster whose data it has. */
+  /** PVC label: the UID of the cluster that owns the data. */
   public static final String CLUSTER_UID_LABEL = "acko.io/cluster-uid";
 
-  /** The label of a claim that bears the name of its volume. */
+  /** PVC label: the name of the volume. */
   public static final String VOLUME_LABEL = "acko.io/volume";
 
-  /** The annotation of a claim that says whether it goes when its pod has left for good. */
+  /** PVC annotation: whether the PVC is deleted when its pod is permanently removed. */
   public static final String CASCADE_DELETE = "acko.io/cascade-delete";
 
-  /** The label of a Service that bears the name of the one pod behind it. */
+  /** Service label: the name of the pod that the Service selects. */
   public static final String POD_SERVICE_LABEL = "acko.io/pod-service";
 
-  /** The label by which Kubernetes tells one pod of a StatefulSet from another. */
+  /** The label with which Kubernetes identifies a pod of a StatefulSet. */
   public static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
-  /** The annotation of a claim that says whether a server may have run on its volume. */
+  /** PVC annotation: whether a server may have written to the volume. */
   public static final String VOLUME_STATE = "acko.io/volume-state";
 
-  /** The annotation of a pod that names the mark of its StatefulSet's claims. */
+  /** Pod annotation: the id that marks the PVCs of its StatefulSet for initialization. */
   public static final String CLAIM_MARK = "acko.io/volume-init-id";
 
-  /** The annotation of a pod that says what is to be done to its volumes before it starts. */
+  /** Pod annotation: the init or wipe command to run on its volumes before the server starts. */
   public static final String VOLUME_ORDER = "acko.io/volume-init-command";
 
   public static final String CONFIG_HASH = "acko.io/config-hash";
 
-  /** The annotation of a pod that names the process whose settings were changed while it ran. */
+  /** Pod annotation: the container run whose configuration was changed dynamically. */
   public static final String CHANGED_IN = "acko.io/dynamic-config-run-id";
 
-  /** The annotation whose writing ends the version that a withdrawn disruption names (ADR 0047). */
+  /**
+   * The annotation that is written to bump the resourceVersion of a cancelled disruption's target
+   * (ADR 0047).
+   */
   public static final String REVOKED_VERSION = "acko.io/fenced-version";
 
-  /** The annotation of a pod that tells its init container addresses only others know. */
+  /** Pod annotation: the access addresses that the operator passes to the init container. */
   public static final String ADVERTISED = "acko.io/advertised-addresses";
 
-  /** The volume in which a pod sees that annotation; only pods that need it have it. */
+  /** The downward API volume that exposes {@link #ADVERTISED}, in the pods that need it. */
   public static final String ADVERTISED_VOLUME = "aerospike-advertised";
 
-  /** The annotation of a pod that tells which nodes it was made to keep off, if any. */
+  /** Pod annotation: the Kubernetes nodes that were on the block list when the pod was created. */
   public static final String KEEPS_OFF = "acko.io/blocked-nodes";
 
-  /** The annotation of a StatefulSet that says how many of its pods sleep. */
+  /** StatefulSet annotation: the number of replicas before hibernation. */
   public static final String ASLEEP = "acko.io/hibernated-replicas";
 
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
@@ -63,10 +67,13 @@ public record ObjectNames(ClusterKey cluster) {
   public static final String SERVER_CONTAINER = "aerospike-server";
   public static final String INIT_CONTAINER = "aerospike-init";
 
-  /** The init container that empties volumes, in pods whose claims are marked. */
+  /** The init container that initializes or wipes volumes. */
   public static final String VOLUMES_CONTAINER = "aerospike-volumes";
 
-  /** The init container after it, which lets the server start on the operator's word alone. */
+  /**
+   * The init container that delays the server until the operator confirms that the volumes are
+   * ready.
+   */
   public static final String GATE_CONTAINER = "aerospike-wait-volumes";
 
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
@@ -80,17 +87,17 @@ public record ObjectNames(ClusterKey cluster) {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name());
   }
 
-  /** The Service of one pod. */
+  /** Returns the per-pod Service. */
   public static ObjectRef podService(String pod) {
     return new ObjectRef(ObjectKind.SERVICE, pod + "-pod");
   }
 
-  /** The Service by which clients from elsewhere find a first node. */
+  /** Returns the LoadBalancer Service through which external clients find a seed node. */
   public ObjectRef seedService() {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name() + "-lb");
   }
 
-  /** The network policy of a kind. */
+  /** Returns the network policy of the given kind. */
   public ObjectRef networkPolicy(ObjectKind kind) {
     return new ObjectRef(kind, cluster.name() + "-netpol");
   }
@@ -107,7 +114,7 @@ public record ObjectNames(ClusterKey cluster) {
     return new ObjectRef(ObjectKind.POD_DISRUPTION_BUDGET, cluster.name() + "-pdb");
   }
 
-  /** The Service through which the exporters are scraped. */
+  /** Returns the Service through which the exporters are scraped. */
   public ObjectRef metricsService() {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name() + "-metrics");
   }
@@ -124,12 +131,12 @@ public record ObjectNames(ClusterKey cluster) {
     return new ObjectRef(ObjectKind.AEROSPIKE_CLUSTER, cluster.name());
   }
 
-  /** The claim that a pod of a StatefulSet has for a volume: Kubernetes makes this name. */
+  /** Returns the PVC that the StatefulSet controller creates for a pod's volume. */
   public static ObjectRef claim(String volume, String pod) {
     return new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, volume + "-" + pod);
   }
 
-  /** The rack of a StatefulSet or of its ConfigMap, if it bears a name of this cluster. */
+  /** Returns the rack id in the name of a StatefulSet or ConfigMap of this cluster. */
   public Optional<Integer> rackOf(ObjectRef ref) {
     String prefix = cluster.name() + "-";
     String suffix = ref.kind() == ObjectKind.CONFIG_MAP ? CONFIG_SUFFIX : "";
@@ -147,25 +154,28 @@ public record ObjectNames(ClusterKey cluster) {
     return statefulSet(rack).name() + "-" + ordinal;
   }
 
-  /** The address under which the other nodes find a pod. */
+  /** Returns the DNS name of a pod. */
   public String podAddress(int rack, int ordinal) {
     return podAddress(pod(rack, ordinal));
   }
 
   /**
-   * The address under which the other nodes find a pod. It ends where the names that pods look up
-   * anyway go on, so that it holds whatever domain a Kubernetes has (B102).
+   * Returns the DNS name of a pod. It omits the cluster domain, so it resolves with any domain
+   * (B102).
    */
   public String podAddress(String pod) {
     return pod + "." + cluster.name() + "." + cluster.namespace() + ".svc";
   }
 
-  /** Both addresses by which running servers may know a pod: the peer names the usual domain. */
+  /**
+   * Returns both DNS names under which running servers may know a pod; ACKO appends the default
+   * domain.
+   */
   public List<String> podAddresses(String pod) {
     return List.of(podAddress(pod), podAddress(pod) + ".cluster.local");
   }
 
-  /** What every selector of the cluster's objects uses. */
+  /** Returns the labels that select the cluster's objects. */
   public SortedMap<String, String> selector() {
     TreeMap<String, String> labels = new TreeMap<>();
     labels.put(NAME_LABEL, APPLICATION);
@@ -173,7 +183,7 @@ public record ObjectNames(ClusterKey cluster) {
     return labels;
   }
 
-  /** What every object of the cluster bears. */
+  /** Returns the labels of every object of the cluster. */
   public SortedMap<String, String> labels() {
     SortedMap<String, String> labels = selector();
     labels.put("app.kubernetes.io/component", "database");
@@ -187,7 +197,7 @@ public record ObjectNames(ClusterKey cluster) {
     return labels;
   }
 
-  /** The selector in the form of {@code status.selector}. */
+  /** Returns the selector in the format of {@code status.selector}. */
   public String selectorText() {
     return INSTANCE_LABEL + "=" + cluster.name() + "," + NAME_LABEL + "=" + APPLICATION;
   }

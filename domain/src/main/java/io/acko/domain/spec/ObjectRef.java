@@ -1,6 +1,6 @@
 package io.acko.domain.spec;
 
-/** An object by kind and name, in the namespace of its cluster. */
+/** A reference to an object in the cluster's namespace, by kind and name. */
 public record ObjectRef(ObjectKind kind, String name) implements Comparable<ObjectRef> {
   @Override
   public int compareTo(ObjectRef other) {

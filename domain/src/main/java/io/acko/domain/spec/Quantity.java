@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads Kubernetes quantities such as {@code 2Gi}, {@code 500m} or {@code 1e3}. */
+/** Parses Kubernetes quantities such as {@code 2Gi}, {@code 500m} or {@code 1e3}. */
 public final class Quantity {
   private static final Pattern FORM =
       Pattern.compile(
@@ -20,7 +20,7 @@ public final class Quantity {
 
   private Quantity() {}
 
-  /** The number that a text stands for; absent if it is no quantity. */
+  /** Returns the value of a quantity; empty if it is malformed. */
   public static Optional<BigDecimal> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
@@ -41,15 +41,17 @@ public final class Quantity {
         : Optional.empty();
   }
 
-  /** Whether two texts are quantities of one size, since the API server rewrites them. */
+  /** Compares two quantities by value, because the API server normalizes their text. */
   public static boolean same(String one, String other) {
     Optional<BigDecimal> left = parse(one);
     return left.isPresent()
-        && parse(other).filter(right -> kept(right).compareTo(kept(left.get())) == 0).isPresent();
+        && parse(other)
+            .filter(right -> rounded(right).compareTo(rounded(left.get())) == 0)
+            .isPresent();
   }
 
-  /** As the API server keeps it: to a billionth, rounded away from zero. */
-  private static BigDecimal kept(BigDecimal number) {
+  /** The API server rounds to nine decimal places, away from zero. */
+  private static BigDecimal rounded(BigDecimal number) {
     return number.setScale(9, RoundingMode.UP);
   }
 }

@@ -3,17 +3,17 @@ package io.acko.domain.spec;
 import java.math.BigInteger;
 
 /**
- * The version of an object or of a whole list, as the API server counts it.
+ * The resourceVersion of an object or a list.
  *
- * <p>Versions of one kind are ordered since Kubernetes 1.35 (KEP-5504); a text that is no number
- * compares as not newer, so that it never lets a stale view pass for a fresh one.
+ * <p>Versions of one kind are comparable since Kubernetes 1.35 (KEP-5504). A non-numeric version is
+ * never considered newer, so a stale cache cannot appear fresh.
  */
 public record ResourceVersion(String text) {
 
-  /** Before everything. */
+  /** Older than every other version. */
   public static final ResourceVersion ZERO = new ResourceVersion("0");
 
-  /** Whether this is the same as the other or came after it. */
+  /** Returns whether this version is equal to or newer than the other. */
   public boolean isAtLeast(ResourceVersion other) {
     return text.equals(other.text)
         || (isNumber() && other.isNumber() && number().compareTo(other.number()) >= 0);

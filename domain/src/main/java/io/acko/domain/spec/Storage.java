@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * The volumes of a cluster or rack.
  *
- * @param cleanupThreads how many volumes of a pod are emptied at a time
- * @param releasedOnRestart the storage classes whose claims go when their pod is restarted on
- *     purpose, so that it may come up on another node; none unless the user wants that
+ * @param cleanupThreads how many volumes of a pod are initialized or wiped in parallel
+ * @param releasedOnRestart the storage classes whose PVCs are deleted on a planned restart, so that
+ *     the pod can move to another Kubernetes node; empty unless {@code deleteLocalStorageOnRestart}
+ *     is set
  */
 public record Storage(List<Volume> volumes, int cleanupThreads, List<String> releasedOnRestart) {
 
@@ -33,19 +34,19 @@ public record Storage(List<Volume> volumes, int cleanupThreads, List<String> rel
             : List.of());
   }
 
-  /** The volumes that become claims, in the order of the spec. */
+  /** Returns the volumes that are backed by PVCs, in spec order. */
   public List<Volume> claims() {
     return volumes.stream()
         .filter(volume -> volume.source() instanceof VolumeSource.Claim)
         .toList();
   }
 
-  /** The volume of that name, if it lives in a claim. */
+  /** Returns the volume with this name, if it is backed by a PVC. */
   public Optional<Volume> claim(String name) {
     return claims().stream().filter(volume -> volume.name().equals(name)).findFirst();
   }
 
-  /** The volume that holds a file of the server: the one mounted nearest above it. */
+  /** Returns the volume that contains a file: the one with the longest matching mount path. */
   public Optional<Volume> holding(String file) {
     return volumes.stream()
         .filter(volume -> volume.isAbove(file))

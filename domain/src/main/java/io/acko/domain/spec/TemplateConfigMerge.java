@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The server configuration of a template.
+ * Merges the Aerospike configuration of a template into a spec.
  *
  * @param config {@code service}, {@code namespaceDefaults} and {@code network.heartbeat}
  */

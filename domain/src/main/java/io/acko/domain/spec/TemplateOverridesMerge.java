@@ -5,9 +5,9 @@ import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Lays a cluster's overrides over its template, each part as deep as the peer does. */
+/** Applies a cluster's overrides to its template, merging each field to the same depth as ACKO. */
 final class TemplateOverridesMerge {
-  private static final List<String> AS_A_WHOLE =
+  private static final List<String> REPLACED_FIELDS =
       List.of(
           "image",
           "size",
@@ -21,7 +21,7 @@ final class TemplateOverridesMerge {
 
   static JsonObject overridden(JsonObject template, JsonObject overrides) {
     JsonObject all = template;
-    for (String field : AS_A_WHOLE) {
+    for (String field : REPLACED_FIELDS) {
       Optional<JsonValue> over = overrides.get(field).filter(value -> !value.isEmpty());
       all = over.isPresent() ? all.with(field, over.get()) : all;
     }

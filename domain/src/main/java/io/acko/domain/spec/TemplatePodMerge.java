@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Scheduling and resources of a template.
+ * Merges the scheduling settings and resources of a template into a spec.
  *
  * @param template the template's spec
  */
@@ -35,7 +35,7 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
     return pod.equals(own.asMap()) ? spec : spec.with("podSpec", pod);
   }
 
-  /** Keeps the cluster's pods off one another's hosts, by wish or by force. */
+  /** Returns the preferred or required anti-affinity between the cluster's pods. */
   private Optional<JsonValue> antiAffinity(JsonObject scheduling) {
     JsonObject term =
         JsonObject.build()
@@ -63,10 +63,10 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
   }
 
   private static JsonObject orElse(JsonObject map, String field, Optional<JsonValue> other) {
-    boolean open =
+    boolean unset =
         map.get(field).stream()
             .allMatch(value -> value.isEmpty() || value.equals(JsonValue.of("")));
-    return open && other.filter(value -> !value.isEmpty()).isPresent()
+    return unset && other.filter(value -> !value.isEmpty()).isPresent()
         ? map.with(field, other.get())
         : map;
   }

@@ -4,19 +4,19 @@ import io.acko.domain.json.JsonObject;
 import java.time.Instant;
 
 /**
- * The copy of a template that a cluster is built on, kept in its status so that an edit of the
- * template reaches nobody unasked.
+ * The snapshot of a cluster's template. It is kept in the status, so that editing the template does
+ * not change the cluster until the user requests a resync.
  *
- * @param resourceVersion of the template when it was copied; for people, nothing is compared by it
- * @param taken when it was copied
- * @param synced false once the template says something else, or is gone
- * @param spec the template's values
+ * @param resourceVersion the template's version when the snapshot was taken; informational only
+ * @param taken when the snapshot was taken
+ * @param synced false once the template has changed or was deleted
+ * @param spec the template's spec
  */
 public record TemplateSnapshot(
     String name, String resourceVersion, Instant taken, boolean synced, JsonObject spec) {
 
-  /** The same, said to be as its template is, or not. */
-  public TemplateSnapshot synced(boolean is) {
-    return new TemplateSnapshot(name, resourceVersion, taken, is, spec);
+  /** Returns this snapshot with another value of {@code synced}. */
+  public TemplateSnapshot synced(boolean value) {
+    return new TemplateSnapshot(name, resourceVersion, taken, value, spec);
   }
 }

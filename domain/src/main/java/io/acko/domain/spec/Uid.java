@@ -1,6 +1,4 @@
 package io.acko.domain.spec;
 
-/**
- * The identity of an object in a Kubernetes cluster; two objects of one name in turn differ in it.
- */
+/** The UID of a Kubernetes object. A recreated object has the same name but a new UID. */
 public record Uid(String text) {}

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One volume and where it is attached.
+ * A volume and its mounts.
  *
- * @param aerospike how the server container mounts it, if it does
- * @param sidecars attachments to sidecars
- * @param initContainers attachments to init containers
- * @param cascadeDelete whether its claims go when their pods have left for good
- * @param init what is done to a new claim before the first server has it
- * @param wipe what is done to a claim that an earlier pod left before another may have it
+ * @param aerospike the mount in the server container, if any
+ * @param sidecars the mounts in sidecars
+ * @param initContainers the mounts in init containers
+ * @param cascadeDelete whether its PVCs are deleted when their pods are permanently removed
+ * @param init how a new PVC is initialized
+ * @param wipe how the PVC of a removed pod is wiped before it is reused
  */
 public record Volume(
     String name,
@@ -30,8 +30,8 @@ public record Volume(
   }
 
   /**
-   * A volume of a storage, which may decide for all of a mode: its own word comes first, {@code
-   * false} too, and only claims have a mode.
+   * Parses a volume. Its own settings, even {@code false}, override the storage's volume policy,
+   * which applies only to PVCs.
    */
   static Volume read(JsonObject volume, JsonObject storage) {
     VolumeSource source = VolumeSource.read(volume.map("source"));
@@ -47,7 +47,7 @@ public record Volume(
         method(volume, "wipeMethod", source, storage));
   }
 
-  /** Only of claims is it known whether they are new, so nothing else is ever emptied. */
+  /** Only a PVC is known to be new or used, so other volumes are never initialized or wiped. */
   private static VolumeInitMethod method(
       JsonObject volume, String field, VolumeSource source, JsonObject storage) {
     return switch (source) {
@@ -69,17 +69,17 @@ public record Volume(
     };
   }
 
-  /** Whether its claims are ever emptied. */
+  /** Returns whether the volume has an init or wipe method. */
   public boolean isEverCleared() {
     return init != VolumeInitMethod.NONE || wipe != VolumeInitMethod.NONE;
   }
 
-  /** Whether containers see a raw device instead of a directory. */
+  /** Returns whether the volume is a raw block device. */
   public boolean isBlock() {
     return source instanceof VolumeSource.Claim claim && claim.isBlock();
   }
 
-  /** Where the server sees it; empty if it does not. */
+  /** Returns the mount path in the server container, or the empty string. */
   public String mount() {
     return aerospike
         .map(VolumeMount::path)
@@ -91,12 +91,12 @@ public record Volume(
         .orElse("");
   }
 
-  /** Whether a file of the server is on it, if no other volume is mounted between. */
+  /** Returns whether a file is under this volume's mount path. */
   public boolean isAbove(String file) {
     return isAbove(mount(), file);
   }
 
-  /** Whether a file is a directory or in it. */
+  /** Returns whether a path is the directory itself or inside it. */
   public static boolean isAbove(String directory, String file) {
     return !directory.isEmpty()
         && (file.equals(directory)

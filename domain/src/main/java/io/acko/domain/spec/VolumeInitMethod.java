@@ -2,17 +2,15 @@ package io.acko.domain.spec;
 
 import java.util.Arrays;
 
-/** How a volume is emptied; the names are the peer's. */
+/** How a volume is initialized or wiped. The names are ACKO's. */
 public enum VolumeInitMethod {
   NONE("none", true, true),
-  /** Removes every file, hidden ones too, which the peer leaves (F064). */
+  /** Deletes all files, including the hidden ones that ACKO leaves (F064). */
   DELETE_FILES("deleteFiles", true, false),
-  /** Zeroes the whole device; the peer zeroes its first 1 MiB (F064). */
+  /** Zeroes the whole device; ACKO zeroes only the first 1 MiB (F064). */
   DD("dd", false, true),
   BLKDISCARD("blkdiscard", false, true),
-  /**
-   * Zeroes what a server keeps before its records, so that it takes the device for an empty one.
-   */
+  /** Zeroes the Aerospike device header, so that the server treats the device as empty. */
   HEADER_CLEANUP("headerCleanup", false, true),
   BLKDISCARD_WITH_HEADER_CLEANUP("blkdiscardWithHeaderCleanup", false, true);
 
@@ -26,14 +24,12 @@ public enum VolumeInitMethod {
     this.forDevices = forDevices;
   }
 
-  /** As it is written in a spec. */
+  /** Returns the value in the API. */
   public String text() {
     return text;
   }
 
-  /**
-   * The one of that name; none where there is no such, or where it cannot be done to the volume.
-   */
+  /** Parses a method; {@link #NONE} if it is unknown or unsupported for the volume mode. */
   static VolumeInitMethod read(String text, boolean block) {
     return Arrays.stream(values())
         .filter(method -> method.text.equals(text))

@@ -5,10 +5,10 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.Optional;
 
-/** Where a volume's bytes live. */
+/** The source of a volume. */
 public sealed interface VolumeSource {
 
-  /** A claim per pod. */
+  /** One PVC per pod. */
   record Claim(
       Optional<String> storageClass,
       String mode,
@@ -22,10 +22,10 @@ public sealed interface VolumeSource {
     }
   }
 
-  /** A source that Kubernetes knows by itself, such as emptyDir, passed through. */
+  /** A Kubernetes volume source such as emptyDir, passed through. */
   record PassedThrough(String field, JsonValue body) implements VolumeSource {}
 
-  /** Nothing usable was given. */
+  /** No valid source is set. */
   record Missing() implements VolumeSource {}
 
   static VolumeSource read(JsonObject source) {

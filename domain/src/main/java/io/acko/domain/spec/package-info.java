@@ -1,7 +1,4 @@
-/**
- * What is wanted: the spec of a cluster as the core reads it, and the names of everything made from
- * it.
- */
+/** The typed spec of a cluster, the template merge, and the names of the cluster's objects. */
 @NullMarked
 package io.acko.domain.spec;
 

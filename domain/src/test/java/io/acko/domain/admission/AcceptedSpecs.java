@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Specs of every kind from a seed, and of them those that admission lets pass. */
+/** Generates random specs that pass admission. */
 public final class AcceptedSpecs {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");
 
   private AcceptedSpecs() {}
 
   /**
-   * A spec that was let pass.
+   * An admitted spec.
    *
-   * @param number which one of its seed
+   * @param number its position in the sequence for the seed
    */
   public record Accepted(long seed, int number, ObjectNames names, JsonObject document) {
     public ClusterSpec spec() {
@@ -31,7 +31,7 @@ public final class AcceptedSpecs {
     }
   }
 
-  /** Endlessly many; the same for the same seed. */
+  /** Returns an infinite stream that is deterministic for the seed. */
   public static Stream<Accepted> of(long seed) {
     Random random = new Random(seed);
     SpecGenerator generator = new SpecGenerator(random);
@@ -40,7 +40,7 @@ public final class AcceptedSpecs {
         .filter(one -> isAllowed(one.document()));
   }
 
-  /** Whether a cluster with this spec could be created. */
+  /** Returns whether a cluster with this spec is admitted. */
   static boolean isAllowed(JsonObject spec) {
     JsonObject object =
         JsonObject.build()

@@ -11,31 +11,31 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What admission lets pass, a server starts with.
+ * A server must start with every admitted spec.
  *
- * <p>Subclasses say what starting is: for the core that its own reader takes the file, for a
- * simulated or a real server that it runs.
+ * <p>Subclasses define what starting means: parsing the file, or running a simulated or real
+ * server.
  */
 public abstract class AcceptedSpecsContract {
   private static final long SEED = Long.getLong("specs.seed", System.nanoTime());
 
-  /** How many specs are tried. */
+  /** Returns the number of specs to test. */
   protected abstract int count();
 
-  /** Whether the server at hand is of the version that a spec asks for. */
-  protected boolean runs(ServerVersion wanted) {
+  /** Returns whether the server under test has the spec's version. */
+  protected boolean runs(ServerVersion version) {
     return true;
   }
 
   /**
    * Starts the first server of a rack.
    *
-   * @param conf its whole file, with an id where the init container would put one
+   * @param conf the whole file, with the node id filled in
    */
   protected abstract void start(AcceptedSpecs.Accepted accepted, ClusterSpec spec, String conf);
 
   @Test
-  void whatIsLetPassStarts() {
+  void serverStartsWithEveryAdmittedSpec() {
     System.out.println("specs.seed=" + SEED);
     AcceptedSpecs.of(SEED)
         .filter(accepted -> runs(ServerVersion.ofImage(accepted.spec().image())))

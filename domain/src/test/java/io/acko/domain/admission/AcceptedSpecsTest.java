@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** For the core: the file is read back as the same tree, and nothing is to be said of it. */
+/** The rendered file parses to the same tree and has no validation errors. */
 @Tag("slow")
 class AcceptedSpecsTest extends AcceptedSpecsContract {
   @Override
@@ -37,9 +37,9 @@ class AcceptedSpecsTest extends AcceptedSpecsContract {
         .isEmpty();
   }
 
-  /** A generator whose every spec passes would show nothing of what is refused. */
+  /** The contract would prove nothing if the generator produced only valid specs. */
   @Test
-  void someSpecsAreRefusedAndMostAreNot() {
+  void generatorProducesValidAndInvalidSpecs() {
     SpecGenerator generator = new SpecGenerator(new Random(1));
     long allowed = 0;
     for (int i = 0; i < 500; i++) {

@@ -41,17 +41,17 @@ class AccessControlRulesTest {
       delimiter = '|',
       textBlock =
           """
-          {users: [$ADMIN], roles: [{name: r, privileges: [read, reed]}]}    | roles[0].privileges[1] | "reed" is no privilege
-          {users: [$ADMIN], roles: [{name: r, privileges: [admin.test]}]}    | roles[0].privileges[0] | "admin" is no privilege
-          {users: [$ADMIN], roles: [{name: r, privileges: [""]}]}            | roles[0].privileges[0] | a privilege is empty
-          {users: [$ADMIN], roles: [{name: r, privileges: ["  "]}]}          | roles[0].privileges[0] | a privilege is empty
-          {users: [$ADMIN], roles: [{name: r, privileges: ["read "]}]}       | roles[0].privileges[0] | "read " has spaces around it
-          {users: [$ADMIN], roles: [{name: r, privileges: [read]}, {name: r, privileges: [read]}]} | roles[1].name | there are two of the role "r"
-          {users: [$ADMIN, $ADMIN]}                                          | users[1].name          | there are two of the user "admin"
-          {users: [$ADMIN, {name: app, roles: [read]}]}                      | users[1].secretName    | user "app" names no Secret
-          {users: [$ADMIN, {name: app, secretName: s, roles: [raeder]}]}     | users[1].roles         | "raeder" is not defined
-          {users: [{name: app, secretName: s, roles: [sys-admin]}]}          | users                  | no user has both sys-admin and user-admin
-          {}                                                                 | users                  | no user has both sys-admin and user-admin
+          {users: [$ADMIN], roles: [{name: r, privileges: [read, reed]}]}    | roles[0].privileges[1] | "reed" is not a valid privilege
+          {users: [$ADMIN], roles: [{name: r, privileges: [admin.test]}]}    | roles[0].privileges[0] | "admin" is not a valid privilege
+          {users: [$ADMIN], roles: [{name: r, privileges: [""]}]}            | roles[0].privileges[0] | is empty
+          {users: [$ADMIN], roles: [{name: r, privileges: ["  "]}]}          | roles[0].privileges[0] | is empty
+          {users: [$ADMIN], roles: [{name: r, privileges: ["read "]}]}       | roles[0].privileges[0] | "read " has leading or trailing spaces
+          {users: [$ADMIN], roles: [{name: r, privileges: [read]}, {name: r, privileges: [read]}]} | roles[1].name | role "r" is defined more than once
+          {users: [$ADMIN, $ADMIN]}                                          | users[1].name          | user "admin" is defined more than once
+          {users: [$ADMIN, {name: app, roles: [read]}]}                      | users[1].secretName    | is not set for user "app"
+          {users: [$ADMIN, {name: app, secretName: s, roles: [raeder]}]}     | users[1].roles         | role "raeder" is not defined
+          {users: [{name: app, secretName: s, roles: [sys-admin]}]}          | users                  | no user has both the sys-admin and user-admin roles
+          {}                                                                 | users                  | no user has both the sys-admin and user-admin roles
           """)
   void reportsOneErrorAtTheInvalidField(String acl, String path, String message) {
     assertThat(findings(acl))

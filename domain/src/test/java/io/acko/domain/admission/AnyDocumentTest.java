@@ -14,14 +14,14 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules answer for every document, however it is malformed, and always the same. */
+/** Validation is total and deterministic, even for malformed documents. */
 @Tag("slow")
 class AnyDocumentTest {
   private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
 
   @Test
   @Tag("B052")
-  void noDocumentIsTooBadToBeJudged() {
+  void validatesAnyDocumentDeterministically() {
     Random random = new Random(SEED);
     RandomDocuments documents = new RandomDocuments(random);
     List<Example> examples = Examples.all();

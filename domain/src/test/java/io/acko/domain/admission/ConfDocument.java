@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A file as the configuration that a user would have written for it. */
+/** Converts a parsed {@code aerospike.conf} back to {@code aerospikeConfig}. */
 final class ConfDocument {
   private static final Map<String, String> LISTS = Map.of("namespace", "namespaces", "set", "sets");
 
@@ -66,7 +66,7 @@ final class ConfDocument {
     return inside.with("type", JsonValue.of(type));
   }
 
-  /** A name that stands again makes a list. */
+  /** A repeated name becomes a list. */
   private static JsonObject added(JsonObject map, String name, JsonValue value) {
     Optional<JsonValue> there = map.get(name);
     if (there.isEmpty()) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every rule lets its good example pass and finds its bad one, at its path and in its words. */
+/**
+ * Every rule accepts its valid example and reports its invalid one with the declared path and
+ * message.
+ */
 class EveryRuleTest {
   private static List<Example> examples() {
     return Examples.all();
@@ -25,8 +28,8 @@ class EveryRuleTest {
   private static List<Finding> findings(Example example) {
     return switch (SpecValidator.judge(example.request())) {
       case AdmissionResult.Allowed(var warnings) -> warnings;
-      case AdmissionResult.Denied(var refusals, var warnings) ->
-          Stream.concat(refusals.stream(), warnings.stream()).toList();
+      case AdmissionResult.Denied(var errors, var warnings) ->
+          Stream.concat(errors.stream(), warnings.stream()).toList();
     };
   }
 
@@ -43,15 +46,15 @@ class EveryRuleTest {
   @Tag("B061")
   @Tag("F066")
   @Tag("F067")
-  void itsExamplesShowWhatItFinds(Example example) {
-    List<Finding> its =
+  void reportsOnlyTheInvalidExample(Example example) {
+    List<Finding> ofRule =
         findings(example).stream().filter(one -> one.rule().equals(example.rule())).toList();
-    assertThat(its.isEmpty()).as("%s", findings(example)).isEqualTo(example.fine());
+    assertThat(ofRule.isEmpty()).as("%s", findings(example)).isEqualTo(example.fine());
   }
 
   @ParameterizedTest
   @MethodSource("examples")
-  void itsFindingsAreOfItsPathItsWordsAndItsSeverity(Example example) {
+  void findingsMatchDeclaredPathMessageAndSeverity(Example example) {
     ValidationRule rule = rule(example.rule());
     findings(example).stream()
         .filter(one -> one.rule().equals(rule.id()))
@@ -68,7 +71,7 @@ class EveryRuleTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void aRequestIsDeniedJustWhenSomethingRefusesIt(Example example) {
+  void deniesRequestExactlyWhenThereIsAnError(Example example) {
     boolean refused = findings(example).stream().anyMatch(one -> one.severity().refuses());
     assertThat(SpecValidator.judge(example.request()) instanceof AdmissionResult.Denied)
         .isEqualTo(refused);
@@ -78,7 +81,7 @@ class EveryRuleTest {
   }
 
   @Test
-  void everyRuleHasAnExampleOfEachKindAndEveryExampleARule() {
+  void everyRuleHasValidAndInvalidExample() {
     for (boolean fine : Example.kinds()) {
       assertThat(
               examples().stream()
@@ -86,7 +89,7 @@ class EveryRuleTest {
                   .map(Example::rule)
                   .distinct()
                   .sorted())
-          .as(fine ? "rules with an example that passes" : "rules with one that is found")
+          .as(fine ? "rules with a valid example" : "rules with an invalid example")
           .isEqualTo(RuleCatalog.ALL.stream().map(ValidationRule::id).sorted().toList());
     }
   }
@@ -98,7 +101,7 @@ class EveryRuleTest {
   }
 
   @Test
-  void everyRuleSaysWhatToWriteInstead() {
+  void everyRuleHasAFix() {
     assertThat(RuleCatalog.ALL)
         .allSatisfy(
             rule -> {
@@ -107,7 +110,7 @@ class EveryRuleTest {
             });
   }
 
-  /** What a rule must let pass beside its example: each of these was refused wrongly somewhere. */
+  /** Regression cases: each of these valid specs was once rejected. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -131,12 +134,13 @@ class EveryRuleTest {
         "claim-changed | {before: {storage: {volumes: [{name: d, source: {persistentVolume: {size: ten}}}]}}, spec: {storage: {volumes: [{name: d, source: {persistentVolume: {size: 10Gi}}}]}}}",
         "pod-management-changed | {before: {podSpec: {podManagementPolicy: Ordered}}, spec: {podSpec: {podManagementPolicy: OrderedReady}}}",
         "max-unavailable-malformed | {maxUnavailable: 0}",
-        "rack-batch-below-one-pod | {size: 5, rackConfig: {racks: [{id: 1}, {id: 2}, {id: 3}], rollingUpdateBatchSize: \"50%\"}}",
+        "rack-batch-malformed | {size: 5, rackConfig: {racks: [{id: 1}, {id: 2}, {id:"
+            + " 3}], rollingUpdateBatchSize: \"50%\"}}",
         "mount-sub-path-malformed | {storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: /d, subPath: ..a/b..}}]}}",
         "work-directory-hidden | {storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: /opt/aerospike-data}}]}}",
         "pod-management-changed | {before: {templateRef: {name: t}}, spec: {podSpec: {podManagementPolicy: OrderedReady}, templateRef: {name: t}}, template: unknown}",
       })
-  void itLetsPassWhatIsRight(String rule, String text) {
+  void acceptsValidEdgeCases(String rule, String text) {
     assertThat(findings(Example.of(rule.strip(), true, text)))
         .extracting(Finding::rule)
         .doesNotContain(rule.strip());
@@ -148,7 +152,7 @@ class EveryRuleTest {
     return Pattern.compile(words + "( \\(.*\\))?");
   }
 
-  /** Rules of storage and configuration hold for racks, those of templates for overrides. */
+  /** Storage and configuration rules also apply to racks, and template rules to overrides. */
   private static Pattern path(String pattern) {
     String regex =
         Stream.of(pattern.split("(?<=\\*)|(?=\\*)", -1))

@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A request that shows what a rule lets pass or finds.
+ * An admission request that a rule accepts or reports.
  *
  * @param rule the id of the rule
- * @param fine whether the rule lets it pass
+ * @param fine whether the rule accepts it
  */
 public record Example(String rule, boolean fine, String text, AdmissionRequest request) {
   private static final Set<String> MORE =
       Set.of("spec", "before", "metadata", "status", "template", "kind");
 
-  /** The cluster that every example is laid over. */
+  /** The base spec that every example overlays. */
   public static final JsonObject SPEC =
       JsonObject.build()
           .put("size", 3)
@@ -119,10 +119,10 @@ public record Example(String rule, boolean fine, String text, AdmissionRequest r
 
   @Override
   public String toString() {
-    return rule + (fine ? " lets pass " : " finds ") + text;
+    return rule + (fine ? " accepts " : " reports ") + text;
   }
 
-  /** The kinds of example, for a table. */
+  /** Returns both values of {@code fine}. */
   static List<Boolean> kinds() {
     return List.of(true, false);
   }

@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The examples of every rule, and other tables beside the tests. */
+/** Loads the rule examples and the other test tables. */
 public final class Examples {
   private Examples() {}
 
-  /** All examples in the order of their file. */
+  /** Returns all examples in file order. */
   public static List<Example> all() {
     List<Example> examples = new ArrayList<>();
     String rule = "";
@@ -26,7 +26,7 @@ public final class Examples {
     return examples;
   }
 
-  /** The lines of a table without its comments. */
+  /** Returns the lines of a table, without comments and blank lines. */
   static List<String> lines(String name) {
     try (InputStream file = Examples.class.getResourceAsStream(name)) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8)

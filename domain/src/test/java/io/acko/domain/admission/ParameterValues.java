@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Values that parameters of the server's table take, and now and then one that they do not. */
+/** Generates random parameter values, most of them valid. */
 final class ParameterValues {
   private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
 
@@ -23,15 +23,15 @@ final class ParameterValues {
     this.random = random;
   }
 
-  /** Some parameters of a section, at most so many. */
+  /** Returns up to {@code max} random parameters of a section. */
   JsonObject section(String context, int most) {
     List<ConfigParameter> known =
         TABLE.parameters().stream().filter(one -> one.context().equals(context)).toList();
     JsonObject section = JsonObject.EMPTY;
     for (int i = random.nextInt(most + 1); i > 0; i--) {
       ConfigParameter one = known.get(random.nextInt(known.size()));
-      boolean wanted = !one.isEnterpriseOnly() || random.nextInt(20) == 0;
-      Optional<JsonValue> value = wanted ? value(one.form()) : Optional.empty();
+      boolean included = !one.isEnterpriseOnly() || random.nextInt(20) == 0;
+      Optional<JsonValue> value = included ? value(one.form()) : Optional.empty();
       section = value.isPresent() ? section.with(one.name(), value.get()) : section;
     }
     return section;

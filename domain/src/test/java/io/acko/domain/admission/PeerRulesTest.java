@@ -22,12 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing that the peer checks is lost without a reason, and each of its gaps is closed. */
+/**
+ * Every ACKO validation rule is implemented or dropped with a reason, and each known gap is closed.
+ */
 class PeerRulesTest {
   private static final Set<String> OURS =
       RuleCatalog.ALL.stream().map(ValidationRule::id).collect(Collectors.toSet());
 
-  /** A line of a table: the peer's number, what has become of it, and a remark. */
+  /** A table row: the ACKO rule number, the ids of the matching rules, and a remark. */
   private record Row(String number, String ours, String remark) {
     static Row of(String line) {
       String[] cells = line.split("\\|", -1);
@@ -49,7 +51,7 @@ class PeerRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"peer-rules.txt", "peer-gaps.txt"})
-  void everyNumberHasRulesThatExistOrAReason(String table) {
+  void everyRowNamesExistingRulesOrGivesAReason(String table) {
     assertThat(rows(table)).extracting(Row::number).doesNotHaveDuplicates();
     for (Row row : rows(table)) {
       assertThat(OURS).as(row.number()).containsAll(row.ids());
@@ -60,7 +62,7 @@ class PeerRulesTest {
   }
 
   @Test
-  void noNumberOfThePeerIsForgotten() {
+  void coversEveryAckoRule() {
     assertThat(rows("peer-rules.txt").stream().map(Row::number))
         .containsAll(numbers("V", 61))
         .containsAll(numbers("S", 15))
@@ -75,9 +77,9 @@ class PeerRulesTest {
   }
 
   @Test
-  void theNumbersAreThoseOfTheInventory() throws Exception {
+  void ruleNumbersMatchTheInventory() throws Exception {
     Optional<Path> inventory = Surroundings.find("reference/acko-admission.md");
-    Assumptions.assumeTrue(inventory.isPresent(), "the inventory is not here");
+    Assumptions.assumeTrue(inventory.isPresent(), "the inventory is not available");
     Matcher number =
         Pattern.compile("(?m)^\\| ([SVUTDRG]D?\\d{2,3})\\b")
             .matcher(Files.readString(inventory.get()));

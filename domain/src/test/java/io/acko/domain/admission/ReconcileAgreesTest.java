@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cluster that came past the webhook fails for just what the webhook would have refused. */
+/** Without the webhook, a reconcile fails for exactly the errors that the webhook would report. */
 class ReconcileAgreesTest {
-  private static final Reconciler RECONCILIATION =
+  private static final Reconciler RECONCILER =
       new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
 
   private static List<Example> clusters() {
@@ -43,7 +43,7 @@ class ReconcileAgreesTest {
 
   @ParameterizedTest
   @MethodSource("clusters")
-  void withTheSameFindings(Example example) {
+  void reportsSameFindingsAsWebhook(Example example) {
     JsonObject object = example.request().after();
     AdmissionRequest create =
         new AdmissionRequest(
@@ -60,9 +60,9 @@ class ReconcileAgreesTest {
         };
     ClusterResource resource = templated(example);
     assertThat(ValidatedSpec.of(resource).findings())
-        .as("warnings too")
+        .as("errors and warnings")
         .containsExactlyInAnyOrderElementsOf(findings(admission));
-    ReconcileMode course = RECONCILIATION.decide(Clusters.bare(resource), Clusters.NOON).course();
+    ReconcileMode course = RECONCILER.decide(Clusters.bare(resource), Clusters.NOON).course();
     if (refused.isEmpty()) {
       assertThat(course).isNotInstanceOf(ReconcileMode.Invalid.class);
     } else {
@@ -72,7 +72,7 @@ class ReconcileAgreesTest {
     }
   }
 
-  /** That a template does not exist is admission's to tell, and a pass's to wait for. */
+  /** Only admission reports a missing template; a reconcile waits for it. */
   private static Map<String, ReadResult<JsonObject>> templates(Example example) {
     Map<String, ReadResult<JsonObject>> templates = new TreeMap<>();
     templates.put("t", new ReadResult.Unknown<>("not listed yet"));
@@ -88,7 +88,7 @@ class ReconcileAgreesTest {
     return templates;
   }
 
-  /** The resource as a pass sees it, with its template. */
+  /** Returns the resource with its template resolved, as in a reconcile. */
   private static ClusterResource templated(Example example) {
     ClusterResource raw = resource(example.request().after());
     ReadResult<JsonObject> live =
@@ -106,10 +106,10 @@ class ReconcileAgreesTest {
     };
   }
 
-  /** What a cluster has reached once is compared with by a pass as a stored object by admission. */
+  /** A reconcile compares with the last applied spec, as admission does with the stored object. */
   @ParameterizedTest
   @MethodSource("changesOfWhatRuns")
-  void withTheSameFindingsOnAChangeOfWhatRuns(Example example) {
+  void reportsSameErrorsForImmutableFields(Example example) {
     JsonObject before = example.request().before().orElseThrow();
     JsonObject after = example.request().after();
     List<Finding> refused =
@@ -123,15 +123,15 @@ class ReconcileAgreesTest {
           case AdmissionResult.Allowed _ -> List.of();
           case AdmissionResult.Denied(var findings, _) -> findings;
         };
-    // What both specs have broken is admission's to tolerate, and a pass's to refuse.
+    // Admission tolerates errors that both specs have, but a reconcile does not.
     ClusterResource reached = resource(after, Optional.of(before.map("spec")));
 
-    List<Finding> told =
+    List<Finding> reported =
         ValidatedSpec.of(reached).violations(true).stream()
             .filter(one -> one.rule().equals(example.rule()))
             .toList();
 
-    assertThat(told).isEqualTo(refused);
+    assertThat(reported).isEqualTo(refused);
     assertThat(refused.isEmpty()).isEqualTo(example.fine());
   }
 
@@ -149,9 +149,11 @@ class ReconcileAgreesTest {
         .toList();
   }
 
-  /** Two edits, each of them allowed, are no more together: the first rack may not be full yet. */
+  /**
+   * Adding a rack and then removing another is valid, even if both happen between two reconciles.
+   */
   @Test
-  void whatOnlyOneEditMayNotDoIsNotAskedOfManyEdits() {
+  void singleUpdateRulesDoNotApplyAcrossUpdates() {
     ClusterResource reached =
         resource(
             Example.of("", true, "{rackConfig: {racks: [{id: 2}, {id: 3}]}}").request().after(),

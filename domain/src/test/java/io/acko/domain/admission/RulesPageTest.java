@@ -11,7 +11,7 @@ class RulesPageTest {
   private static final Path PAGE = Path.of("../bootstrap/docs/reference/validation-rules.md");
 
   @Test
-  void thePageTellsTheRulesAsTheyAre() throws IOException {
+  void pageIsUpToDate() throws IOException {
     if (Boolean.getBoolean("rules.write")) {
       Files.writeString(PAGE, RulesPage.text());
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As little as possible is filled in, once, and never over what somebody wrote. */
+/** Defaulting is minimal and idempotent, and never overwrites a user's value. */
 class SpecDefaulterTest {
   private static final long SEED = Long.getLong("default.seed", System.nanoTime());
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
@@ -66,7 +66,7 @@ class SpecDefaulterTest {
         "TEMPLATE | {monitoring: {enabled: true}} | {monitoring: {enabled: true}}",
       })
   @Tag("F129")
-  void fillsInWhatMustNotChangeByItself(ResourceKind kind, String given, String completed) {
+  void setsDefaults(ResourceKind kind, String given, String completed) {
     assertThat(SpecDefaulter.complete(create(kind, given))).isEqualTo(object(completed));
   }
 
@@ -78,17 +78,17 @@ class SpecDefaulterTest {
     assertThat(defaultedPaths(request)).containsExactly("spec.monitoring.port");
   }
 
-  /** An update that turns something on brings its defaults; one that does not restarts nobody. */
+  /** Enabling a feature adds its defaults; an unrelated update must not restart pods. */
   @Test
-  void aStoredResourceThatWentWithoutADefaultGoesOnWithoutIt() {
+  void unrelatedUpdateAddsNoDefaults() {
     String stored = "{podSpec: {hostNetwork: true}}";
     assertThat(defaultedPaths(update(stored, "{size: 2, podSpec: {hostNetwork: true}}"))).isEmpty();
     assertThat(defaultedPaths(update("{}", stored))).hasSize(2);
   }
 
-  /** The peer wrote these into the spec, and the pods bear a digest of it. */
+  /** ACKO wrote these into the spec, so they are part of the configuration hash. */
   @Test
-  void whatThePeerHasFilledInIsKeptWhenAChangeDropsIt() {
+  void restoresAckoDefaultsThatAnUpdateDrops() {
     String written =
         """
         {aerospikeConfig: {service: {cluster-name: demo, proto-fd-max: 15000},
@@ -104,7 +104,7 @@ class SpecDefaulterTest {
   }
 
   @Test
-  void nothingIsKeptOverATemplateOrWhileItIsUnknown() {
+  void ackoDefaultsNeverOverrideKnownOrUnknownTemplate() {
     JsonObject before = object("{aerospikeConfig: {service: {proto-fd-max: 15000}}}");
     JsonObject after = object("{templateRef: {name: t}}");
     AdmissionRequest request =
@@ -131,26 +131,27 @@ class SpecDefaulterTest {
           .as("-Ddefault.seed=%d, document %d", SEED, i)
           .isEqualTo(completed);
 
-      assertThat(stays(after, completed)).as("-Ddefault.seed=%d, document %d", SEED, i).isTrue();
+      assertThat(isPreserved(after, completed))
+          .as("-Ddefault.seed=%d, document %d", SEED, i)
+          .isTrue();
     }
   }
 
-  /** Whether everything written is still there; what is empty or zero counts as left open. */
-  private static boolean stays(JsonObject written, JsonObject completed) {
+  /** Returns whether every user value is unchanged. Empty and zero values count as unset. */
+  private static boolean isPreserved(JsonObject written, JsonObject completed) {
     return written.entries().entrySet().stream()
         .filter(one -> !one.getValue().isEmpty())
         .filter(one -> one.getValue().asText().filter(t -> t.isEmpty() || t.equals("0")).isEmpty())
         .allMatch(
             one ->
                 one.getValue() instanceof JsonObject map
-                    ? stays(map, completed.map(one.getKey()))
+                    ? isPreserved(map, completed.map(one.getKey()))
                     : completed.get(one.getKey()).equals(Optional.of(one.getValue())));
   }
 
-  /** The effective spec has the template's values before and after. */
   @Test
   @Tag("F092")
-  void noDefaultBeatsATemplate() {
+  void defaultsNeverOverrideTemplate() {
     JsonObject template =
         Doc.of(
             """

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Makes specs as people write them, most of them right. */
+/** Generates realistic random specs, most of them valid. */
 final class SpecGenerator {
   private static final List<String> IMAGES =
       List.of(

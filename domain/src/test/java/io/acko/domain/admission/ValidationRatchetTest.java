@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is broken already is told and blocks nothing; what a change brings in is refused. */
+/** Existing errors become warnings; errors that an update introduces are denied. */
 class ValidationRatchetTest {
   private static List<Example> refused() {
     return Examples.all().stream()
@@ -48,7 +48,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void anUpdateThatLosesAFinalizerIsNeverBlocked(Example example) {
+  void allowsFinalizerRemovalOnInvalidResource(Example example) {
     JsonObject stored = example.request().after();
     JsonObject held =
         stored.with(
@@ -60,11 +60,11 @@ class ValidationRatchetTest {
     assertThat(admission).isInstanceOf(AdmissionResult.Allowed.class);
     assertThat(admission.warnings())
         .extracting(Finding::rule)
-        .as("it is still told")
-        .contains(refusedBy(example));
+        .as("the error is still reported as a warning")
+        .contains(firstError(example));
   }
 
-  private static String refusedBy(Example example) {
+  private static String firstError(Example example) {
     return ((AdmissionResult.Denied) SpecValidator.judge(example.request()))
         .findings()
         .getFirst()
@@ -73,7 +73,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void anUpdateOfAnotherPartIsNotBlocked(Example example) {
+  void allowsUnrelatedUpdateOfInvalidResource(Example example) {
     JsonObject stored = example.request().after();
     JsonObject changed = stored.with("spec", stored.map("spec").with("paused", JsonValue.of(true)));
     assertThat(update(example, stored, changed)).isInstanceOf(AdmissionResult.Allowed.class);
@@ -81,7 +81,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void deletionIsNeverBlocked(Example example) {
+  void allowsDeletionOfInvalidResource(Example example) {
     JsonObject stored = example.request().after();
     assertThat(
             SpecValidator.judge(
@@ -91,17 +91,17 @@ class ValidationRatchetTest {
                     Optional.of(stored),
                     stored)))
         .isEqualTo(new AdmissionResult.Allowed(List.of()));
-    JsonObject dying =
+    JsonObject terminating =
         stored.with(
             "metadata",
             stored.map("metadata").with("deletionTimestamp", JsonValue.of("2026-06-01T12:00:00Z")));
-    assertThat(update(example, Doc.of("{}"), dying))
+    assertThat(update(example, Doc.of("{}"), terminating))
         .isEqualTo(new AdmissionResult.Allowed(List.of()));
   }
 
   @ParameterizedTest
   @MethodSource("refused")
-  void aChangeThatBringsItInIsRefused(Example example) {
+  void deniesUpdateThatIntroducesAnError(Example example) {
     JsonObject fine =
         example.request().kind() == ResourceKind.CLUSTER
             ? JsonObject.build()
@@ -110,12 +110,12 @@ class ValidationRatchetTest {
                 .build()
             : Doc.of("{metadata: {name: t}, spec: {}}");
     AdmissionResult admission = update(example, fine, example.request().after());
-    boolean ofTheName = refusedBy(example).startsWith("cluster-name");
+    boolean ofTheName = firstError(example).startsWith("cluster-name");
     assertThat(admission instanceof AdmissionResult.Denied).isNotEqualTo(ofTheName);
   }
 
   @Test
-  void anotherWrongValueIsRefusedLikeTheFirst() {
+  void deniesChangeToAnotherInvalidValue() {
     assertThat(update(cluster("{size: 9}"), cluster("{size: 10}")))
         .isInstanceOf(AdmissionResult.Denied.class);
     assertThat(update(cluster("{size: 9}"), cluster("{size: 8}")))
@@ -123,7 +123,7 @@ class ValidationRatchetTest {
   }
 
   @Test
-  void aBrokenItemMayMoveInItsList() {
+  void allowsInvalidListItemToMove() {
     String bad = "{name: bad, source: {}}";
     JsonObject both =
         cluster("{storage: {volumes: [{name: a, source: {emptyDir: {}}}, " + bad + "]}}");
@@ -133,9 +133,9 @@ class ValidationRatchetTest {
     assertThat(update(both, twice)).isInstanceOf(AdmissionResult.Denied.class);
   }
 
-  /** G003: an autoscaler may have brought the size below the replication factor. */
+  /** G003: an autoscaler may have reduced the size below the replication factor. */
   @Test
-  void aReplicationFactorAboveTheSizeBlocksNoEditButEveryStepFurtherDown() {
+  void sizeBelowReplicationFactorDeniesOnlyFurtherScaleDown() {
     JsonObject three =
         cluster("{size: 3, aerospikeConfig: {namespaces: [%s]}}".formatted(factor(3)));
     JsonObject two = cluster("{size: 2, aerospikeConfig: {namespaces: [%s]}}".formatted(factor(3)));
@@ -153,7 +153,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void aNewResourceThatCallsItselfDyingIsJudgedAllTheSame(Example example) {
+  void validatesNewResourceWithDeletionTimestamp(Example example) {
     JsonObject made = example.request().after();
     JsonObject copied =
         made.with(

@@ -21,19 +21,19 @@ class FieldPathTest {
     "spec.labels[\"a.b/c\"],1",
     "spec.labels.t x,2"
   })
-  void leadsToAValue(String path, String value) {
+  void resolvesValue(String path, String value) {
     assertThat(FieldPath.parse(path).in(DOCUMENT).flatMap(JsonValue::asText)).contains(value);
   }
 
   @ParameterizedTest
   @CsvSource({"spec.racks[2].id,2", "spec.racks.id,2", "x,0", "spec.racks[0].id.more,4"})
-  void leadsAsFarAsThereIsSomething(String path, int steps) {
+  void countsExistingSteps(String path, int steps) {
     assertThat(FieldPath.parse(path).in(DOCUMENT)).isEmpty();
     assertThat(FieldPath.parse(path).reach(DOCUMENT)).isEqualTo(steps);
   }
 
   @Test
-  void knowsItemsByTheirNames() {
+  void identifiesListItemsByName() {
     assertThat(FieldPath.parse("spec.racks[0].zone").identity(DOCUMENT))
         .isEqualTo("/spec/racks/id=7/zone");
     assertThat(FieldPath.parse("spec.racks[1].items[0]").identity(DOCUMENT))
@@ -42,7 +42,7 @@ class FieldPathTest {
 
   @ParameterizedTest
   @CsvSource({"name,a.name", "t x,a.t x", "a.b/c,a[\"a.b/c\"]", "[x,a[\"[x\"]"})
-  void anEntryIsWrittenSoThatItIsFoundAgain(String name, String path) {
+  void quotesKeysSoThatPathsRoundTrip(String name, String path) {
     assertThat(FieldPath.entry("a", name)).isEqualTo(path);
     JsonObject document =
         JsonObject.build().put("a", JsonObject.build().put(name, 1).build()).build();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every small table, and some that are searched otherwise, against the JDK's sorted map. */
+/** Compares with {@code TreeMap}, at sizes for both linear and binary search. */
 class ImmutableSortedMapTest {
 
   private static final List<String> KEYS = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
@@ -32,7 +32,7 @@ class ImmutableSortedMapTest {
 
   @ParameterizedTest
   @MethodSource("trees")
-  void itIsReadAndChangedAsATreeIs(TreeMap<String, Integer> tree) {
+  void behavesLikeTreeMap(TreeMap<String, Integer> tree) {
     ImmutableSortedMap<String, Integer> table = ImmutableSortedMap.copyOf(tree.descendingMap());
     for (String key : KEYS) {
       assertThat(table.get(key)).isEqualTo(tree.get(key));
@@ -69,7 +69,7 @@ class ImmutableSortedMapTest {
   }
 
   @Test
-  void nobodyCanChangeItSoItIsItsOwnCopy() {
+  void isImmutableAndNotCopiedAgain() {
     TreeMap<String, Integer> source = tree(3);
     ImmutableSortedMap<String, Integer> table = ImmutableSortedMap.copyOf(source);
     source.clear();

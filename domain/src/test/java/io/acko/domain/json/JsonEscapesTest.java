@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts are escaped as Go's encoder does, wherever in the text the escapes stand. */
+/** Strings are escaped as by Go's JSON encoder. */
 class JsonEscapesTest {
 
   @ParameterizedTest

@@ -19,13 +19,13 @@ class JsonNumberTest {
     "1.50,1.5",
     "1e-7,0.0000001",
   })
-  void aNumberIsWrittenWithoutAnExponent(String number, String text) {
+  void printsWithoutExponent(String number, String text) {
     assertThat(new JsonNumber(new BigDecimal(number)).plain()).isEqualTo(text);
   }
 
-  /** The greatest number of a JSON reader that knows doubles has 309 digits. */
+  /** The largest double has 309 digits. */
   @Test
-  void aNumberThatWouldFillTheMemoryStaysShort() {
+  void keepsExponentOfExtremeNumber() {
     assertThat(new JsonNumber(new BigDecimal("1e308")).plain()).hasSize(309);
     for (String number : new String[] {"1e999999999", "1e-999999999", "1e2147483647"}) {
       assertThat(new JsonNumber(new BigDecimal(number)).plain()).hasSizeLessThan(20);
@@ -52,7 +52,7 @@ class JsonNumberTest {
     "1e2147483647",
     "1e-2147483647",
   })
-  void aNumberIsAsWholeAndAsSmallAsItsText(String number) {
+  void convertsToIntLikeItsText(String number) {
     JsonNumber value = new JsonNumber(new BigDecimal(number));
     assertThat(value.asInteger()).isEqualTo(JsonValue.of(value.plain()).asInteger());
   }

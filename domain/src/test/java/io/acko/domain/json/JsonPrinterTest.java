@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class JsonPrinterTest {
 
   @Test
-  void printsKeysInOrderAndEscapesAsThePeerDoes() {
+  void sortsKeysAndEscapesLikeAcko() {
     JsonObject map =
         JsonObject.build()
             .put("b", "<&>\"\\\n\u0001")
@@ -19,7 +19,7 @@ class JsonPrinterTest {
   }
 
   @Test
-  void givesOneDigestForEqualNumbersHoweverWritten() {
+  void equalNumbersHaveEqualDigests() {
     assertThat(JsonDigest.of(new JsonNumber(new BigDecimal("1e6"))))
         .isEqualTo(JsonDigest.of(JsonValue.of(1_000_000)))
         .hasSize(16);

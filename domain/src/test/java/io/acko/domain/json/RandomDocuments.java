@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Documents of every shape from a seed, and documents that are like another but for one place. */
+/** Generates random JSON documents and mutations from a seed. */
 public final class RandomDocuments {
   private static final List<String> TEXTS =
       List.of("", "a", "-1", "0", "3000", "1e9", "true", "{", "a\nb", "é", "100%", "1Gi", "/a/..");
@@ -20,7 +20,7 @@ public final class RandomDocuments {
     this.random = random;
   }
 
-  /** A value at most so deep. */
+  /** Returns a random value of at most this depth. */
   public JsonValue value(int depth) {
     return switch (random.nextInt(depth > 0 ? 7 : 5)) {
       case 0 -> JsonNull.NULL;
@@ -32,7 +32,7 @@ public final class RandomDocuments {
     };
   }
 
-  /** A map at most so deep. */
+  /** Returns a random object of at most this depth. */
   public JsonObject map(int depth) {
     TreeMap<String, JsonValue> entries = new TreeMap<>();
     for (int i = random.nextInt(4); i > 0; i--) {
@@ -58,7 +58,7 @@ public final class RandomDocuments {
     };
   }
 
-  /** The same value with another one at some place, or with a place less or more. */
+  /** Returns the value with one field changed, added or removed. */
   public JsonValue mutated(JsonValue value) {
     if (random.nextInt(5) == 0) {
       return value(2);

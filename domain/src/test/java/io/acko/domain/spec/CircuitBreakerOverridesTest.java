@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CircuitBreakerOverridesTest {
 
   @Test
-  void changesOnlyWhatTheSpecGives() {
+  void overridesOnlyFieldsThatAreSet() {
     JsonObject given =
         JsonObject.build().put("failureThreshold", 3).put("openDuration", "1h30m").build();
     CircuitBreakerConfig policy =
@@ -22,7 +22,7 @@ class CircuitBreakerOverridesTest {
   }
 
   @Test
-  void letsNonsenseChangeNothing() {
+  void ignoresInvalidValues() {
     JsonObject given =
         JsonObject.build()
             .put("failureThreshold", -1)
@@ -35,7 +35,7 @@ class CircuitBreakerOverridesTest {
   }
 
   @Test
-  void keepsTheCapAboveTheFirstWait() {
+  void keepsMaxBackoffAtLeastInitialBackoff() {
     JsonObject given = JsonObject.build().put("initialBackoff", "10m").build();
     assertThat(
             CircuitBreakerOverrides.read(given).over(CircuitBreakerConfig.DEFAULT).backoff().cap())

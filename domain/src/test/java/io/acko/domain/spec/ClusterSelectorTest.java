@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Says the same of labels as {@code kubectl get -l} does. */
+/** The selector matches labels as {@code kubectl get -l} does. */
 class ClusterSelectorTest {
 
   @ParameterizedTest
@@ -42,7 +42,7 @@ class ClusterSelectorTest {
         "x.io/a=1        | x.io/a=1| true",
         "in              | in=1    | true",
       })
-  void saysWhetherLabelsFit(String selector, String labels, boolean fit) {
+  void matchesLabels(String selector, String labels, boolean fit) {
     Map<String, String> read =
         labels == null
             ? Map.of()
@@ -55,12 +55,12 @@ class ClusterSelectorTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"a b", "=1", "a=1,", ",a", "a=1 b=2", "a in 1", "a in (1", "a:1", "a=-1", "a=1=2"})
-  void isNoneWhereTheTextIsNone(String text) {
+  void rejectsMalformedSelector(String text) {
     assertThat(ClusterSelector.parse(text)).isEmpty();
   }
 
   @Test
-  void selectsAllWhereNothingIsSaid() {
+  void blankSelectorSelectsAll() {
     assertThat(ClusterSelector.parse(" ")).contains(ClusterSelector.ALL);
     assertThat(ClusterSelector.ALL.selects(Map.of())).isTrue();
   }

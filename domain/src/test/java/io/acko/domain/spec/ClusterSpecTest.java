@@ -8,10 +8,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterSpecTest {
 
-  /** It may come here past the webhook, and whoever counts pods counts on none below zero. */
+  /** A negative size can arrive without the webhook. */
   @ParameterizedTest
   @CsvSource({"-1", "-7", "0", "1", "5", "8"})
-  void noRackHasFewerThanNoPodsAndTogetherTheyHaveAll(int size) {
+  void rackSizesAreNonNegativeAndSumToSize(int size) {
     ClusterSpec spec =
         ClusterSpec.read(
             Doc.of("{size: " + size + ", rackConfig: {racks: [{id: 1}, {id: 2}, {id: 3}]}}"));

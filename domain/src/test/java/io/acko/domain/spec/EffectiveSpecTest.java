@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Own values win over overrides, those over the template, each part as deep as the peer goes. */
+/** The cluster's values take precedence over overrides, and those over the template, as in ACKO. */
 class EffectiveSpecTest {
   private static final long SEED = Long.getLong("template.seed", System.nanoTime());
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
@@ -22,7 +22,6 @@ class EffectiveSpecTest {
     return EffectiveSpec.of(Doc.of(spec), Doc.of(template), NAMES);
   }
 
-  // F094.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -89,7 +88,7 @@ class EffectiveSpecTest {
             + " aerospikeNetworkPolicy.accessType | hostInternal",
       })
   @Tag("F094")
-  void saysWhoseValueCounts(String spec, String template, String path, String value) {
+  void appliesPrecedence(String spec, String template, String path, String value) {
     assertThat(FieldPath.parse(path).in(effective(spec, template)).flatMap(JsonValue::asText))
         .contains(value.strip());
   }
@@ -108,18 +107,18 @@ class EffectiveSpecTest {
             + " podSpec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
         "{} | {description: text, rackConfig: {maxRacksPerNode: 1}} | rackConfig",
       })
-  void saysWhatIsNotTaken(String spec, String template, String path) {
+  void doesNotInheritField(String spec, String template, String path) {
     assertThat(FieldPath.parse(path).in(effective(spec, template))).isEmpty();
   }
 
   @Test
-  void withoutATemplateTheSpecIsTheSpec() {
+  void leavesSpecUnchangedWithoutTemplate() {
     JsonObject spec = Doc.of("{size: 3, templateRef: {name: t}, podSpec: {}}");
     assertThat(EffectiveSpec.of(spec, JsonObject.EMPTY, NAMES)).isEqualTo(spec);
   }
 
   @Test
-  void laysAnythingUnderAnythingAndOnceIsEnough() {
+  void mergeIsIdempotentForAnyDocuments() {
     RandomDocuments documents = new RandomDocuments(new Random(SEED));
     JsonObject spec =
         Doc.of(

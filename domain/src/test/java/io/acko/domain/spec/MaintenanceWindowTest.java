@@ -20,7 +20,7 @@ class MaintenanceWindowTest {
         .build();
   }
 
-  // The sixth of June 2026 is a Saturday.
+  // 2026-06-06 is a Saturday.
   @ParameterizedTest
   @CsvSource({
     "Sat, 22:00, 4h, 2026-06-06T21:59:59Z, false",
@@ -33,13 +33,13 @@ class MaintenanceWindowTest {
     "'', 02:00, 1h30m, 2026-06-03T03:45:00Z, false",
     "Mon, 00:00, 168h, 2026-06-07T23:59:59Z, true"
   })
-  void isOpenFromItsStartForItsLength(
+  void isOpenFromStartForItsDuration(
       String days, String start, String length, Instant time, boolean open) {
     assertThat(MaintenanceWindow.read(window(days, start, length)).orElseThrow().isOpen(time))
         .isEqualTo(open);
   }
 
-  // The sixth of June 2026 is a Saturday.
+  // 2026-06-06 is a Saturday.
   @ParameterizedTest
   @CsvSource({
     "Sat, 22:00, 2026-06-06T21:59:59Z, 2026-06-06T22:00:00Z",
@@ -47,7 +47,7 @@ class MaintenanceWindowTest {
     "Sat, 22:00, 2026-06-07T02:00:00Z, 2026-06-13T22:00:00Z",
     "'', 02:00, 2026-06-03T03:45:00Z, 2026-06-04T02:00:00Z"
   })
-  void opensNextOnTheNextOfItsDays(String days, String start, Instant time, Instant next) {
+  void opensOnNextListedDay(String days, String start, Instant time, Instant next) {
     JsonArray windows = JsonArray.of(window(days, start, "4h"));
     JsonObject spec = JsonObject.build().put("maintenanceWindows", windows).build();
     assertThat(ClusterSpec.read(spec).nextMaintenance(time)).contains(next);
@@ -64,12 +64,12 @@ class MaintenanceWindowTest {
     "Sab, 22:00, 4h",
     "S, 22:00, 4h"
   })
-  void whatCannotBeReadIsNoWindow(String days, String start, String length) {
+  void rejectsMalformedWindow(String days, String start, String length) {
     assertThat(MaintenanceWindow.read(window(days, start, length))).isEmpty();
   }
 
   @Test
-  void aWindowThatCannotBeReadOpensNothingAndNoneAtAllOpensAlways() {
+  void malformedWindowBlocksAndNoWindowAllowsDisruptions() {
     Instant time = Instant.parse("2026-06-06T23:00:00Z");
     JsonObject spec = JsonObject.build().put("size", 3).build();
     assertThat(ClusterSpec.read(spec).isMaintenanceTime(time)).isTrue();

@@ -22,21 +22,21 @@ class QuantityTest {
     "0.12345678901,123456790n",
     "9000000000000000000000,9e21"
   })
-  void takesDifferentSpellingsForOneSize(String one, String other) {
+  void equalValuesInDifferentUnitsAreSame(String one, String other) {
     assertThat(Quantity.same(one, other)).isTrue();
     assertThat(Quantity.same(other, one)).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource({"1Gi,1G", "1,1m", "a,a", "1Gi,"})
-  void tellsDifferentSizesAndNonsenseApart(String one, String other) {
+  void differentOrMalformedValuesAreNotSame(String one, String other) {
     assertThat(Quantity.same(one, other == null ? "" : other)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "ten", "1 Gi", "Gi", "1GiB", "0x10", "1e", "--1", "1.2.3", "1i"})
   @Tag("F008")
-  void readsNoNonsense(String text) {
+  void rejectsMalformedQuantity(String text) {
     assertThat(Quantity.parse(text)).isEmpty();
   }
 }

@@ -48,125 +48,124 @@ final class AccessControlRules {
           ValidationRule.telling(
               "acl-on-community",
               PATH,
-              "Community Edition has no users and roles, so it takes no effect: whoever reaches a"
-                  + " server may read and write",
-              "remove it, or leave it for servers that have users; say with spec.networkPolicyConfig who"
-                  + " reaches these",
+              "has no effect: Community Edition has no users or roles, so any client can "
+                  + "read and write",
+              "remove it, and restrict access with spec.networkPolicyConfig",
               ifSet()),
           ValidationRule.refusing(
               "acl-name-missing",
               PATH + ".*[*].name",
-              "the name is empty",
-              "give it a name",
-              ifMissing().in(subject -> Stream.concat(roles(subject), users(subject)), "name")),
+              "is not set",
+              "set a name",
+              ifMissing().in(input -> Stream.concat(roles(input), users(input)), "name")),
           ValidationRule.refusing(
               "acl-user-repeated",
               PATH + ".users[*].name",
-              "there are two of the user \"{}\"",
-              "leave one of them out, or give it another name",
-              subject -> DuplicateFinder.ofTexts(users(subject), "name").map(SpecField::spot)),
+              "user \"{}\" is defined more than once",
+              "remove or rename the duplicate",
+              input -> DuplicateFinder.ofTexts(users(input), "name").map(SpecField::spot)),
           ValidationRule.refusing(
               "acl-secret-missing",
               PATH + ".users[*].secretName",
-              "user \"{}\" names no Secret",
-              "name a Secret in the cluster's namespace that has the password under the key password",
-              subject ->
-                  users(subject)
+              "is not set for user \"{}\"",
+              "set it to a Secret in the cluster's namespace that has the key 'password'",
+              input ->
+                  users(input)
                       .filter(user -> text(user.at("secretName")).isBlank())
                       .map(user -> user.at("secretName").missing(text(user.at("name"))))),
           ValidationRule.refusing(
               "acl-role-unknown",
               PATH + ".users[*].roles",
-              "\"{}\" is not defined",
+              "role \"{}\" is not defined",
               "define it under " + PATH + ".roles or use one of {}",
               AccessControlRules::undefinedRoles),
           ValidationRule.refusing(
               "acl-no-administrator",
               PATH + ".users",
-              "no user has both sys-admin and user-admin",
+              "no user has both the sys-admin and user-admin roles",
               "give one user both roles",
-              subject ->
-                  acl(subject)
+              input ->
+                  acl(input)
                       .ifPresent()
                       .filter(
                           _ ->
-                              users(subject)
+                              users(input)
                                   .noneMatch(user -> rolesOf(user).containsAll(ADMIN_ROLES)))
                       .map(acl -> acl.at("users").missing())),
           ValidationRule.refusing(
               "acl-role-repeated",
               PATH + ".roles[*].name",
-              "there are two of the role \"{}\"",
-              "leave one of them out, or give it another name",
-              subject -> DuplicateFinder.ofTexts(roles(subject), "name").map(SpecField::spot)),
+              "role \"{}\" is defined more than once",
+              "remove or rename the duplicate",
+              input -> DuplicateFinder.ofTexts(roles(input), "name").map(SpecField::spot)),
           ValidationRule.refusing(
               "acl-privilege-empty",
               PRIVILEGE,
-              "a privilege is empty",
-              "write a code such as read, or leave it out",
+              "is empty",
+              "use a privilege such as read, or remove the entry",
               ifMissingOr(String::isBlank)),
           ValidationRule.refusing(
               "acl-privilege-blanks",
               PRIVILEGE,
-              "\"{}\" has spaces around it",
-              "write \"{}\"",
-              subject ->
-                  privileges(subject, text -> !text.isBlank() && !text.equals(text.strip()))
+              "\"{}\" has leading or trailing spaces",
+              "use \"{}\"",
+              input ->
+                  privileges(input, text -> !text.isBlank() && !text.equals(text.strip()))
                       .map(privilege -> privilege.spot(text(privilege).strip()))),
           ValidationRule.refusing(
               "acl-privilege-unknown",
               PRIVILEGE,
-              "\"{}\" is no privilege",
-              "write one of "
+              "\"{}\" is not a valid privilege",
+              "use one of "
                   + String.join(", ", PRIVILEGE_CODES)
-                  + ", with .namespace or .namespace.set where it applies",
-              subject ->
-                  privileges(subject, AccessControlRules::hasUnknownCode)
+                  + ", optionally followed by .<namespace> or .<namespace>.<set>",
+              input ->
+                  privileges(input, AccessControlRules::hasUnknownCode)
                       .map(privilege -> privilege.spotWith(code(text(privilege))))),
           ValidationRule.refusing(
               "acl-user-without-role",
               PATH + ".users[*].roles",
-              "names no role",
-              "write at least one role",
+              "is empty",
+              "add at least one role",
               ifEmptyList()),
           ValidationRule.refusing(
               "acl-role-without-privilege",
               PATH + ".roles[*].privileges",
-              "names no privilege",
-              "write at least one privilege, such as read",
+              "is empty",
+              "add at least one privilege, such as read",
               ifEmptyList()),
           ValidationRule.refusing(
               "acl-timeout-out-of-range",
               PATH + ".adminPolicy.timeout",
-              "'{}' is no timeout in milliseconds from 100 to 30000",
-              "write 2000, or remove it",
+              "'{}' is not a valid timeout",
+              "use 100 to 30000 (milliseconds), or remove the field",
               ifNotInRange(MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS)));
 
   private AccessControlRules() {}
 
-  private static SpecField acl(ValidationInput subject) {
-    return subject.spec().at("aerospikeAccessControl");
+  private static SpecField acl(ValidationInput input) {
+    return input.spec().at("aerospikeAccessControl");
   }
 
-  private static Stream<SpecField> users(ValidationInput subject) {
-    return acl(subject).at("users").items();
+  private static Stream<SpecField> users(ValidationInput input) {
+    return acl(input).at("users").items();
   }
 
-  private static Stream<SpecField> roles(ValidationInput subject) {
-    return acl(subject).at("roles").items();
+  private static Stream<SpecField> roles(ValidationInput input) {
+    return acl(input).at("roles").items();
   }
 
-  private static String text(SpecField part) {
-    return part.text().orElse("");
+  private static String text(SpecField field) {
+    return field.text().orElse("");
   }
 
   private static Set<String> rolesOf(SpecField user) {
     return new TreeSet<>(user.at("roles").value().asList().texts());
   }
 
-  private static Stream<RuleMatch> undefinedRoles(ValidationInput subject) {
-    List<String> defined = roles(subject).map(role -> text(role.at("name"))).toList();
-    return users(subject)
+  private static Stream<RuleMatch> undefinedRoles(ValidationInput input) {
+    List<String> defined = roles(input).map(role -> text(role.at("name"))).toList();
+    return users(input)
         .flatMap(
             user ->
                 rolesOf(user).stream()
@@ -176,8 +175,8 @@ final class AccessControlRules {
                             user.at("roles").spotWith(role, String.join(", ", PREDEFINED_ROLES))));
   }
 
-  private static Stream<SpecField> privileges(ValidationInput subject, Predicate<String> test) {
-    return roles(subject)
+  private static Stream<SpecField> privileges(ValidationInput input, Predicate<String> test) {
+    return roles(input)
         .flatMap(role -> role.at("privileges").items())
         .filter(privilege -> test.test(text(privilege)));
   }

@@ -5,7 +5,7 @@ import io.acko.domain.failure.RuleMessage;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the table of the server's version says of the configuration, as rules of admission. */
+/** Exposes the findings of the Aerospike configuration validator as admission rules. */
 final class AerospikeConfigRules {
   private static final String CONFIG = "spec.aerospikeConfig";
 
@@ -15,8 +15,8 @@ final class AerospikeConfigRules {
                   ValidationRule.refusing(
                       "config-not-a-map",
                       CONFIG,
-                      "'{}' is no configuration",
-                      "write the sections of aerospike.conf below it",
+                      "'{}' is not a map",
+                      "use a map of aerospike.conf sections, such as service and namespaces",
                       AerospikeConfigRules::notAMap)),
               ConfigValidationResult.RULES.stream().map(AerospikeConfigRules::rule))
           .toList();
@@ -30,10 +30,10 @@ final class AerospikeConfigRules {
     return ValidationRule.selecting(text, ValidationInput::said).ofBothKinds();
   }
 
-  private static Stream<RuleMatch> notAMap(ValidationInput subject) {
+  private static Stream<RuleMatch> notAMap(ValidationInput input) {
     return Stream.concat(
-            Stream.of(subject.spec().at("aerospikeConfig")),
-            subject.racks().map(rack -> rack.at("aerospikeConfig")))
+            Stream.of(input.spec().at("aerospikeConfig")),
+            input.racks().map(rack -> rack.at("aerospikeConfig")))
         .filter(config -> config.isPresent() && !config.isMap())
         .map(config -> config.spot());
   }

@@ -15,51 +15,50 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether what the servers may come to hold fits where they are to hold it.
+ * Checks that the configured data sizes fit the volumes and the memory limit.
  *
- * <p>A server starts with too much, because files are sparse and memory is not touched before it is
- * written; it ends when the data has grown, and that is at night.
+ * <p>A server starts even if they do not, because files are sparse and memory is allocated on first
+ * write. It fails later, when the data has grown.
  */
 final class CapacityRules {
   private static final String MEMORY = "spec.podSpec.aerospikeContainer.resources.limits.memory";
   private static final BigDecimal MEBIBYTE = BigDecimal.TWO.pow(20);
 
-  /** What the primary index, queues and threads need besides is seldom less than a fifth. */
-  private static final BigDecimal COMFORTABLE = new BigDecimal("0.8");
+  /** The primary index, queues and threads rarely need less than 20% of the memory. */
+  private static final BigDecimal MAX_DATA_FRACTION = new BigDecimal("0.8");
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusingNew(
               "storage-files-above-volume",
               "spec.aerospikeConfig.namespaces[*].storage-engine.filesize",
-              "with {} the files on volume '{}' may grow to {} MiB and the volume has {} MiB: the"
-                  + " server ends when it is full",
-              "write a smaller filesize, or a larger volume",
-              subject ->
-                  RackStorageLayout.of(subject).flatMap(CapacityRules::aboveVolume).distinct()),
+              "with {}, the data files on volume '{}' can grow to {} MiB, but the volume "
+                  + "has only {} MiB, and the server crashes when it is full",
+              "reduce filesize or enlarge the volume",
+              input -> RackStorageLayout.of(input).flatMap(CapacityRules::aboveVolume).distinct()),
           ValidationRule.refusingNew(
               "memory-above-limit",
               MEMORY,
-              "is {} and the namespaces in memory may grow to {} MiB: the server is killed before"
-                  + " they are full",
-              "write a limit above {} MiB, or smaller sizes",
-              subject -> memory(subject, true)),
+              "{} is less than the {} MiB that the in-memory namespaces can use, so the "
+                  + "server can be OOM-killed",
+              "raise the limit above {} MiB, or reduce the namespace sizes",
+              input -> memory(input, true)),
           ValidationRule.telling(
               "memory-near-limit",
               MEMORY,
-              "is {} and the namespaces in memory may grow to {} MiB, which leaves less than a"
-                  + " fifth for the index and the server itself",
-              "write a limit of {} MiB or more, or smaller sizes",
-              subject -> memory(subject, false)));
+              "{} leaves under 20% for the index and the server, because the in-memory "
+                  + "namespaces can use {} MiB",
+              "raise the limit to at least {} MiB, or reduce the namespace sizes",
+              input -> memory(input, false)));
 
   private CapacityRules() {}
 
-  private static Stream<RuleMatch> aboveVolume(RackStorageLayout store) {
+  private static Stream<RuleMatch> aboveVolume(RackStorageLayout layout) {
     Map<Volume, BigInteger> bytes = new LinkedHashMap<>();
     Map<Volume, ConfigStanza> last = new LinkedHashMap<>();
-    for (ConfigStanza engine : store.engines()) {
-      for (RackStorageLayout.Place file : store.places(engine, "file")) {
-        store
+    for (ConfigStanza engine : layout.engines()) {
+      for (RackStorageLayout.Place file : layout.places(engine, "file")) {
+        layout
             .storage()
             .holding(file.name())
             .ifPresent(
@@ -73,32 +72,36 @@ final class CapacityRules {
         .flatMap(
             entry ->
                 capacity(entry.getKey())
-                    .filter(room -> new BigDecimal(entry.getValue()).compareTo(room) > 0)
+                    .filter(available -> new BigDecimal(entry.getValue()).compareTo(available) > 0)
                     .flatMap(
-                        room ->
+                        available ->
                             Optional.ofNullable(last.get(entry.getKey()))
                                 .map(
                                     engine ->
                                         spot(
-                                            store, engine, entry.getKey(), entry.getValue(), room)))
+                                            layout,
+                                            engine,
+                                            entry.getKey(),
+                                            entry.getValue(),
+                                            available)))
                     .stream());
   }
 
   private static RuleMatch spot(
-      RackStorageLayout store,
+      RackStorageLayout layout,
       ConfigStanza engine,
       Volume volume,
       BigInteger bytes,
-      BigDecimal room) {
+      BigDecimal available) {
     return RuleMatch.of(
-        store.path(engine.path() + ".filesize"),
+        layout.path(engine.path() + ".filesize"),
         JsonValue.of(engine.entry("filesize").map(entry -> entry.text()).orElse("")),
         volume.name(),
         mebibytes(new BigDecimal(bytes)),
-        room.divide(MEBIBYTE, 0, RoundingMode.FLOOR));
+        available.divide(MEBIBYTE, 0, RoundingMode.FLOOR));
   }
 
-  /** The bytes a volume has, if it is told. */
+  /** Returns the size of a volume in bytes, if the spec gives one. */
   private static Optional<BigDecimal> capacity(Volume volume) {
     return switch (volume.source()) {
       case VolumeSource.Claim claim ->
@@ -111,34 +114,37 @@ final class CapacityRules {
     };
   }
 
-  private static Stream<RuleMatch> memory(ValidationInput subject, boolean above) {
+  private static Stream<RuleMatch> memory(ValidationInput input, boolean above) {
     SpecField limit =
-        subject.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
-    Optional<BigDecimal> room =
+        input.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
+    Optional<BigDecimal> available =
         limit.text().flatMap(Quantity::parse).filter(bytes -> bytes.signum() > 0);
-    BigDecimal held =
-        RackStorageLayout.of(subject)
+    BigDecimal dataBytes =
+        RackStorageLayout.of(input)
             .map(CapacityRules::inMemory)
             .max(BigInteger::compareTo)
             .map(BigDecimal::new)
             .orElse(BigDecimal.ZERO);
-    return room.stream()
+    return available.stream()
         .filter(
             bytes ->
-                held.compareTo(bytes) > 0
+                dataBytes.compareTo(bytes) > 0
                     ? above
-                    : !above && held.compareTo(bytes.multiply(COMFORTABLE)) > 0)
+                    : !above && dataBytes.compareTo(bytes.multiply(MAX_DATA_FRACTION)) > 0)
         .map(
             _ ->
                 limit.spot(
-                    mebibytes(held),
-                    mebibytes(above ? held : held.divide(COMFORTABLE, 0, RoundingMode.CEILING))));
+                    mebibytes(dataBytes),
+                    mebibytes(
+                        above
+                            ? dataBytes
+                            : dataBytes.divide(MAX_DATA_FRACTION, 0, RoundingMode.CEILING))));
   }
 
-  private static BigInteger inMemory(RackStorageLayout store) {
-    return store.engines().stream()
+  private static BigInteger inMemory(RackStorageLayout layout) {
+    return layout.engines().stream()
         .filter(engine -> engine.labelText().equals("memory"))
-        .map(engine -> engine.number("data-size", 0).add(store.fileBytes(engine)))
+        .map(engine -> engine.number("data-size", 0).add(layout.fileBytes(engine)))
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 

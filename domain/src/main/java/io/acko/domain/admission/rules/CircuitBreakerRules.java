@@ -9,27 +9,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** When retries stop for this cluster. */
+/** Validates {@code spec.circuitBreaker}. */
 final class CircuitBreakerRules {
   private static final String BREAKER = "spec.circuitBreaker.";
-  private static final int MOST_FAILURES = 100;
+  private static final int MAX_FAILURES = 100;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
               "breaker-threshold-out-of-range",
               BREAKER + "failureThreshold",
-              "'{}' is no number of failures from 1 to 100",
-              "write 10, or remove it",
-              ifNotInRange(1, MOST_FAILURES)),
+              "'{}' is not a valid number of failures",
+              "use 1 to 100, or remove the field",
+              ifNotInRange(1, MAX_FAILURES)),
           ValidationRule.refusing(
               "breaker-time-malformed",
               BREAKER + "*",
-              "'{}' is no length of time above zero",
-              "write such as 45s, 5m or 1h30m",
+              "'{}' is not a positive duration",
+              "use a value such as 45s, 5m or 1h30m",
               ifField(field -> field.isPresent() && time(field).isEmpty())
                   .in(
-                      subject -> Stream.of(breaker(subject)),
+                      input -> Stream.of(breaker(input)),
                       "initialBackoff",
                       "maxBackoff",
                       "openDuration",
@@ -37,27 +37,26 @@ final class CircuitBreakerRules {
           ValidationRule.refusing(
               "breaker-times-inverted",
               BREAKER + "*",
-              "is {}, longer than {}, which is {}",
-              "write a shorter one, or make the other longer",
-              subject ->
+              "{} is longer than {} ({})",
+              "reduce this value or raise the maximum",
+              input ->
                   Stream.concat(
-                      inverted(subject, "initialBackoff", "maxBackoff"),
-                      inverted(subject, "openDuration", "maxOpenDuration"))));
+                      inverted(input, "initialBackoff", "maxBackoff"),
+                      inverted(input, "openDuration", "maxOpenDuration"))));
 
   private CircuitBreakerRules() {}
 
-  private static SpecField breaker(ValidationInput subject) {
-    return subject.spec().at("circuitBreaker");
+  private static SpecField breaker(ValidationInput input) {
+    return input.spec().at("circuitBreaker");
   }
 
-  private static Optional<Duration> time(SpecField part) {
-    return part.text().flatMap(CircuitBreakerOverrides::duration);
+  private static Optional<Duration> time(SpecField field) {
+    return field.text().flatMap(CircuitBreakerOverrides::duration);
   }
 
-  private static Stream<RuleMatch> inverted(
-      ValidationInput subject, String shorter, String longer) {
-    SpecField first = breaker(subject).at(shorter);
-    SpecField second = breaker(subject).at(longer);
+  private static Stream<RuleMatch> inverted(ValidationInput input, String shorter, String longer) {
+    SpecField first = breaker(input).at(shorter);
+    SpecField second = breaker(input).at(longer);
     Optional<Duration> bound = time(second);
     return time(first)
         .filter(one -> bound.filter(other -> one.compareTo(other) > 0).isPresent())

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How many pods a cluster has, and how many of them may go at once. */
+/** Validates the cluster size and the number of pods that may be unavailable at once. */
 final class ClusterSizeRules {
-  private static final int MOST = 8;
+  private static final int MAX_SIZE = 8;
   private static final String SIZE = "spec.size";
   private static final String BATCH = "spec.rollingUpdateBatchSize";
   private static final String UNAVAILABLE = "spec.maxUnavailable";
@@ -22,55 +22,54 @@ final class ClusterSizeRules {
           ValidationRule.refusing(
               "cluster-size-not-a-number",
               SIZE,
-              "'{}' is no number of pods",
-              "write 1 to 8",
+              "'{}' is not a valid number of pods",
+              "use 1 to 8",
               ifNotAtLeast(0)),
           ValidationRule.refusing(
               "cluster-size-above-limit",
               SIZE,
-              "is {}, a Community Edition cluster has at most 8 nodes",
-              "write 8 or less",
-              ifSet().when(spec -> spec.size() > MOST)),
+              "{} exceeds the Community Edition limit of 8 Aerospike nodes",
+              "use 8 or less",
+              ifSet().when(spec -> spec.size() > MAX_SIZE)),
           ValidationRule.refusing(
               "cluster-size-missing",
               SIZE,
               "is not set{}",
-              "write the number of pods, 1 to 8",
+              "set the number of pods, 1 to 8",
               ClusterSizeRules::missing),
           ValidationRule.refusing(
               "cluster-size-zero",
               SIZE,
-              "is {}, which is no cluster",
-              "write the number of pods, 1 to 8; for a cluster at rest, write lifecycle.hibernated:"
-                  + " true",
-              subject ->
-                  Stream.of(subject.spec().at("size"))
-                      .filter(size -> size.is("0") && subject.isWhole())
+              "{} is not a valid cluster size",
+              "use 1 to 8, or set spec.lifecycle.hibernated: true to stop all pods",
+              input ->
+                  Stream.of(input.spec().at("size"))
+                      .filter(size -> size.is("0") && input.isWhole())
                       .map(SpecField::spot)),
           ValidationRule.refusing(
               "restart-batch-not-positive",
               BATCH,
-              "is {}, which restarts nothing",
-              "write 1 or more, or remove it",
+              "'{}' is not a positive number of pods",
+              "use 1 or more, or remove the field",
               ifNotAtLeast(1)),
           ValidationRule.telling(
               "restart-batch-above-size",
               BATCH,
-              "is {} and the cluster has {} nodes, so it bounds nothing",
-              "write less than the number of nodes; the operator takes no more at once than copies"
-                  + " of the data allow",
+              "{} is larger than the cluster size ({}), so it limits nothing",
+              "use a value below spec.size (the replication factor also limits how many "
+                  + "pods restart at once)",
               ClusterSizeRules::batchAboveSize),
           ValidationRule.refusing(
               "max-unavailable-malformed",
               UNAVAILABLE,
-              "'{}' is no number of pods and no percentage of them",
-              "write a number such as 1, or a percentage from 0% to 100% such as \"25%\"",
+              "'{}' is not a valid number or percentage of pods",
+              "use a number such as 1, or a percentage from 0% to 100%",
               PodShares.ifMalformed(0)),
           ValidationRule.telling(
               "max-unavailable-everything",
               UNAVAILABLE,
-              "is {}, which asks that a drain of hosts may take every pod at once",
-              "write less than the number of pods, at best 1",
+              "{} would let a node drain evict every pod at once",
+              "use a value below spec.size (recommended: 1)",
               ifSet()
                   .when(
                       spec ->
@@ -78,16 +77,18 @@ final class ClusterSizeRules {
                               .filter(share -> PodShares.coversAllPods(share, spec))
                               .isPresent())),
           ValidationRule.telling(
-              "max-unavailable-above-copies",
+              "max-unavailable-above-replicas",
               UNAVAILABLE,
-              "is {}, and the budget allows only {}: more pods may hold all copies of a record",
-              "write less than the smallest replication-factor, or raise that",
-              ClusterSizeRules::aboveCopies),
+              "{} is capped at {} in the PodDisruptionBudget, because evicting more pods "
+                  + "could take all replicas of a record offline",
+              "use a value below the smallest replication-factor, or raise the "
+                  + "replication-factor",
+              ClusterSizeRules::aboveReplicas),
           ValidationRule.telling(
               "max-unavailable-zero",
               UNAVAILABLE,
-              "is {}, so no host with a pod of this cluster can be drained",
-              "write 1, or move the pods yourself before every drain",
+              "{} blocks the drain of every Kubernetes node that runs a pod of this cluster",
+              "use 1, or move the pods manually before each drain",
               ifSet()
                   .when(
                       spec ->
@@ -95,45 +96,45 @@ final class ClusterSizeRules {
           ValidationRule.telling(
               "disruption-budget-disabled",
               UNAVAILABLE,
-              "is {} and has no effect, because disablePDB is true",
-              "remove one of the two",
+              "{} has no effect because spec.disablePDB is true",
+              "remove one of the two fields",
               ifSet().when(ClusterSpec::disruptionBudgetDisabled)),
           ValidationRule.telling(
               "rack-max-unavailable-ignored",
               "spec.rackConfig.racks[*].maxUnavailable",
-              "is {} and has no effect: Community Edition does not place replicas by rack, so a PDB per rack could allow the eviction of all replicas of a record",
-              "remove it; spec.maxUnavailable sets the one PDB of the cluster",
-              subject ->
-                  subject
+              "{} has no effect: Community Edition does not place replicas by rack, so a PDB per rack could allow the eviction of all replicas of a record",
+              "remove it, and use spec.maxUnavailable for the whole cluster",
+              input ->
+                  input
                       .racks()
                       .flatMap(rack -> rack.at("maxUnavailable").ifPresent())
                       .map(SpecField::spot)));
 
   private ClusterSizeRules() {}
 
-  private static Stream<RuleMatch> missing(ValidationInput subject) {
-    SpecField size = subject.spec().at("size");
-    return !size.isPresent() && subject.isWhole()
-        ? Stream.of(size.missing(subject.isTemplated() ? ", and the template has none" : ""))
+  private static Stream<RuleMatch> missing(ValidationInput input) {
+    SpecField size = input.spec().at("size");
+    return !size.isPresent() && input.isWhole()
+        ? Stream.of(size.missing(input.isTemplated() ? " here or in the template" : ""))
         : Stream.empty();
   }
 
-  private static Stream<RuleMatch> aboveCopies(ValidationInput subject) {
-    ClusterSpec spec = subject.cluster();
-    return subject
+  private static Stream<RuleMatch> aboveReplicas(ValidationInput input) {
+    ClusterSpec spec = input.cluster();
+    return input
         .spec()
         .at("maxUnavailable")
         .ifPresent()
-        .filter(_ -> subject.isWhole() && !spec.disruptionBudgetDisabled())
+        .filter(_ -> input.isWhole() && !spec.disruptionBudgetDisabled())
         .filter(_ -> spec.unavailablePods() > ReplicationFactors.of(spec).evictable())
-        .map(part -> part.spot(ReplicationFactors.of(spec).evictable()));
+        .map(field -> field.spot(ReplicationFactors.of(spec).evictable()));
   }
 
-  private static Stream<RuleMatch> batchAboveSize(ValidationInput subject) {
-    Optional<IntOrPercent> batch = subject.cluster().rollingUpdateBatchSize();
-    return subject.size().stream()
+  private static Stream<RuleMatch> batchAboveSize(ValidationInput input) {
+    Optional<IntOrPercent> batch = input.cluster().rollingUpdateBatchSize();
+    return input.size().stream()
         .filter(size -> batch.filter(pods -> !pods.percent() && pods.number() > size).isPresent())
-        .map(subject.spec().at("rollingUpdateBatchSize")::spot);
+        .map(input.spec().at("rollingUpdateBatchSize")::spot);
   }
 
   private static Optional<IntOrPercent> maxUnavailable(ClusterSpec spec) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The containers that users add to the pods. */
+/** Validates the sidecars and init containers that the user adds to the pods. */
 final class ContainerRules {
   private static final String CONTAINER = "spec.podSpec.*[*]";
   private static final Set<String> RESERVED =
@@ -25,32 +25,32 @@ final class ContainerRules {
           ValidationRule.refusing(
               "container-name-malformed",
               CONTAINER + ".name",
-              "'{}' cannot be the name of a container",
-              "write lower case letters, digits and dashes, at most 63 of them",
+              "'{}' is not a valid container name",
+              "use at most 63 lowercase letters, digits and dashes",
               ifMissingOr(KubernetesNameFormat.LABEL::isBrokenBy)
                   .in(ContainerRules::containers, "name")),
           ValidationRule.refusing(
               "container-name-reserved",
               CONTAINER + ".name",
-              "'{}' is the name of a container that the operator adds",
-              "take another name",
+              "'{}' is reserved for a container that the operator adds",
+              "use a different name",
               ifText(RESERVED::contains).in(ContainerRules::containers, "name")),
           ValidationRule.refusing(
               "container-name-repeated",
               CONTAINER + ".name",
-              "repeats the name '{}'",
-              "give every container of a pod a name of its own",
-              subject -> DuplicateFinder.ofTexts(containers(subject), "name").map(SpecField::spot)),
+              "'{}' is used by more than one container",
+              "give each container a unique name",
+              input -> DuplicateFinder.ofTexts(containers(input), "name").map(SpecField::spot)),
           ValidationRule.refusing(
               "container-image-missing",
               CONTAINER + ".image",
               "is not set",
-              "write the image of the container",
+              "set the container image",
               ifMissing().in(ContainerRules::containers, "image")));
 
   private ContainerRules() {}
 
-  private static Stream<SpecField> containers(ValidationInput subject) {
-    return subject.spec().select("podSpec.sidecars[*]", "podSpec.initContainers[*]");
+  private static Stream<SpecField> containers(ValidationInput input) {
+    return input.spec().select("podSpec.sidecars[*]", "podSpec.initContainers[*]");
   }
 }

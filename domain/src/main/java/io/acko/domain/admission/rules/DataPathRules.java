@@ -7,78 +7,78 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether what the configuration names is on a volume. */
+/** Checks that the files, devices and directories in the Aerospike configuration are on volumes. */
 final class DataPathRules {
   private static final String ENGINE = "spec.aerospikeConfig.namespaces[*].storage-engine.";
   private static final String DIRECTORY = "spec.aerospikeConfig.service.work-directory";
-  private static final String USUAL_DIRECTORY = "/opt/aerospike";
+  private static final String DEFAULT_DIRECTORY = "/opt/aerospike";
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
               "storage-device-without-volume",
               ENGINE + "device",
-              "no volume is a raw device at '{}', and no server starts without it",
-              "write a volume with volumeMode Block and aerospike.path {}",
-              subject ->
-                  stores(subject)
-                      .filter(_ -> !isPrivileged(subject))
+              "no volume provides the block device '{}', so the server cannot start",
+              "add a volume with volumeMode: Block and aerospike.path: {}",
+              input ->
+                  layouts(input)
+                      .filter(_ -> !isPrivileged(input))
                       .flatMap(
-                          store ->
-                              store.places("device").stream()
-                                  .filter(device -> !store.hasDevice(device.name())))
+                          layout ->
+                              layout.places("device").stream()
+                                  .filter(device -> !layout.hasDevice(device.name())))
                       .map(device -> spot(device, device.name()))
                       .distinct()),
           ValidationRule.refusing(
               "storage-file-on-device",
               ENGINE + "file",
-              "'{}' is or lies on the raw device of volume '{}', which has no files",
-              "write device instead of file, or volumeMode Filesystem",
-              subject ->
-                  stores(subject)
+              "'{}' is on volume '{}', which is a raw block device without a filesystem",
+              "use device instead of file, or set volumeMode: Filesystem",
+              input ->
+                  layouts(input)
                       .flatMap(
-                          store ->
-                              store.places("file").stream()
-                                  .flatMap(file -> onDevice(store, file).stream()))
+                          layout ->
+                              layout.places("file").stream()
+                                  .flatMap(file -> onDevice(layout, file).stream()))
                       .distinct()),
           ValidationRule.telling(
               "storage-file-without-volume",
               ENGINE + "file",
-              "'{}' is on no volume, so its data is gone when the pod is made anew",
-              "write a volume whose aerospike.path is a directory above it",
-              subject ->
-                  stores(subject)
+              "'{}' is not on a volume, so its data is lost when the pod is recreated",
+              "add a volume whose aerospike.path is a parent directory of the file",
+              input ->
+                  layouts(input)
                       .flatMap(
-                          store ->
-                              store.places("file").stream()
-                                  .filter(file -> store.storage().holding(file.name()).isEmpty()))
+                          layout ->
+                              layout.places("file").stream()
+                                  .filter(file -> layout.storage().holding(file.name()).isEmpty()))
                       .map(file -> spot(file))
                       .distinct()),
           ValidationRule.telling(
               "work-directory-without-volume",
               DIRECTORY,
-              "'{}' is on no volume, so what the server keeps there is gone when the pod is made"
-                  + " anew",
-              "write a volume whose aerospike.path is this directory or one above it, or set"
-                  + " validationPolicy.skipWorkDirValidate",
+              "'{}' is not on a volume, so index definitions and UDFs stored there are lost"
+                  + " when the pod is recreated",
+              "add a volume whose aerospike.path is this directory or a parent, or set "
+                  + "spec.validationPolicy.skipWorkDirValidate: true",
               DataPathRules::directoryWithoutVolume),
           ValidationRule.telling(
               "work-directory-hidden",
               "spec.storage.volumes[*].aerospike.path",
-              "'{}' hides the directories smd and usr/udf/lua of the image, and the server ends"
-                  + " at start unless the volume has them",
-              "write a path below it, such as {}/data",
+              "a mount at '{}' hides the image's smd and usr/udf/lua directories, and the "
+                  + "server fails to start unless the volume contains them",
+              "mount the volume in a subdirectory, such as {}/data",
               DataPathRules::hidden));
 
   private DataPathRules() {}
 
-  private static Stream<RackStorageLayout> stores(ValidationInput subject) {
-    return RackStorageLayout.of(subject).filter(RackStorageLayout::isKnown);
+  private static Stream<RackStorageLayout> layouts(ValidationInput input) {
+    return RackStorageLayout.of(input).filter(RackStorageLayout::isKnown);
   }
 
-  /** A privileged container sees the devices of its host. */
-  private static boolean isPrivileged(ValidationInput subject) {
-    return subject.cluster().pod().serverSecurityContext().isTrue("privileged");
+  /** A privileged container can access the devices of its Kubernetes node. */
+  private static boolean isPrivileged(ValidationInput input) {
+    return input.cluster().pod().serverSecurityContext().isTrue("privileged");
   }
 
   private static RuleMatch spot(RackStorageLayout.Place place, Object... more) {
@@ -86,40 +86,40 @@ final class DataPathRules {
   }
 
   private static Optional<RuleMatch> onDevice(
-      RackStorageLayout store, RackStorageLayout.Place file) {
-    return store
+      RackStorageLayout layout, RackStorageLayout.Place file) {
+    return layout
         .storage()
         .holding(file.name())
         .filter(Volume::isBlock)
         .map(volume -> spot(file, volume.name()));
   }
 
-  private static Stream<RuleMatch> directoryWithoutVolume(ValidationInput subject) {
-    return subject.cluster().skipWorkDirValidate()
+  private static Stream<RuleMatch> directoryWithoutVolume(ValidationInput input) {
+    return input.cluster().skipWorkDirValidate()
         ? Stream.empty()
-        : stores(subject)
+        : layouts(input)
             .flatMap(
-                store ->
-                    directory(store)
-                        .filter(entry -> store.storage().holding(entry.text()).isEmpty())
+                layout ->
+                    directory(layout)
+                        .filter(entry -> layout.storage().holding(entry.text()).isEmpty())
                         .map(
                             entry ->
-                                RuleMatch.of(store.path(entry.path()), JsonValue.of(entry.text())))
+                                RuleMatch.of(layout.path(entry.path()), JsonValue.of(entry.text())))
                         .stream())
             .distinct();
   }
 
-  private static Optional<ConfigValue> directory(RackStorageLayout store) {
-    return store.root().stanza("service").flatMap(service -> service.entry("work-directory"));
+  private static Optional<ConfigValue> directory(RackStorageLayout layout) {
+    return layout.root().stanza("service").flatMap(service -> service.entry("work-directory"));
   }
 
-  private static Stream<RuleMatch> hidden(ValidationInput subject) {
+  private static Stream<RuleMatch> hidden(ValidationInput input) {
     List<String> directories =
-        RackStorageLayout.of(subject)
-            .map(store -> directory(store).map(ConfigValue::text).orElse(USUAL_DIRECTORY))
+        RackStorageLayout.of(input)
+            .map(layout -> directory(layout).map(ConfigValue::text).orElse(DEFAULT_DIRECTORY))
             .distinct()
             .toList();
-    return subject
+    return input
         .storages()
         .flatMap(storage -> storage.select("volumes[*].aerospike.path"))
         .filter(

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Changes that would part a running cluster from its data, or its nodes from each other. */
+/** Detects updates that would separate a running cluster from its data, or split it. */
 final class DataSafetyUpdateRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
 
@@ -28,58 +28,63 @@ final class DataSafetyUpdateRules {
           ValidationRule.refusing(
               "claim-changed",
               "spec.storage.volumes",
-              "would change claim '{}' ({}), and a StatefulSet keeps its claims as they were made",
-              "keep it as it was; for other storage add a rack that has it, and remove this one when"
-                  + " the data has moved",
+              "PVC template '{}' cannot be changed ({}), because the volumeClaimTemplates "
+                  + "of a StatefulSet are immutable",
+              "revert the change, or add a rack with the new storage and remove the old "
+                  + "rack after the data has migrated",
               UpdateRules.of(DataSafetyUpdateRules::claims)),
           ValidationRule.refusing(
               "server-cluster-name-changed",
               CONFIG + "service.cluster-name",
-              "'{}' was '{}': while the pods restart one after another, nodes of two names are two"
-                  + " clusters",
-              "keep the name; another name needs another cluster",
+              "cannot be changed to '{}' from '{}', because the rolling restart would split"
+                  + " the cluster in two",
+              "revert the change, or create a new cluster with the new name",
               UpdateRules.of(
                   (before, after) -> entry(before, after, List.of("service"), "cluster-name"))),
           ValidationRule.refusing(
               "heartbeat-port-changed",
               CONFIG + "network.heartbeat.port",
-              "{} was {}: while the pods restart one after another, nodes of two ports are two"
-                  + " clusters",
-              "keep the port; another port needs another cluster",
+              "cannot be changed to {} from {}, because the rolling restart would split the"
+                  + " cluster in two",
+              "revert the change, or create a new cluster with the new port",
               UpdateRules.of(
                   (before, after) ->
                       entry(before, after, List.of("network", "heartbeat"), "port"))),
           ValidationRule.telling(
               "namespace-removed",
               CONFIG + "namespaces",
-              "has no namespace '{}' any more, so its data is not served, and not kept in memory",
-              "write it again; if it has records, nothing is applied until"
-                  + " acko.io/allow-data-loss names it",
+              "namespace '{}' is removed, so its data becomes unavailable and in-memory "
+                  + "data is lost",
+              "restore it, or, if it has records, confirm the removal by listing it in the "
+                  + "annotation acko.io/allow-data-loss",
               UpdateRules.of(DataSafetyUpdateRules::namespaces)));
 
   private DataSafetyUpdateRules() {}
 
-  /** A rack is new, or all are since racks are switched on: its nodes are to join those others. */
+  /**
+   * The pods of a new rack must join those of the existing racks, so it is compared with one of
+   * them.
+   */
   private static Optional<RackStorageLayout> predecessor(
       Map<Integer, RackStorageLayout> then, int rack) {
     return Optional.ofNullable(then.get(rack)).or(() -> then.values().stream().findFirst());
   }
 
-  /** Whether there is one node, before and after: it has no other that it could lose. */
-  private static boolean isAlone(
+  /** A cluster with one Aerospike node before and after the update cannot split. */
+  private static boolean isSingleNode(
       Map<Integer, RackStorageLayout> then, Map<Integer, RackStorageLayout> now) {
     return then.keySet().equals(now.keySet())
         && Stream.concat(then.values().stream(), now.values().stream())
-            .allMatch(store -> store.subject().size().filter(size -> size > 1).isEmpty());
+            .allMatch(layout -> layout.subject().size().filter(size -> size > 1).isEmpty());
   }
 
   private static Stream<RuleMatch> entry(
       ValidationInput before, ValidationInput after, List<String> sections, String name) {
     Map<Integer, RackStorageLayout> then = byRack(before);
-    Map<Integer, RackStorageLayout> wanted = byRack(after);
-    return isAlone(then, wanted)
+    Map<Integer, RackStorageLayout> desired = byRack(after);
+    return isSingleNode(then, desired)
         ? Stream.empty()
-        : wanted.entrySet().stream()
+        : desired.entrySet().stream()
             .flatMap(
                 rack ->
                     predecessor(then, rack.getKey())
@@ -90,18 +95,18 @@ final class DataSafetyUpdateRules {
   }
 
   private static Optional<RuleMatch> changed(
-      RackStorageLayout store, ConfigValue old, List<String> sections, String name) {
-    return store
+      RackStorageLayout layout, ConfigValue old, List<String> sections, String name) {
+    return layout
         .entry(sections, name)
         .filter(now -> !now.canonical().equals(old.canonical()))
-        .map(now -> RuleMatch.of(store.path(now.path()), JsonValue.of(now.text()), old.text()));
+        .map(now -> RuleMatch.of(layout.path(now.path()), JsonValue.of(now.text()), old.text()));
   }
 
-  private static Map<Integer, RackStorageLayout> byRack(ValidationInput subject) {
+  private static Map<Integer, RackStorageLayout> byRack(ValidationInput input) {
     Map<Integer, RackStorageLayout> byId = new LinkedHashMap<>();
-    RackStorageLayout.of(subject)
+    RackStorageLayout.of(input)
         .forEach(
-            store -> byId.putIfAbsent(subject.cluster().racks().get(store.rack()).id(), store));
+            layout -> byId.putIfAbsent(input.cluster().racks().get(layout.rack()).id(), layout));
     return byId;
   }
 
@@ -111,9 +116,9 @@ final class DataSafetyUpdateRules {
     return gone.stream().map(name -> RuleMatch.missing(CONFIG + "namespaces", name));
   }
 
-  private static List<String> namespaces(ValidationInput subject) {
-    return RackStorageLayout.of(subject)
-        .flatMap(store -> store.root().stanzas("namespace").stream())
+  private static List<String> namespaces(ValidationInput input) {
+    return RackStorageLayout.of(input)
+        .flatMap(layout -> layout.root().stanzas("namespace").stream())
         .map(ConfigStanza::labelText)
         .distinct()
         .toList();
@@ -123,7 +128,7 @@ final class DataSafetyUpdateRules {
     if (!before.isWhole() || !after.isWhole()) {
       return Stream.empty();
     }
-    List<RuleMatch> spots = new ArrayList<>();
+    List<RuleMatch> matches = new ArrayList<>();
     List<Rack> racks = after.cluster().racks();
     for (int i = 0; i < Math.min(racks.size(), ConfigValidator.MOST_RACKS); i++) {
       Rack rack = racks.get(i);
@@ -134,13 +139,13 @@ final class DataSafetyUpdateRules {
       before
           .cluster()
           .rack(rack.id())
-          .filter(old -> wereMade(claims(before.cluster(), old)))
+          .filter(old -> wereCreated(claims(before.cluster(), old)))
           .ifPresent(
               old ->
                   changes(claims(before.cluster(), old), claims(after.cluster(), rack))
-                      .forEach((name, what) -> spots.add(RuleMatch.missing(path, name, what))));
+                      .forEach((name, what) -> matches.add(RuleMatch.missing(path, name, what))));
     }
-    return spots.stream().distinct();
+    return matches.stream().distinct();
   }
 
   private static Map<String, VolumeSource.Claim> claims(ClusterSpec spec, Rack rack) {
@@ -154,12 +159,12 @@ final class DataSafetyUpdateRules {
                 LinkedHashMap::new));
   }
 
-  /** Of claims one of which has no size, no StatefulSet was ever made. */
-  private static boolean wereMade(Map<String, VolumeSource.Claim> claims) {
+  /** No StatefulSet can have been created if one of its PVCs has an invalid size. */
+  private static boolean wereCreated(Map<String, VolumeSource.Claim> claims) {
     return claims.values().stream().allMatch(claim -> PvcRules.isSize(claim.size()));
   }
 
-  /** What would become of each claim that changes. */
+  /** Describes each added, changed or removed PVC, by name. */
   private static Map<String, String> changes(
       Map<String, VolumeSource.Claim> before, Map<String, VolumeSource.Claim> after) {
     Map<String, String> changes = new LinkedHashMap<>();
@@ -167,7 +172,7 @@ final class DataSafetyUpdateRules {
         (name, claim) ->
             Optional.ofNullable(before.get(name))
                 .map(old -> difference(old, claim))
-                .or(() -> Optional.of("new"))
+                .or(() -> Optional.of("added"))
                 .filter(what -> !what.isEmpty())
                 .ifPresent(what -> changes.put(name, what)));
     before.keySet().stream()
@@ -200,9 +205,7 @@ final class DataSafetyUpdateRules {
     return String.join(", ", what);
   }
 
-  /**
-   * A claim may be told to be larger; whether its storage class can is for the API server to say.
-   */
+  /** Expansion is allowed here; the API server decides whether the storage class supports it. */
   private static boolean hasGrown(String old, String now) {
     return Quantity.parse(old)
         .flatMap(was -> Quantity.parse(now).filter(is -> is.compareTo(was) > 0))

@@ -7,26 +7,26 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds what stands more than once. */
+/** Finds duplicates in a list of fields. */
 final class DuplicateFinder {
   private DuplicateFinder() {}
 
-  /** The parts whose key an earlier part has; a part without a key repeats none. */
+  /** Returns the fields whose key occurred earlier. Fields without a key are ignored. */
   static Stream<SpecField> of(
-      Stream<SpecField> parts, Function<SpecField, ? extends Stream<?>> key) {
+      Stream<SpecField> fields, Function<SpecField, ? extends Stream<?>> key) {
     Set<Object> seen = new HashSet<>();
     List<SpecField> repeated = new ArrayList<>();
-    parts.forEach(
-        part ->
-            key.apply(part)
+    fields.forEach(
+        field ->
+            key.apply(field)
                 .filter(one -> !seen.add(one))
                 .findFirst()
-                .ifPresent(_ -> repeated.add(part)));
+                .ifPresent(_ -> repeated.add(field)));
     return repeated.stream();
   }
 
-  /** The texts at a name that an earlier item has, too. */
+  /** Returns the {@code name} field of each item whose value occurred in an earlier item. */
   static Stream<SpecField> ofTexts(Stream<SpecField> items, String name) {
-    return of(items.map(item -> item.at(name)), part -> part.text().stream());
+    return of(items.map(item -> item.at(name)), field -> field.text().stream());
   }
 }

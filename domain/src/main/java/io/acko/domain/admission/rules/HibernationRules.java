@@ -9,39 +9,41 @@ import io.acko.domain.state.topology.NonPersistentNamespaces;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Whether a cluster can be put to sleep, and wakes with what it had. */
+/** Checks that a cluster can hibernate and resume without losing data. */
 final class HibernationRules {
   private static final String HIBERNATED = "spec.lifecycle.hibernated";
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
-              "hibernation-forgets",
+              "hibernation-loses-data",
               HIBERNATED,
-              "would lose all records of {}, which no claim keeps",
-              "leave it out, or first name them in the annotation " + DataLossOverride.ANNOTATION,
-              UpdateRules.of(HibernationRules::forgotten)),
+              "hibernation would lose all records of these namespaces, which are not stored"
+                  + " on a PVC: {}",
+              "do not hibernate, or accept the loss by listing them in the annotation "
+                  + DataLossOverride.ANNOTATION,
+              UpdateRules.of(HibernationRules::lostNamespaces)),
           ValidationRule.refusing(
-              "hibernation-in-order",
+              "hibernation-ordered-ready",
               HIBERNATED,
-              "cannot be undone with podManagementPolicy OrderedReady: no server may take clients"
-                  + " before all are back, and no pod would be made before the one before it does",
-              "leave it out",
+              "the cluster could not resume with podManagementPolicy: OrderedReady, because"
+                  + " the first pod becomes ready only after all pods have started",
+              "do not hibernate this cluster",
               ifTrue().when(HibernationRules::startsPodsInOrder)));
 
   private HibernationRules() {}
 
   /** Applies only to the change into hibernation: no other change can lose records this way. */
-  private static Stream<RuleMatch> forgotten(ValidationInput before, ValidationInput after) {
+  private static Stream<RuleMatch> lostNamespaces(ValidationInput before, ValidationInput after) {
     if (before.cluster().lifecycle().isHibernated()
         || !after.cluster().lifecycle().isHibernated()) {
       return Stream.empty();
     }
-    DataLossOverride consent =
+    DataLossOverride override =
         DataLossOverride.in(after.object().map("metadata").map("annotations").texts());
     List<String> lost =
         NonPersistentNamespaces.namespaces(before.cluster(), before.names()).stream()
-            .filter(name -> !consent.covers(name))
+            .filter(name -> !override.covers(name))
             .toList();
     return lost.isEmpty()
         ? Stream.empty()

@@ -3,7 +3,7 @@ package io.acko.domain.admission.rules;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Fields that are there so that existing resources apply, and do nothing. */
+/** Warns about fields that are accepted for compatibility with ACKO but have no effect. */
 final class IgnoredFieldRules {
   private static final List<String> NETWORKS =
       List.of(
@@ -16,25 +16,25 @@ final class IgnoredFieldRules {
           ValidationRule.telling(
               "field-without-effect",
               "spec.**",
-              "'{}' is accepted and does nothing",
+              "'{}' has no effect (the field exists only for compatibility with ACKO)",
               "remove it",
-              subject ->
+              input ->
                   Stream.of(
-                          Stream.of(subject.spec().at("enableRackIDOverride"))
+                          Stream.of(input.spec().at("enableRackIDOverride"))
                               .filter(SpecField::isTrue),
-                          subject.racks().map(rack -> rack.at("revision")),
-                          subject
+                          input.racks().map(rack -> rack.at("revision")),
+                          input
                               .templateContents()
                               .map(own -> own.at("rackConfig", "maxRacksPerNode")),
-                          networks(subject))
-                      .flatMap(parts -> parts)
-                      .filter(part -> !part.value().isEmpty() && !part.is(""))
+                          networks(input))
+                      .flatMap(fields -> fields)
+                      .filter(field -> !field.value().isEmpty() && !field.is(""))
                       .map(SpecField::spot)));
 
   private IgnoredFieldRules() {}
 
-  private static Stream<SpecField> networks(ValidationInput subject) {
-    SpecField access = subject.spec().at("aerospikeNetworkPolicy");
+  private static Stream<SpecField> networks(ValidationInput input) {
+    SpecField access = input.spec().at("aerospikeNetworkPolicy");
     return Stream.concat(
         NETWORKS.stream().map(access::at),
         Stream.of(access.at("fabricType")).filter(type -> !type.is("pod")));

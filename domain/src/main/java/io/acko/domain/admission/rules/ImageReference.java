@@ -6,16 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An image by the grammar of references, so that the port of a registry is no tag and the name of
- * one no edition.
+ * A parsed image reference. The registry's port is never taken for a tag, nor its name for an
+ * edition.
  *
- * @param name the last part of the path
- * @param tag what follows its colon
+ * @param name the last segment of the repository path
  */
 record ImageReference(String name, Optional<String> tag, boolean hasDigest) {
   private static final Pattern ENTERPRISE_TAG = Pattern.compile("(ee|ent)-.*");
 
-  /** The parts of a reference; any text has some. */
+  /** Parses any text without failing. */
   static ImageReference of(String text) {
     String[] parts = text.split("@", 2);
     String last = parts[0].substring(parts[0].lastIndexOf('/') + 1);
@@ -39,7 +38,7 @@ record ImageReference(String name, Optional<String> tag, boolean hasDigest) {
     return tag.equals(Optional.of("latest"));
   }
 
-  /** The server's version, if the tag tells it. */
+  /** Returns the server version, if the tag contains one. */
   Optional<ServerVersion> version() {
     return tag.flatMap(ServerVersion::parse);
   }

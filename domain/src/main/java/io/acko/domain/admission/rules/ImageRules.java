@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which server runs: of the cluster, of a template, and of the overrides of one. */
+/** Validates the server image of a cluster, a template or template overrides. */
 final class ImageRules {
   private static final ServerVersion OLDEST = new ServerVersion(8, 0, 0);
   private static final String IMAGE = "spec.image";
@@ -19,28 +19,29 @@ final class ImageRules {
               "image-missing",
               IMAGE,
               "is not set{}",
-              "write the server image, such as aerospike:ce-8.1.1.1",
+              "set the Aerospike server image, such as aerospike:ce-8.1.1.1",
               ImageRules::missing),
           ValidationRule.refusing(
                   "image-malformed",
                   IMAGE,
-                  "'{}' is no reference of an image",
-                  "write registry/path:tag, such as aerospike:ce-8.1.1.1",
+                  "'{}' is not a valid image reference",
+                  "use [registry/]name:tag, such as aerospike:ce-8.1.1.1",
                   ifText(KubernetesNameFormat.IMAGE::isBrokenBy)
                       .in(ValidationInput::specAndOverrides, "image"))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "image-enterprise",
                   IMAGE,
-                  "'{}' is an Enterprise Edition image, this operator serves the Community Edition",
-                  "write a Community Edition image, such as aerospike:ce-8.1.1.1",
+                  "'{}' is an Enterprise Edition image, but this operator supports only "
+                      + "Community Edition",
+                  "use a Community Edition image, such as aerospike:ce-8.1.1.1",
                   images(ImageReference::isEnterprise))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "image-too-old",
                   IMAGE,
-                  "'{}' is a server before 8.0, which this operator cannot serve",
-                  "write an image of 8.0 or later, such as aerospike:ce-8.1.1.1",
+                  "'{}' is older than Aerospike 8.0, the oldest supported version",
+                  "use 8.0 or later, such as aerospike:ce-8.1.1.1",
                   images(
                       image ->
                           image.version().filter(one -> one.compareTo(OLDEST) < 0).isPresent()))
@@ -48,22 +49,23 @@ final class ImageRules {
           ValidationRule.telling(
                   "image-without-tag",
                   IMAGE,
-                  "'{}' has no tag, so pods may run different servers and no version is known",
-                  "write a tag with the version, such as aerospike:ce-8.1.1.1",
+                  "'{}' has no tag, so the server version is unknown and may differ between pods",
+                  "use a version tag, such as aerospike:ce-8.1.1.1",
                   images(image -> image.tag().isEmpty()))
               .ofBothKinds(),
           ValidationRule.telling(
                   "image-latest",
                   IMAGE,
-                  "'{}' is another server whenever the tag moves",
-                  "write a tag with the version, such as aerospike:ce-8.1.1.1",
+                  "'{}' is not pinned, so pods may run different server versions",
+                  "use a version tag, such as aerospike:ce-8.1.1.1",
                   images(ImageReference::isLatest))
               .ofBothKinds(),
           ValidationRule.telling(
                   "image-version-unknown",
                   IMAGE,
-                  "'{}' tells no server version, the configuration is judged by the newest",
-                  "begin the tag with the version, such as ce-8.1.1.1",
+                  "'{}' has no version in its tag, so the configuration is validated for the "
+                      + "newest known server",
+                  "start the tag with the version, such as ce-8.1.1.1",
                   images(
                       image ->
                           image.tag().isPresent()
@@ -74,16 +76,16 @@ final class ImageRules {
   private ImageRules() {}
 
   private static Function<ValidationInput, Stream<RuleMatch>> images(
-      Predicate<ImageReference> isBroken) {
+      Predicate<ImageReference> violates) {
     return ifText(
-            text -> KubernetesNameFormat.IMAGE.fits(text) && isBroken.test(ImageReference.of(text)))
+            text -> KubernetesNameFormat.IMAGE.fits(text) && violates.test(ImageReference.of(text)))
         .in(ValidationInput::specAndOverrides, "image");
   }
 
-  private static Stream<RuleMatch> missing(ValidationInput subject) {
-    SpecField image = subject.spec().at("image");
-    return subject.cluster().image().isBlank() && subject.isWhole()
-        ? Stream.of(image.missing(subject.isTemplated() ? ", and the template has none" : ""))
+  private static Stream<RuleMatch> missing(ValidationInput input) {
+    SpecField image = input.spec().at("image");
+    return input.cluster().image().isBlank() && input.isWhole()
+        ? Stream.of(image.missing(input.isTemplated() ? " here or in the template" : ""))
         : Stream.empty();
   }
 }

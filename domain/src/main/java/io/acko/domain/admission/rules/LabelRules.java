@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Labels and annotations that users add to the operator's objects. */
+/** Validates the labels and annotations that the user adds to the operator's objects. */
 final class LabelRules {
   private static final String POD_LABELS = "spec.podSpec.metadata.labels.*";
 
-  /** By these the operator finds its pods; another value would lose them. */
-  private static final Set<String> SELECTING =
+  /** The operator selects its pods by these labels. */
+  private static final Set<String> SELECTOR_LABELS =
       Set.of(ObjectNames.NAME_LABEL, ObjectNames.INSTANCE_LABEL, ObjectNames.RACK_LABEL);
 
   private static final Set<String> OWN_ANNOTATIONS =
@@ -26,77 +26,78 @@ final class LabelRules {
           ValidationRule.refusing(
               "pod-label-reserved",
               POD_LABELS,
-              "'{}' stands on a label by which the operator finds its pods",
+              "cannot be set to '{}', because the operator selects its pods by this label",
               "remove it",
-              subject -> conflictingPodLabels(subject, SELECTING::contains)),
+              input -> conflictingPodLabels(input, SELECTOR_LABELS::contains)),
           ValidationRule.telling(
               "pod-label-overridden",
               POD_LABELS,
-              "'{}' has no effect, the operator's own value stands there",
-              "remove it, or take a label of your own",
-              subject -> conflictingPodLabels(subject, key -> !SELECTING.contains(key))),
+              "'{}' is ignored, because the operator sets this label",
+              "remove it, or use a different label key",
+              input -> conflictingPodLabels(input, key -> !SELECTOR_LABELS.contains(key))),
           ValidationRule.refusing(
               "pod-annotation-reserved",
               "spec.podSpec.metadata.annotations.*",
-              "'{}' stands on an annotation by which the operator tells a pod's state",
+              "cannot be set to '{}', because the operator tracks the pod's revision in "
+                  + "this annotation",
               "remove it",
               ifEntry((key, _) -> OWN_ANNOTATIONS.contains(key))
                   .at("podSpec.metadata.annotations")),
           ValidationRule.refusing(
               "label-malformed",
               "spec.**.labels.*",
-              "'{}' on '{}' is no label",
-              "write a key such as team or example.org/team, and a value of at most 63 letters,"
-                  + " digits, '-', '_' and '.'",
+              "value '{}' or key '{}' is not valid for a label",
+              "use a key such as team or example.org/team, and a value of at most 63 "
+                  + "letters, digits, '-', '_' and '.'",
               ifEntry(
                       (key, value) ->
-                          isNoKey(key) || KubernetesNameFormat.LABEL_VALUE.isBrokenBy(value))
+                          isInvalidKey(key) || KubernetesNameFormat.LABEL_VALUE.isBrokenBy(value))
                   .in(LabelRules::labelOwners, "labels")),
           ValidationRule.refusing(
               "annotation-malformed",
               "spec.**.annotations.*",
-              "'{}' on '{}' is no annotation",
-              "write a key such as note or example.org/note",
+              "the annotation with value '{}' has the invalid key '{}'",
+              "use a key such as note or example.org/note",
               // The API server validates annotation keys case-insensitively.
-              ifEntry((key, _) -> isNoKey(key.toLowerCase(Locale.ROOT)))
+              ifEntry((key, _) -> isInvalidKey(key.toLowerCase(Locale.ROOT)))
                   .in(LabelRules::metadata, "annotations")));
 
   private LabelRules() {}
 
-  private static boolean isNoKey(String key) {
+  private static boolean isInvalidKey(String key) {
     return KubernetesNameFormat.LABEL_KEY.isBrokenBy(key);
   }
 
   /** Reports the user's pod labels that the operator sets to another value. */
   private static Stream<RuleMatch> conflictingPodLabels(
-      ValidationInput subject, Predicate<String> keys) {
-    Map<String, String> own = subject.names().labels();
-    Map<String, String> labels = subject.cluster().pod().metadata().labels();
+      ValidationInput input, Predicate<String> keys) {
+    Map<String, String> own = input.names().labels();
+    Map<String, String> labels = input.cluster().pod().metadata().labels();
     return labels.keySet().stream()
         .filter(keys)
         .filter(
             key ->
                 key.equals(ObjectNames.RACK_LABEL)
                     || (own.containsKey(key) && !own.get(key).equals(labels.get(key))))
-        .map(key -> subject.spec().at("podSpec", "metadata", "labels", key).spot());
+        .map(key -> input.spec().at("podSpec", "metadata", "labels", key).spot());
   }
 
   /** Returns every section whose labels and annotations are copied to an object. */
-  private static Stream<SpecField> metadata(ValidationInput subject) {
+  private static Stream<SpecField> metadata(ValidationInput input) {
     return Stream.concat(
-        subject
+        input
             .spec()
             .select(
                 "podSpec.metadata",
                 "headlessService.metadata",
                 "podService.metadata",
                 "seedsFinderServices.loadBalancer"),
-        PvcRules.claims(subject).map(claim -> claim.at("metadata")));
+        PvcRules.claims(input).map(claim -> claim.at("metadata")));
   }
 
-  private static Stream<SpecField> labelOwners(ValidationInput subject) {
+  private static Stream<SpecField> labelOwners(ValidationInput input) {
     return Stream.concat(
-        metadata(subject),
-        subject.spec().select("monitoring.serviceMonitor", "monitoring.prometheusRule"));
+        metadata(input),
+        input.spec().select("monitoring.serviceMonitor", "monitoring.prometheusRule"));
   }
 }

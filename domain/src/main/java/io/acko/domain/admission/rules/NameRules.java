@@ -6,49 +6,51 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Whether everything made for a cluster can have the name it is to have. */
+/** Checks that the names derived from the cluster name are valid in Kubernetes. */
 final class NameRules {
   private static final String NAME = "metadata.name";
 
-  /** With a dash and a revision of up to ten characters it is a label of a pod: 63 at most. */
-  private static final int LONGEST_SET_NAME = 52;
+  /** The revision label of a pod appends a dash and up to ten characters, and is limited to 63. */
+  private static final int MAX_STATEFULSET_NAME_LENGTH = 52;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
               "cluster-name-malformed",
               NAME,
-              "'{}' cannot be the name of the Service by which the nodes find each other",
-              "take a name of lower case letters, digits and dashes that begins with a letter",
+              "'{}' is not a valid Service name, and the cluster's headless Service is "
+                  + "named after it",
+              "use lowercase letters, digits and dashes, starting with a letter",
               NameRules::malformed),
           ValidationRule.refusing(
               "cluster-name-too-long",
               NAME,
-              "'{}' is too long: no pod of StatefulSet {} could be created",
-              "take a name shorter by {} or more characters",
+              "'{}' is too long, so StatefulSet {} could not create pods",
+              "shorten the name by at least {} character(s)",
               NameRules::tooLong));
 
   private NameRules() {}
 
-  private static Stream<RuleMatch> malformed(ValidationInput subject) {
-    String name = subject.names().cluster().name();
+  private static Stream<RuleMatch> malformed(ValidationInput input) {
+    String name = input.names().cluster().name();
     boolean bad = !name.isEmpty() && KubernetesNameFormat.SERVICE_NAME.isBrokenBy(name);
-    return bad && name.length() <= 63 ? Stream.of(part(name).spot()) : Stream.empty();
+    return bad && name.length() <= 63 ? Stream.of(nameField(name).spot()) : Stream.empty();
   }
 
-  private static Stream<RuleMatch> tooLong(ValidationInput subject) {
-    return subject.cluster().racks().stream()
+  private static Stream<RuleMatch> tooLong(ValidationInput input) {
+    return input.cluster().racks().stream()
         .map(Rack::id)
-        .map(rack -> subject.names().statefulSet(rack).name())
+        .map(rack -> input.names().statefulSet(rack).name())
         .max(Comparator.comparingInt(String::length))
-        .filter(set -> set.length() > LONGEST_SET_NAME)
+        .filter(statefulSet -> statefulSet.length() > MAX_STATEFULSET_NAME_LENGTH)
         .map(
-            set ->
-                part(subject.names().cluster().name()).spot(set, set.length() - LONGEST_SET_NAME))
+            statefulSet ->
+                nameField(input.names().cluster().name())
+                    .spot(statefulSet, statefulSet.length() - MAX_STATEFULSET_NAME_LENGTH))
         .stream();
   }
 
-  private static SpecField part(String name) {
+  private static SpecField nameField(String name) {
     return new SpecField(NAME, JsonValue.of(name));
   }
 }

@@ -9,62 +9,62 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Operations on demand. */
+/** Validates the on-demand operations in {@code spec.operations}. */
 final class OperationRules {
   private static final String OPERATION = "spec.operations[*]";
-  private static final int LONGEST_ID = 20;
+  private static final int MAX_ID_LENGTH = 20;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
               "operation-not-alone",
               "spec.operations",
-              "has {} operations, and one is done at a time",
-              "keep one",
-              subject ->
-                  Stream.of(subject.spec().at("operations"))
-                      .filter(part -> part.value().asList().items().size() > 1)
-                      .map(part -> part.missing(part.value().asList().items().size()))),
+              "has {} operations, but only one can run at a time",
+              "keep one and remove the others",
+              input ->
+                  Stream.of(input.spec().at("operations"))
+                      .filter(field -> field.value().asList().items().size() > 1)
+                      .map(field -> field.missing(field.value().asList().items().size()))),
           ValidationRule.refusing(
               "operation-kind-unknown",
               OPERATION + ".kind",
-              "'{}' is no operation",
-              "write PodRestart",
+              "'{}' is not a valid operation kind",
+              "use PodRestart",
               ifMissingOr(kind -> OperationKind.of(kind).isEmpty())),
           ValidationRule.refusing(
               "operation-id-malformed",
               OPERATION + ".id",
-              "'{}' has not 1 to 20 characters",
-              "write a short name that no earlier operation had",
-              ifMissingOr(id -> id.length() > LONGEST_ID)),
+              "'{}' must have 1 to 20 characters",
+              "use a short id that no earlier operation has used",
+              ifMissingOr(id -> id.length() > MAX_ID_LENGTH)),
           ValidationRule.telling(
               "operation-warm-restart",
               OPERATION + ".kind",
-              "is {}, and the Community Edition has no warm restart: the pods are replaced",
-              "write PodRestart",
+              "{} is not available in Community Edition, so the pods are recreated instead",
+              "use PodRestart",
               ifText(OperationKind.WARM_RESTART.text()::equals)),
           ValidationRule.telling(
               "operation-pod-unknown",
               OPERATION + ".podList[*]",
-              "'{}' is no pod of this cluster, nothing is done to it",
-              "write names such as {}",
+              "'{}' is not a pod of this cluster and is ignored",
+              "use a pod name such as {}",
               OperationRules::unknownPods));
 
   private OperationRules() {}
 
-  private static Stream<RuleMatch> unknownPods(ValidationInput subject) {
-    if (subject.size().filter(size -> size <= 8).isEmpty()) {
+  private static Stream<RuleMatch> unknownPods(ValidationInput input) {
+    if (input.size().filter(size -> size <= 8).isEmpty()) {
       return Stream.empty();
     }
     Set<String> pods = new HashSet<>();
-    for (int i = 0; i < subject.cluster().racks().size(); i++) {
-      int rack = subject.cluster().racks().get(i).id();
-      for (int ordinal = 0; ordinal < subject.cluster().rackSizes().get(i); ordinal++) {
-        pods.add(subject.names().pod(rack, ordinal));
+    for (int i = 0; i < input.cluster().racks().size(); i++) {
+      int rack = input.cluster().racks().get(i).id();
+      for (int ordinal = 0; ordinal < input.cluster().rackSizes().get(i); ordinal++) {
+        pods.add(input.names().pod(rack, ordinal));
       }
     }
-    String example = subject.names().pod(subject.cluster().racks().getFirst().id(), 0);
-    return subject
+    String example = input.names().pod(input.cluster().racks().getFirst().id(), 0);
+    return input
         .spec()
         .select("operations[*].podList[*]")
         .filter(pod -> pod.text().filter(pods::contains).isEmpty())

@@ -3,6 +3,7 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
 
 import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonString;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
 import java.util.Optional;
@@ -16,7 +17,13 @@ final class PodShares {
 
   /** Reports anything but a number of at least {@code min} or a percentage from that to 100. */
   static FieldCheck ifMalformed(int min) {
-    return ifField(field -> field.isPresent() && valid(field, min).isEmpty());
+    return ifField(
+        field -> field.isPresent() && !isQuotedNumber(field) && valid(field, min).isEmpty());
+  }
+
+  /** Returns whether the field is a string of digits, which has a rule of its own. */
+  static boolean isQuotedNumber(SpecField field) {
+    return field.value() instanceof JsonString && field.value().asInteger().isPresent();
   }
 
   /** Parses the field strictly: Kubernetes rejects a quoted number without a percent sign. */

@@ -10,58 +10,63 @@ import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;
 
-/** What {@code podSpec} asks of the pods. */
+/** Validates {@code spec.podSpec}. */
 final class PodSpecRules {
   private static final String POD = "spec.podSpec.";
   private static final String HOST_DNS = "ClusterFirstWithHostNet";
   private static final Set<String> DNS_POLICIES = Set.of(HOST_DNS, "ClusterFirst", "Default");
 
-  /** The server is told to stop 15 seconds after the pod is, and then has to flush. */
-  private static final int SHORTEST_GRACE = 30;
+  /**
+   * The server receives SIGTERM 15 seconds after the pod is deleted, and then has to flush its
+   * data.
+   */
+  private static final int MIN_GRACE_SECONDS = 30;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.telling(
               "host-network-shared",
               POD + "multiPodPerHost",
-              "is {} with hostNetwork, and two pods on one host want the same ports",
-              "write false",
+              "is {} with hostNetwork, so two pods on one Kubernetes node would need the "
+                  + "same ports",
+              "set it to false",
               ifTrue().when(spec -> spec.pod().hostNetwork())),
           ValidationRule.telling(
               "host-network-dns",
               POD + "dnsPolicy",
-              "is {} with hostNetwork, so pods do not find each other by name",
-              "write ClusterFirstWithHostNet",
+              "is {} with hostNetwork, so the pods cannot resolve each other's DNS names",
+              "use ClusterFirstWithHostNet",
               ifNotOneOf(Set.of(HOST_DNS)).when(spec -> spec.pod().hostNetwork())),
           ValidationRule.refusing(
               "dns-policy-unknown",
               POD + "dnsPolicy",
-              "'{}' is no DNS policy that these pods can have",
-              "write ClusterFirst, ClusterFirstWithHostNet or Default",
+              "'{}' is not a supported DNS policy",
+              "use ClusterFirst, ClusterFirstWithHostNet or Default",
               ifNotOneOf(DNS_POLICIES)),
           ValidationRule.refusing(
               "pod-management-unknown",
               POD + "podManagementPolicy",
-              "'{}' is no way to make pods",
-              "write Parallel or OrderedReady",
+              "'{}' is not a valid pod management policy",
+              "use Parallel or OrderedReady",
               ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)),
           ValidationRule.refusing(
               "grace-period-malformed",
               POD + "terminationGracePeriodSeconds",
-              "'{}' is no number of seconds",
-              "write 60 or more, or remove it",
+              "'{}' is not a valid number of seconds",
+              "use 60 or more, or remove the field",
               ifNotAtLeast(0)),
           ValidationRule.telling(
               "grace-period-short",
               POD + "terminationGracePeriodSeconds",
-              "is {}: the server is told to stop after 15 seconds and killed before it has flushed",
-              "write 60 or more",
-              ifField(seconds -> seconds.isInRange(0, SHORTEST_GRACE - 1))),
+              "{} is too short: the server may be killed before it has flushed its data "
+                  + "(shutdown starts after 15 seconds)",
+              "use 60 or more",
+              ifField(seconds -> seconds.isInRange(0, MIN_GRACE_SECONDS - 1))),
           ValidationRule.refusing(
               "object-name-malformed",
               "spec.**",
-              "'{}' cannot be the name of an object",
-              "write lower case letters, digits, '-' and '.'",
+              "'{}' is not a valid Kubernetes object name",
+              "use lowercase letters, digits, '-' and '.'",
               ifText(KubernetesNameFormat.OBJECT_NAME::isBrokenBy)
                   .at(
                       "podSpec.serviceAccountName",

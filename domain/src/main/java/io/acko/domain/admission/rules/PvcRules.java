@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Claims: how large they are, how they are attached, and what is done to them. */
+/** Validates the size, modes and init and wipe methods of PVCs. */
 final class PvcRules {
   private static final String CLAIM = "spec.storage.volumes[*].source.persistentVolume";
   private static final Set<String> MODES = Set.of("Filesystem", "Block");
@@ -29,58 +29,58 @@ final class PvcRules {
           ValidationRule.refusing(
               "volume-size-malformed",
               CLAIM + ".size",
-              "'{}' is no size of a volume",
-              "write a size above zero, such as 10Gi",
+              "'{}' is not a valid volume size",
+              "use a positive quantity, such as 10Gi",
               ifMissingOr(size -> !isSize(size)).in(PvcRules::claims, "size")),
           ValidationRule.refusing(
               "volume-mode-unknown",
               CLAIM + ".volumeMode",
-              "'{}' is no mode of a volume",
-              "write Filesystem or Block",
+              "'{}' is not a valid volume mode",
+              "use Filesystem or Block",
               ifNotOneOf(MODES).in(PvcRules::claims, "volumeMode")),
           ValidationRule.refusing(
               "volume-access-mode-unknown",
               CLAIM + ".accessModes[*]",
-              "'{}' is no access mode of a volume",
-              "write ReadWriteOnce",
+              "'{}' is not a valid access mode",
+              "use ReadWriteOnce, ReadWriteOncePod, ReadWriteMany or ReadOnlyMany",
               ifNotOneOf(ACCESS_MODES).in(PvcRules::claims, "accessModes[*]")),
           ValidationRule.refusing(
               "volume-method-unknown",
               "spec.storage.**.*Method",
-              "'{}' is no way to prepare or clear a volume",
-              "write none, deleteFiles, dd, blkdiscard or headerCleanup",
-              subject -> methods(subject).filter(PvcRules::isUnknown).map(SpecField::spot)),
+              "'{}' is not a valid init or wipe method",
+              "use none, deleteFiles, dd, blkdiscard or headerCleanup",
+              input -> methods(input).filter(PvcRules::isUnknown).map(SpecField::spot)),
           ValidationRule.telling(
               "volume-method-unfit",
               "spec.storage.**.*Method",
-              "'{}' cannot be done to a volume of mode {}",
-              "write one of {}",
-              PvcRules::unfit),
+              "'{}' does not work on a volume with volumeMode: {}",
+              "use one of {}",
+              PvcRules::unsupportedMethods),
           ValidationRule.telling(
               "volume-method-without-claim",
               "spec.storage.volumes[*].*Method",
-              "'{}' has no effect: only of a claim is it known whether it is new",
-              "remove it, or take a persistentVolume",
+              "'{}' has no effect on a volume that is not a persistentVolume",
+              "remove it, or use a persistentVolume source",
               ifNotOneOf(List.of(VolumeInitMethod.NONE.text()))
                   .in(StorageRules::volumesWithoutClaim, METHODS)),
           ValidationRule.telling(
               "volume-method-late",
               "spec.storage",
-              "asks that claims of {} be emptied, which StatefulSets that are there never do: they"
-                  + " keep what they make claims of",
-              "take new racks for it, whose StatefulSets are made with it",
+              "the new init or wipe method of volume {} has no effect on existing racks, "
+                  + "because their PVC templates are immutable",
+              "add new racks to use it",
               UpdateRules.of(PvcRules::late)),
           ValidationRule.refusing(
               "cleanup-threads-not-positive",
               "spec.storage.cleanupThreads",
-              "is {}, which would clean up nothing",
-              "write 1 or more, or remove it",
+              "'{}' is not a positive number of threads",
+              "use 1 or more, or remove the field",
               ifNotAtLeast(1).in(ValidationInput::storages, "cleanupThreads")));
 
   private PvcRules() {}
 
-  static Stream<SpecField> claims(ValidationInput subject) {
-    return StorageRules.maps(subject)
+  static Stream<SpecField> claims(ValidationInput input) {
+    return StorageRules.maps(input)
         .flatMap(volume -> volume.at("source", "persistentVolume").ifPresent());
   }
 
@@ -89,12 +89,12 @@ final class PvcRules {
   }
 
   /** Returns the method fields of all volumes and of the default volume policies. */
-  private static Stream<SpecField> methods(ValidationInput subject) {
+  private static Stream<SpecField> methods(ValidationInput input) {
     Stream<SpecField> policies =
-        subject
+        input
             .storages()
             .flatMap(storage -> storage.select("filesystemVolumePolicy", "blockVolumePolicy"));
-    return Stream.concat(StorageRules.maps(subject), policies)
+    return Stream.concat(StorageRules.maps(input), policies)
         .flatMap(owner -> owner.select(METHODS));
   }
 
@@ -130,26 +130,26 @@ final class PvcRules {
         : Stream.of(after.spec().at("storage").missing(String.join(", ", late)));
   }
 
-  private static Stream<RuleMatch> unfit(ValidationInput subject) {
+  private static Stream<RuleMatch> unsupportedMethods(ValidationInput input) {
     Stream<RuleMatch> ofVolumes =
-        StorageRules.maps(subject)
+        StorageRules.maps(input)
             .filter(volume -> volume.at("source", "persistentVolume").isPresent())
             .flatMap(
                 volume ->
-                    unfit(
+                    unsupportedMethods(
                         volume, volume.at("source", "persistentVolume", "volumeMode").is("Block")));
     Stream<RuleMatch> ofPolicies =
-        subject
+        input
             .storages()
             .flatMap(
                 storage ->
                     Stream.concat(
-                        unfit(storage.at("filesystemVolumePolicy"), false),
-                        unfit(storage.at("blockVolumePolicy"), true)));
+                        unsupportedMethods(storage.at("filesystemVolumePolicy"), false),
+                        unsupportedMethods(storage.at("blockVolumePolicy"), true)));
     return Stream.concat(ofVolumes, ofPolicies);
   }
 
-  private static Stream<RuleMatch> unfit(SpecField owner, boolean block) {
+  private static Stream<RuleMatch> unsupportedMethods(SpecField owner, boolean block) {
     return owner
         .select(METHODS)
         .filter(field -> method(field).filter(method -> !method.supports(block)).isPresent())

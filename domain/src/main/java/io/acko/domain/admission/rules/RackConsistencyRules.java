@@ -12,58 +12,58 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the configurations of all racks must have in common to be those of one cluster.
+ * Checks the settings that must be equal in all racks.
  *
- * <p>Danger: nodes of two racks that do not find each other are two clusters under one Service.
- * Clients write into both, and whichever is given up takes its writes with it.
+ * <p>Racks that cannot find each other form two clusters behind one Service. Clients write to both,
+ * and the writes to one of them are eventually lost.
  */
 final class RackConsistencyRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
   private static final String FACTOR = "replication-factor";
 
-  /** What a server takes if its file names no factor (8.1.2). */
-  private static final long SERVERS_OWN = 2;
+  /** The server's default replication factor (8.1.2). */
+  private static final long DEFAULT_FACTOR = 2;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
-              "racks-of-two-cluster-names",
+              "rack-cluster-name-mismatch",
               CONFIG + "service.cluster-name",
-              "'{}' is '{}' in rack {}: nodes of two names are two clusters",
-              "write one name for all racks",
-              subject -> apart(subject, List.of("service"), "cluster-name")),
+              "'{}' differs from '{}' in rack {}, so the racks would form separate clusters",
+              "use the same cluster-name in all racks",
+              input -> mismatches(input, List.of("service"), "cluster-name")),
           ValidationRule.refusing(
-              "racks-of-two-heartbeat-ports",
+              "rack-heartbeat-port-mismatch",
               CONFIG + "network.heartbeat.port",
-              "{} is {} in rack {}: nodes of two ports do not find each other and are two clusters",
-              "write one port for all racks",
-              subject -> apart(subject, List.of("network", "heartbeat"), "port")),
+              "{} differs from {} in rack {}, so the racks would form separate clusters",
+              "use the same heartbeat port in all racks",
+              input -> mismatches(input, List.of("network", "heartbeat"), "port")),
           ValidationRule.refusing(
-              "racks-of-two-factors",
+              "rack-replication-factor-mismatch",
               CONFIG + "namespaces[*].replication-factor",
-              "{} is {} in rack {}: nodes of unequal factors freeze their cluster",
-              "write one factor for all racks",
+              "{} differs from {} in rack {}, which would stall migrations",
+              "use the same replication-factor in all racks",
               RackConsistencyRules::factors),
           ValidationRule.refusingNew(
-              "racks-of-other-namespaces",
+              "rack-namespace-mismatch",
               CONFIG + "namespaces",
-              "are '{}', and '{}' in rack {}: copies are placed on all servers alike, and no pod is"
-                  + " ever restarted or removed while their namespaces differ",
-              "write the same namespaces for all racks",
+              "'{}' differs from '{}' in rack {}, and the operator restarts or removes no "
+                  + "pod while the namespaces differ",
+              "configure the same namespaces in all racks",
               RackConsistencyRules::namespaces));
 
   private RackConsistencyRules() {}
 
-  private static Stream<RuleMatch> apart(
-      ValidationInput subject, List<String> sections, String name) {
-    List<RackStorageLayout> racks = RackStorageLayout.of(subject).toList();
+  private static Stream<RuleMatch> mismatches(
+      ValidationInput input, List<String> sections, String name) {
+    List<RackStorageLayout> racks = RackStorageLayout.of(input).toList();
     return racks.stream()
         .skip(1)
         .flatMap(rack -> difference(racks.getFirst(), rack, sections, name).stream())
         .distinct();
   }
 
-  /** What never could be a value is found by another rule. */
+  /** Skips invalid values, which another rule reports. */
   private static Optional<RuleMatch> difference(
       RackStorageLayout first, RackStorageLayout rack, List<String> sections, String name) {
     Optional<ConfigValue> one = first.entry(sections, name).filter(first::couldRun);
@@ -79,8 +79,8 @@ final class RackConsistencyRules {
                     id(first)));
   }
 
-  private static Stream<RuleMatch> factors(ValidationInput subject) {
-    List<RackStorageLayout> racks = RackStorageLayout.of(subject).toList();
+  private static Stream<RuleMatch> factors(ValidationInput input) {
+    List<RackStorageLayout> racks = RackStorageLayout.of(input).toList();
     return racks.stream()
         .skip(1)
         .flatMap(
@@ -92,10 +92,10 @@ final class RackConsistencyRules {
 
   private static Optional<RuleMatch> difference(
       RackStorageLayout first, RackStorageLayout rack, ConfigStanza namespace) {
-    BigInteger factor = namespace.number(FACTOR, SERVERS_OWN);
+    BigInteger factor = namespace.number(FACTOR, DEFAULT_FACTOR);
     return first.root().stanzas("namespace").stream()
         .filter(other -> other.labelText().equals(namespace.labelText()))
-        .map(other -> other.number(FACTOR, SERVERS_OWN))
+        .map(other -> other.number(FACTOR, DEFAULT_FACTOR))
         .filter(other -> !other.equals(factor))
         .findFirst()
         .map(
@@ -107,8 +107,8 @@ final class RackConsistencyRules {
                     id(first)));
   }
 
-  private static Stream<RuleMatch> namespaces(ValidationInput subject) {
-    List<RackStorageLayout> racks = RackStorageLayout.of(subject).toList();
+  private static Stream<RuleMatch> namespaces(ValidationInput input) {
+    List<RackStorageLayout> racks = RackStorageLayout.of(input).toList();
     return racks.stream()
         .skip(1)
         .filter(rack -> !names(rack).equals(names(racks.getFirst())))
@@ -127,7 +127,7 @@ final class RackConsistencyRules {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static int id(RackStorageLayout store) {
-    return store.subject().cluster().racks().get(store.rack()).id();
+  private static int id(RackStorageLayout layout) {
+    return layout.subject().cluster().racks().get(layout.rack()).id();
   }
 }

@@ -14,18 +14,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where the servers of one rack keep data, beside the volumes that the rack's pods have.
+ * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
  *
- * @param rack the rack's place in the list
- * @param root the rack's configuration as it is read
+ * @param rack the index of the rack in the list
+ * @param root the rack's parsed configuration
  */
 record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
-  /** A file, a device, or a directory that the configuration names. */
+  /** A file, device or directory, with the path of the field that names it. */
   record Place(String path, String name) {}
 
-  /** Those of every rack. */
+  /** Returns the layout of each rack. */
   static Stream<RackStorageLayout> of(ValidationInput subject) {
     return IntStream.range(0, subject.configuration().reviews().size())
         .mapToObj(
@@ -37,19 +37,19 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
                     subject.cluster().storageOf(subject.cluster().racks().get(i))));
   }
 
-  /** Whether the volumes are all there: a template that is not known may add one. */
+  /** Returns whether the volumes are known; a template that was not found may add one. */
   boolean isKnown() {
     return !storage.volumes().isEmpty() || subject.isWhole();
   }
 
-  /** The storage engines of all namespaces. */
+  /** Returns the storage engines of all namespaces. */
   List<ConfigStanza> engines() {
     return root.stanzas("namespace").stream()
         .flatMap(namespace -> namespace.stanzas(ENGINE).stream())
         .toList();
   }
 
-  /** Everything that engines name under a parameter, {@code file} or {@code device}. */
+  /** Returns the values of {@code file} or {@code device} in all storage engines. */
   List<Place> places(String parameter) {
     return engines().stream().flatMap(engine -> places(engine, parameter).stream()).toList();
   }
@@ -62,12 +62,12 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
     return places;
   }
 
-  /** The path of something in the configuration, below the resource. */
+  /** Converts a path in the configuration to a path in the resource. */
   String path(String inConfiguration) {
     return subject.configuration().path(rack, inConfiguration);
   }
 
-  /** What the rack's servers read under a name, below one section after the other. */
+  /** Returns the value of a parameter in the given nested sections. */
   Optional<ConfigValue> entry(List<String> sections, String name) {
     Optional<ConfigStanza> at = Optional.of(root);
     for (String section : sections) {
@@ -76,7 +76,7 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
     return at.flatMap(stanza -> stanza.entry(name));
   }
 
-  /** Whether a server could ever run with a value: one that was always wrong may be mended. */
+  /** Returns whether the value is valid. An invalid one was never in use, so it may be changed. */
   boolean couldRun(ConfigValue entry) {
     return Finding.errors(subject.said()).stream()
         .noneMatch(one -> one.path().equals(path(entry.path())));
@@ -87,19 +87,19 @@ record RackStorageLayout(ValidationInput subject, int rack, ConfigStanza root, S
     return root.stanzas("network").stream().flatMap(network -> network.stanzas(name).stream());
   }
 
-  /** Whether the server finds a raw device under a name. */
+  /** Returns whether a volume provides a block device at this path. */
   boolean hasDevice(String name) {
     return storage.volumes().stream()
             .anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
-        || storage.holding(name).filter(RackStorageLayout::isOfHost).isPresent();
+        || storage.holding(name).filter(RackStorageLayout::isHostPath).isPresent();
   }
 
-  private static boolean isOfHost(Volume volume) {
+  private static boolean isHostPath(Volume volume) {
     return volume.source() instanceof VolumeSource.PassedThrough(String field, _)
         && field.equals("hostPath");
   }
 
-  /** The bytes that an engine may come to hold in files, all of them together. */
+  /** Returns the total size of an engine's files in bytes. */
   BigInteger fileBytes(ConfigStanza engine) {
     return engine.number("filesize", 0).multiply(BigInteger.valueOf(places(engine, "file").size()));
   }

@@ -1,6 +1,6 @@
 package io.acko.domain.admission.rules;
 
-/** The kinds of resource that admission judges. */
+/** The resource kinds that admission validates. */
 public enum ResourceKind {
   CLUSTER("AerospikeCluster"),
   TEMPLATE("AerospikeClusterTemplate");
@@ -11,7 +11,7 @@ public enum ResourceKind {
     this.text = text;
   }
 
-  /** The kind on the wire. */
+  /** Returns the value of {@code kind} in the API. */
   public String text() {
     return text;
   }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** CPU and memory of the server and of the exporter, in clusters, templates and overrides. */
+/**
+ * Validates the CPU and memory resources of the server and the exporter in clusters, templates and
+ * overrides.
+ */
 final class ResourceRules {
   private static final String RESOURCES = "spec.**.resources.";
   private static final List<String> BOUNDS = List.of("requests", "limits");
@@ -17,29 +20,29 @@ final class ResourceRules {
           ValidationRule.refusing(
                   "resource-quantity-malformed",
                   RESOURCES + "*.*",
-                  "'{}' is no quantity",
-                  "write a quantity such as 500m, 2 or 4Gi",
-                  subject ->
-                      resources(subject)
+                  "'{}' is not a valid quantity",
+                  "use a value such as 500m, 2 or 4Gi",
+                  input ->
+                      resources(input)
                           .flatMap(one -> BOUNDS.stream().flatMap(bound -> one.at(bound).entries()))
-                          .filter(part -> quantity(part).filter(n -> n.signum() >= 0).isEmpty())
+                          .filter(field -> quantity(field).filter(n -> n.signum() >= 0).isEmpty())
                           .map(SpecField::spot))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "resource-request-above-limit",
                   RESOURCES + "requests.*",
-                  "is {}, more than the limit, {}",
-                  "write a request of at most the limit",
-                  subject -> resources(subject).flatMap(ResourceRules::aboveLimit))
+                  "{} exceeds the limit of {}",
+                  "lower the request or raise the limit",
+                  input -> resources(input).flatMap(ResourceRules::aboveLimit))
               .ofBothKinds(),
           ValidationRule.telling(
                   "template-resources-not-guaranteed",
                   "spec.resources",
-                  "has requests and limits that differ in {}, so the pods are the first to go when"
-                      + " a host runs short",
-                  "write the same for both",
-                  subject ->
-                      subject
+                  "the {} request and limit differ, so the pods are not Guaranteed QoS and are "
+                      + "evicted earlier under node pressure",
+                  "set the request equal to the limit",
+                  input ->
+                      input
                           .templateContents()
                           .flatMap(content -> content.at("resources").ifPresent())
                           .flatMap(
@@ -48,15 +51,15 @@ final class ResourceRules {
 
   private ResourceRules() {}
 
-  private static Stream<SpecField> resources(ValidationInput subject) {
+  private static Stream<SpecField> resources(ValidationInput input) {
     Stream<SpecField> own =
-        switch (subject.kind()) {
+        switch (input.kind()) {
           case CLUSTER ->
-              subject.spec().select("podSpec.aerospikeContainer.resources", "monitoring.resources");
+              input.spec().select("podSpec.aerospikeContainer.resources", "monitoring.resources");
           case TEMPLATE -> Stream.<SpecField>empty();
         };
     Stream<SpecField> templates =
-        subject
+        input
             .templateContents()
             .flatMap(content -> content.select("resources", "monitoring.resources"));
     return Stream.concat(own, templates);
@@ -68,9 +71,9 @@ final class ResourceRules {
   }
 
   private static Stream<RuleMatch> aboveLimit(SpecField request, SpecField limit) {
-    Optional<BigDecimal> most = quantity(limit);
+    Optional<BigDecimal> max = quantity(limit);
     return quantity(request)
-        .filter(asked -> most.filter(bound -> asked.compareTo(bound) > 0).isPresent())
+        .filter(requested -> max.filter(bound -> requested.compareTo(bound) > 0).isPresent())
         .map(_ -> request.spot(limit.text().orElse("")))
         .stream();
   }
@@ -82,7 +85,7 @@ final class ResourceRules {
         && !Quantity.same(request.text().orElse(""), limit.text().orElse(""));
   }
 
-  private static Optional<BigDecimal> quantity(SpecField part) {
-    return part.text().flatMap(Quantity::parse);
+  private static Optional<BigDecimal> quantity(SpecField field) {
+    return field.text().flatMap(Quantity::parse);
   }
 }

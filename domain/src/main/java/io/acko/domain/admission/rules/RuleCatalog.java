@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Every rule there is, in the order in which findings are told. */
+/** The list of all validation rules. */
 public final class RuleCatalog {
-  /** The list; what is not in it judges nothing. */
+  /** All rules, in the order in which their findings are reported. */
   public static final List<ValidationRule> ALL =
       Stream.of(
               ClusterSizeRules.ALL,
@@ -41,10 +41,10 @@ public final class RuleCatalog {
           .toList();
 
   /**
-   * Those that hold against the spec that a cluster last reached, too, and not only against the
-   * edit before: what they keep is in running servers, in claims and in StatefulSets.
+   * The update rules that also compare with the last applied spec, because they protect state in
+   * running servers, PVCs and StatefulSets.
    */
-  private static final Set<String> LASTING =
+  private static final Set<String> CHECKED_AGAINST_APPLIED_SPEC =
       Set.of(
           "claim-changed",
           "server-cluster-name-changed",
@@ -53,16 +53,16 @@ public final class RuleCatalog {
 
   private RuleCatalog() {}
 
-  /** What is to be said of a subject because of what its cluster has reached before. */
-  public static List<Finding> sinceReached(ValidationInput subject) {
+  /** Returns the findings for the input as an update of the last applied spec. */
+  public static List<Finding> sinceReached(ValidationInput input) {
     return ALL.stream()
-        .filter(rule -> LASTING.contains(rule.id()))
-        .flatMap(rule -> rule.findings(subject).stream())
+        .filter(rule -> CHECKED_AGAINST_APPLIED_SPEC.contains(rule.id()))
+        .flatMap(rule -> rule.findings(input).stream())
         .toList();
   }
 
-  /** What all rules say of a subject. */
-  public static List<Finding> findings(ValidationInput subject) {
-    return ALL.stream().flatMap(rule -> rule.findings(subject).stream()).toList();
+  /** Returns the findings of all rules. */
+  public static List<Finding> findings(ValidationInput input) {
+    return ALL.stream().flatMap(rule -> rule.findings(input).stream()).toList();
   }
 }

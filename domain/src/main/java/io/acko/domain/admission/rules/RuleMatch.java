@@ -7,17 +7,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where a check found something.
+ * A field that violates a rule.
  *
- * @param value the offending value as a person would write it; empty if something is missing
- * @param words what goes into the rule's sentences, in their order
+ * @param value the offending value as text; empty if the field is missing
+ * @param words the arguments of the rule's message and fix, in order
  */
 public record RuleMatch(String path, String value, List<String> words) {
   public RuleMatch {
     words = List.copyOf(words);
   }
 
-  /** A wrong value; it is the first word. */
+  /** Reports an invalid value, which becomes the first message argument. */
   public static RuleMatch of(String path, JsonValue value, Object... more) {
     String text = value.asText().orElseGet(() -> JsonPrinter.print(value));
     List<String> words = new ArrayList<>(List.of(text));
@@ -25,7 +25,7 @@ public record RuleMatch(String path, String value, List<String> words) {
     return new RuleMatch(path, text, words);
   }
 
-  /** Nothing where something must be. */
+  /** Reports a missing value. */
   public static RuleMatch missing(String path, Object... words) {
     return new RuleMatch(path, "", texts(words));
   }

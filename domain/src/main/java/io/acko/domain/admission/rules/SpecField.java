@@ -9,19 +9,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A part of a document that knows its path; what is not there is a part with null. */
+/** A field of a resource, with its path. An absent field has a JSON null value. */
 public record SpecField(String path, JsonValue value) {
   private static final String EACH = "[*]";
 
-  /** The part under a name, and a name below that. */
+  /** Returns the nested field with these names. */
   public SpecField at(String... names) {
-    SpecField part = this;
+    SpecField field = this;
     for (String name : names) {
-      part =
+      field =
           new SpecField(
-              FieldPath.entry(part.path, name), part.value.asMap().get(name).orElse(JsonNull.NULL));
+              FieldPath.entry(field.path, name),
+              field.value.asMap().get(name).orElse(JsonNull.NULL));
     }
-    return part;
+    return field;
   }
 
   /**
@@ -33,14 +34,14 @@ public record SpecField(String path, JsonValue value) {
   }
 
   private Stream<SpecField> select(String dottedPath) {
-    Stream<SpecField> parts = Stream.of(this);
+    Stream<SpecField> fields = Stream.of(this);
     for (String step : dottedPath.split("\\.", -1)) {
-      parts =
+      fields =
           step.endsWith(EACH)
-              ? parts.flatMap(part -> part.at(step.replace(EACH, "")).items())
-              : parts.map(part -> part.at(step));
+              ? fields.flatMap(field -> field.at(step.replace(EACH, "")).items())
+              : fields.map(field -> field.at(step));
     }
-    return parts;
+    return fields;
   }
 
   /** Returns whether this is an integer in the inclusive range. */
@@ -48,14 +49,14 @@ public record SpecField(String path, JsonValue value) {
     return value.asInteger().filter(number -> number >= min && number <= max).isPresent();
   }
 
-  /** Every item of a list; none of anything else. */
+  /** Returns the items of this list; none if it is not a list. */
   public Stream<SpecField> items() {
     List<JsonValue> items = value.asList().items();
     return IntStream.range(0, items.size())
         .mapToObj(i -> new SpecField(FieldPath.item(path, i), items.get(i)));
   }
 
-  /** Every entry of a map; none of anything else. */
+  /** Returns the entries of this map; none if it is not a map. */
   public Stream<SpecField> entries() {
     return value.asMap().entries().entrySet().stream()
         .map(entry -> new SpecField(FieldPath.entry(path, entry.getKey()), entry.getValue()));
@@ -65,12 +66,12 @@ public record SpecField(String path, JsonValue value) {
     return value.asMap();
   }
 
-  /** The scalar as a text, unless it is empty. */
+  /** Returns the scalar as text, unless it is empty. */
   public Optional<String> text() {
     return value.asText().filter(text -> !text.isEmpty());
   }
 
-  /** Whether it is exactly this text. */
+  /** Returns whether this is a scalar with exactly this text. */
   public boolean is(String text) {
     return value.asText().equals(Optional.of(text));
   }
@@ -79,22 +80,20 @@ public record SpecField(String path, JsonValue value) {
     return is("true");
   }
 
-  /** Whether anything but null is there. */
   public boolean isPresent() {
     return value != JsonNull.NULL;
   }
 
-  /** Whether a map is there. */
   public boolean isMap() {
     return value instanceof JsonObject;
   }
 
-  /** This, if anything is there. */
+  /** Returns this field if it is set. */
   public Stream<SpecField> ifPresent() {
     return isPresent() ? Stream.of(this) : Stream.empty();
   }
 
-  /** A rule is broken here; the first word of its sentences is what stands here. */
+  /** Reports this field as invalid, with its value as the first message argument. */
   public RuleMatch spot(Object... more) {
     return RuleMatch.of(path, value, more);
   }
@@ -104,7 +103,7 @@ public record SpecField(String path, JsonValue value) {
     return new RuleMatch(path, spot().value(), missing(arguments).words());
   }
 
-  /** A rule is broken because something is missing here; its sentences have only these words. */
+  /** Reports this field as missing, with only the given message arguments. */
   public RuleMatch missing(Object... words) {
     return RuleMatch.missing(path, words);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The volumes of a cluster, of a rack and of a template: their names and where they live. */
+/** Validates the names and sources of the volumes of a cluster, a rack or a template. */
 final class StorageRules {
   private static final String VOLUME = "spec.storage.volumes[*]";
   private static final List<String> SOURCES =
@@ -23,28 +23,28 @@ final class StorageRules {
           ValidationRule.refusing(
               "volume-not-a-map",
               VOLUME,
-              "'{}' is no volume",
-              "write a map with name and source",
+              "'{}' is not a valid volume",
+              "use a map with the keys name and source",
               ifField(volume -> !volume.isMap()).in(ValidationInput::storages, "volumes[*]")),
           ValidationRule.refusing(
               "volume-name-malformed",
               VOLUME + ".name",
-              "'{}' cannot be the name of a volume",
-              "write lower case letters, digits and dashes, at most 63 of them",
+              "'{}' is not a valid volume name",
+              "use at most 63 lowercase letters, digits and dashes",
               ifMissingOr(KubernetesNameFormat.LABEL::isBrokenBy).in(StorageRules::maps, "name")),
           ValidationRule.refusing(
               "volume-name-reserved",
               VOLUME + ".name",
-              "'{}' is the name of a volume that the operator adds to every pod",
-              "take another name",
+              "'{}' is reserved for a volume that the operator adds",
+              "use a different name",
               ifText(RESERVED::contains).in(StorageRules::maps, "name")),
           ValidationRule.refusing(
               "volume-name-repeated",
               VOLUME + ".name",
-              "repeats the name '{}'",
-              "give every volume a name of its own",
-              subject ->
-                  subject
+              "'{}' is used by more than one volume",
+              "give each volume a unique name",
+              input ->
+                  input
                       .storages()
                       .flatMap(
                           storage -> DuplicateFinder.ofTexts(storage.at("volumes").items(), "name"))
@@ -52,47 +52,48 @@ final class StorageRules {
           ValidationRule.refusing(
               "volume-source-missing",
               VOLUME + ".source",
-              "names no source",
-              "write one of persistentVolume, emptyDir, secret, configMap, hostPath",
-              subject ->
-                  maps(subject)
+              "is not set",
+              "set one of persistentVolume, emptyDir, secret, configMap or hostPath",
+              input ->
+                  maps(input)
                       .map(volume -> volume.at("source"))
                       .filter(source -> sources(source).isEmpty())
                       .map(SpecField::missing)),
           ValidationRule.refusing(
               "volume-source-ambiguous",
               VOLUME + ".source",
-              "names more than one source: {}",
-              "keep one of them",
-              subject ->
-                  maps(subject)
+              "has more than one source: {}",
+              "keep only one",
+              input ->
+                  maps(input)
                       .map(volume -> volume.at("source"))
                       .filter(source -> sources(source).size() > 1)
                       .map(source -> source.missing(String.join(", ", sources(source))))),
           ValidationRule.telling(
               "volume-host-path",
               VOLUME + ".source.hostPath",
-              "'{}' ties the data to one host, and a pod that moves leaves it behind",
-              "take a persistentVolume of a local storage class",
-              subject ->
-                  maps(subject)
+              "data in '{}' stays on one Kubernetes node and is lost to a pod that moves",
+              "use a persistentVolume with a local storage class",
+              input ->
+                  maps(input)
                       .flatMap(volume -> volume.at("source", "hostPath").ifPresent())
                       .map(path -> RuleMatch.of(path.path(), path.at("path").value()))),
           ValidationRule.telling(
               "volume-cascade-without-claim",
               VOLUME + ".cascadeDelete",
-              "has no effect: the volume has no claim that could be deleted",
+              "has no effect, because the volume has no PVC to delete",
               "remove it",
               ifTrue().in(StorageRules::volumesWithoutClaim, "cascadeDelete")),
           ValidationRule.refusing(
               "local-classes-missing",
               "spec.storage.localStorageClasses",
-              "names no class, and deleteLocalStorageOnRestart is true",
-              "list the storage classes whose claims may be deleted, or set it to false",
+              "is empty, but deleteLocalStorageOnRestart is true",
+              "list the storage classes whose PVCs may be deleted, or set "
+                  + "deleteLocalStorageOnRestart: false",
               ifEmptyList()
                   .in(
-                      subject ->
-                          subject
+                      input ->
+                          input
                               .spec()
                               .select("storage")
                               .filter(
@@ -101,10 +102,10 @@ final class StorageRules {
           ValidationRule.telling(
               "local-classes-unused",
               "spec.storage.localStorageClasses",
-              "'{}' has no effect while deleteLocalStorageOnRestart is not set",
-              "set deleteLocalStorageOnRestart, or remove it",
-              subject ->
-                  subject
+              "'{}' has no effect unless deleteLocalStorageOnRestart is set",
+              "set deleteLocalStorageOnRestart, or remove this field",
+              input ->
+                  input
                       .storages()
                       .filter(storage -> !storage.at("deleteLocalStorageOnRestart").isPresent())
                       .map(storage -> storage.at("localStorageClasses"))
@@ -113,21 +114,21 @@ final class StorageRules {
           ValidationRule.telling(
               "local-classes-of-rack",
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",
-              "has no effect here, only spec.storage is looked at",
-              "move it to spec.storage",
+              "has no effect in a rack, because only the value in spec.storage is used",
+              "remove it from the rack",
               ifTrue()));
 
   private StorageRules() {}
 
-  static Stream<SpecField> maps(ValidationInput subject) {
-    return subject
+  static Stream<SpecField> maps(ValidationInput input) {
+    return input
         .storages()
         .flatMap(storage -> storage.at("volumes").items())
         .filter(SpecField::isMap);
   }
 
-  static Stream<SpecField> volumesWithoutClaim(ValidationInput subject) {
-    return maps(subject).filter(volume -> !volume.at("source", "persistentVolume").isPresent());
+  static Stream<SpecField> volumesWithoutClaim(ValidationInput input) {
+    return maps(input).filter(volume -> !volume.at("source", "persistentVolume").isPresent());
   }
 
   private static List<String> sources(SpecField source) {

@@ -5,7 +5,7 @@ import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How a cluster refers to its template. */
+/** Validates a cluster's reference to its template. */
 final class TemplateReferenceRules {
   private static final String NAME = "spec.templateRef.name";
 
@@ -14,22 +14,22 @@ final class TemplateReferenceRules {
           ValidationRule.refusing(
               "overrides-without-template",
               "spec.overrides",
-              "are set and there is no template that they could be laid over",
-              "write templateRef.name, or move the values to their own fields",
-              subject ->
-                  subject
+              "is set, but there is no template to override",
+              "set spec.templateRef.name, or move the values to the regular spec fields",
+              input ->
+                  input
                       .written()
                       .at("overrides")
                       .ifPresent()
-                      .filter(_ -> !subject.isTemplated())
+                      .filter(_ -> !input.isTemplated())
                       .map(SpecField::missing)),
           ValidationRule.refusing(
               "template-name-missing",
               NAME,
               "is not set",
-              "write the name of an AerospikeClusterTemplate, or remove templateRef",
-              subject ->
-                  subject
+              "set the name of an AerospikeClusterTemplate, or remove templateRef",
+              input ->
+                  input
                       .written()
                       .at("templateRef")
                       .ifPresent()
@@ -39,32 +39,32 @@ final class TemplateReferenceRules {
           ValidationRule.telling(
               "template-missing",
               NAME,
-              "'{}' does not exist, the cluster waits for it",
-              "create the AerospikeClusterTemplate, or write another name",
+              "template '{}' does not exist, so the cluster waits for it",
+              "create the AerospikeClusterTemplate, or correct the name",
               TemplateReferenceRules::missing),
           ValidationRule.telling(
               "template-unknown",
               NAME,
-              "'{}' could not be looked at, so what comes from it is not judged: {}",
-              "look at the cluster's conditions later",
+              "template '{}' could not be read, so its values were not validated: {}",
+              "check the cluster's status conditions later",
               TemplateReferenceRules::unknown));
 
   private TemplateReferenceRules() {}
 
-  private static Stream<SpecField> name(ValidationInput subject) {
-    return Stream.of(subject.written().at("templateRef", "name"))
+  private static Stream<SpecField> name(ValidationInput input) {
+    return Stream.of(input.written().at("templateRef", "name"))
         .filter(name -> name.text().isPresent());
   }
 
-  private static Stream<RuleMatch> missing(ValidationInput subject) {
-    return name(subject)
-        .filter(_ -> subject.template() instanceof ReadResult.NotFound)
+  private static Stream<RuleMatch> missing(ValidationInput input) {
+    return name(input)
+        .filter(_ -> input.template() instanceof ReadResult.NotFound)
         .map(SpecField::spot);
   }
 
-  private static Stream<RuleMatch> unknown(ValidationInput subject) {
-    return subject.template() instanceof ReadResult.Unknown<JsonObject>(String reason)
-        ? name(subject).map(name -> name.spot(reason))
+  private static Stream<RuleMatch> unknown(ValidationInput input) {
+    return input.template() instanceof ReadResult.Unknown<JsonObject>(String reason)
+        ? name(input).map(name -> name.spot(reason))
         : Stream.empty();
   }
 }

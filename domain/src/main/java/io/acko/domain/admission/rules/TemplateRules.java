@@ -12,51 +12,51 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What stands in a template, or in the overrides that a cluster lays over one. */
+/** Validates the spec of a template and the template overrides of a cluster. */
 final class TemplateRules {
   private static final String SCHEDULING = "spec.scheduling.";
   private static final Set<String> LEVELS = Set.of("none", "preferred", "required");
-  private static final int MOST = 8;
-  private static final int LONGEST_DESCRIPTION = 500;
+  private static final int MAX_SIZE = 8;
+  private static final int MAX_DESCRIPTION_LENGTH = 500;
 
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.refusing(
                   "template-anti-affinity-unknown",
                   SCHEDULING + "podAntiAffinityLevel",
-                  "'{}' is no level of distance",
-                  "write none, preferred or required",
+                  "'{}' is not a valid anti-affinity level",
+                  "use none, preferred or required",
                   ifNotOneOf(LEVELS)
                       .in(ValidationInput::templateContents, "scheduling.podAntiAffinityLevel"))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "template-pod-management-unknown",
                   SCHEDULING + "podManagementPolicy",
-                  "'{}' is no way to make pods",
-                  "write Parallel or OrderedReady",
+                  "'{}' is not a valid pod management policy",
+                  "use Parallel or OrderedReady",
                   ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)
                       .in(ValidationInput::templateContents, "scheduling.podManagementPolicy"))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "template-size-out-of-range",
                   "spec.size",
-                  "'{}' is no size of a cluster",
-                  "write 1 to 8",
-                  ifNotInRange(1, MOST).in(ValidationInput::templateContents, "size"))
+                  "'{}' is not a valid cluster size",
+                  "use 1 to 8",
+                  ifNotInRange(1, MAX_SIZE).in(ValidationInput::templateContents, "size"))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "template-racks-per-node-negative",
                   "spec.rackConfig.maxRacksPerNode",
-                  "'{}' is no number of racks",
-                  "write 0 or more",
+                  "'{}' is not a valid number of racks",
+                  "use 0 or more",
                   ifNotAtLeast(0)
                       .in(ValidationInput::templateContents, "rackConfig.maxRacksPerNode"))
               .ofBothKinds(),
           ValidationRule.refusing(
                   "template-storage-size-malformed",
                   "spec.storage.resources.requests.storage",
-                  "'{}' is no size of a volume",
-                  "write a size above zero, such as 10Gi",
+                  "'{}' is not a valid volume size",
+                  "use a positive quantity, such as 10Gi",
                   ifField(
                           size ->
                               size.isPresent() && size.text().filter(PvcRules::isSize).isEmpty())
@@ -65,8 +65,8 @@ final class TemplateRules {
           ValidationRule.refusing(
                   "template-heartbeat-mode",
                   "spec.aerospikeConfig.network.heartbeat.mode",
-                  "'{}' does not reach other pods, and the operator writes mesh seeds",
-                  "write mesh",
+                  "'{}' is not supported, because pods discover each other through mesh seeds",
+                  "use mesh",
                   ifNotOneOf(Set.of("mesh"))
                       .in(
                           ValidationInput::templateContents,
@@ -75,45 +75,47 @@ final class TemplateRules {
           ValidationRule.refusing(
                   "template-description-too-long",
                   "spec.description",
-                  "has {} characters",
-                  "write at most 500",
+                  "is too long ({} characters)",
+                  "use at most 500 characters",
                   TemplateRules::descriptionTooLong)
               .ofBothKinds(),
           ValidationRule.telling(
                   "template-local-volume-without-class",
                   "spec.storage.storageClassName",
-                  "is not set, and localPVRequired is true: the default class may not be local",
-                  "write the name of a local storage class",
+                  "is not set although localPVRequired is true, and the default storage class "
+                      + "may not be local",
+                  "set the name of a local storage class",
                   ifMissing().in(TemplateRules::localStorage, "storageClassName"))
               .ofBothKinds(),
           ValidationRule.telling(
                   "template-local-volume-unchecked",
                   "spec.storage.localPVRequired",
-                  "is true, and the operator does not look up how the class '{}' binds volumes",
-                  "see that its volumeBindingMode is WaitForFirstConsumer: kubectl get storageclass",
-                  subject -> localStorage(subject).flatMap(TemplateRules::uncheckedClass))
+                  "is true, but the operator does not check the binding mode of storage class '{}'",
+                  "verify with 'kubectl get storageclass' that its volumeBindingMode is "
+                      + "WaitForFirstConsumer",
+                  input -> localStorage(input).flatMap(TemplateRules::uncheckedClass))
               .ofBothKinds(),
           ValidationRule.telling(
                   "template-one-rack-per-node",
                   SCHEDULING + "podAntiAffinityLevel",
-                  "is '{}', and with maxRacksPerNode 1 nothing else keeps racks off one host",
-                  "write required",
+                  "is '{}', so racks can share a Kubernetes node although maxRacksPerNode is 1",
+                  "use required",
                   ifMissingOr(level -> !level.equals("required"))
                       .in(TemplateRules::withOneRackPerNode, "scheduling.podAntiAffinityLevel"))
               .ofTemplates(),
           ValidationRule.telling(
                   "template-local-volume-advised",
                   "spec.storage.localPVRequired",
-                  "is '{}', and with maxRacksPerNode 1 a rack that moves leaves its host's disks",
-                  "write true with a local storage class",
+                  "is '{}', but maxRacksPerNode: 1 is intended for racks on local disks",
+                  "set it to true and use a local storage class",
                   ifMissingOr(required -> !required.equals("true"))
                       .in(TemplateRules::withOneRackPerNode, "storage.localPVRequired"))
               .ofTemplates());
 
   private TemplateRules() {}
 
-  private static Stream<RuleMatch> descriptionTooLong(ValidationInput subject) {
-    return subject
+  private static Stream<RuleMatch> descriptionTooLong(ValidationInput input) {
+    return input
         .templateContents()
         .map(content -> content.at("description"))
         .flatMap(
@@ -121,13 +123,13 @@ final class TemplateRules {
                 field
                     .text()
                     .map(String::length)
-                    .filter(length -> length > LONGEST_DESCRIPTION)
+                    .filter(length -> length > MAX_DESCRIPTION_LENGTH)
                     .map(field::missing)
                     .stream());
   }
 
-  private static Stream<SpecField> localStorage(ValidationInput subject) {
-    return subject
+  private static Stream<SpecField> localStorage(ValidationInput input) {
+    return input
         .templateContents()
         .map(content -> content.at("storage"))
         .filter(storage -> storage.at("localPVRequired").isTrue());
@@ -142,8 +144,8 @@ final class TemplateRules {
         .stream();
   }
 
-  private static Stream<SpecField> withOneRackPerNode(ValidationInput subject) {
-    return subject
+  private static Stream<SpecField> withOneRackPerNode(ValidationInput input) {
+    return input
         .templateContents()
         .filter(content -> content.at("rackConfig", "maxRacksPerNode").is("1"));
   }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a cluster that is there already may not become, or not in one step. */
+/** Validates updates of an existing cluster. */
 final class UpdateRules {
   private static final String RACKS = "spec.rackConfig.racks";
   private static final String OPERATIONS = "spec.operations";
@@ -23,44 +23,45 @@ final class UpdateRules {
           ValidationRule.telling(
               "operation-changed-while-running",
               OPERATIONS,
-              "takes the place of operation '{}', which is under way and is given up",
-              "wait for it to end if its other pods are to be restarted too",
+              "this change cancels operation '{}', which is still in progress",
+              "wait for it to finish if its remaining pods must be restarted",
               of(UpdateRules::operationReplaced)),
           ValidationRule.refusing(
               "racks-added-and-removed",
               RACKS,
-              "would add racks {} and remove racks {} in one step",
-              "add first, wait until the data has moved, then remove",
+              "racks cannot be added ({}) and removed ({}) in the same update",
+              "add the new racks first, wait for migrations to finish, then remove the old racks",
               of(UpdateRules::addedAndRemoved)),
           ValidationRule.telling(
               "racks-switched",
               "spec.rackConfig",
-              "is {}: every pod gets another name, the new ones are made before the old ones go",
-              "keep it as it was unless that is wanted, it moves all data",
+              "is {}, so every pod is replaced by one with a new name and all data migrates",
+              "revert the change unless this is intended",
               of(UpdateRules::switched)),
           ValidationRule.telling(
               "racks-reordered",
               RACKS,
-              "would move pods between racks that stay, {}: what pods are left over go to the racks"
-                  + " listed first",
-              "list the racks in the order in which they were",
+              "the new rack order changes the pods per rack {}, because the racks listed "
+                  + "first get the extra pods",
+              "keep the previous order",
               of(UpdateRules::reordered)),
           ValidationRule.refusing(
               "pod-management-changed",
               "spec.podSpec.podManagementPolicy",
-              "'{}' was '{}', which a StatefulSet keeps for ever",
-              "keep it as it was, or move to new racks under another cluster",
+              "cannot be changed to '{}' from '{}', because it is immutable in a StatefulSet",
+              "revert the change, or create a new cluster",
               of(UpdateRules::podManagement)),
           ValidationRule.telling(
               "server-downgraded",
               "spec.image",
-              "'{}' is an older server than '{}': it may not read what the newer one has written",
-              "keep the newer one, or make sure that its release notes allow the way back",
+              "'{}' is a downgrade from '{}' and may be unable to read the existing data",
+              "keep the newer version, or check that the Aerospike release notes allow this"
+                  + " downgrade",
               of(UpdateRules::downgraded)));
 
   private UpdateRules() {}
 
-  /** A check that compares two states, and finds nothing where there is one. */
+  /** Adapts a check that compares two states. It reports nothing for a new resource. */
   static Function<ValidationInput, Stream<RuleMatch>> of(
       BiFunction<ValidationInput, ValidationInput, Stream<RuleMatch>> check) {
     return after -> after.before().stream().flatMap(before -> check.apply(before, after));
@@ -80,8 +81,8 @@ final class UpdateRules {
         : Stream.empty();
   }
 
-  private static String operation(ValidationInput subject) {
-    return subject.cluster().operation().map(one -> one.kind().text() + " " + one.id()).orElse("");
+  private static String operation(ValidationInput input) {
+    return input.cluster().operation().map(one -> one.kind().text() + " " + one.id()).orElse("");
   }
 
   private static Stream<RuleMatch> addedAndRemoved(ValidationInput before, ValidationInput after) {
@@ -98,8 +99,8 @@ final class UpdateRules {
   }
 
   /** Returns the ids of the racks that the spec lists. */
-  private static Set<String> racks(ValidationInput subject) {
-    return subject.cluster().racks().stream()
+  private static Set<String> racks(ValidationInput input) {
+    return input.cluster().racks().stream()
         .filter(rack -> rack.id() != Rack.IMPLICIT.id())
         .map(rack -> String.valueOf(rack.id()))
         .collect(Collectors.toCollection(TreeSet::new));
@@ -114,12 +115,12 @@ final class UpdateRules {
         : Stream.empty();
   }
 
-  /** How many pods each rack has by its id. */
-  private static SortedMap<Integer, Integer> pods(ValidationInput subject) {
+  /** Returns the number of pods by rack id. */
+  private static SortedMap<Integer, Integer> pods(ValidationInput input) {
     SortedMap<Integer, Integer> pods = new TreeMap<>();
-    List<Integer> sizes = subject.cluster().rackSizes();
+    List<Integer> sizes = input.cluster().rackSizes();
     for (int i = 0; i < sizes.size(); i++) {
-      pods.put(subject.cluster().racks().get(i).id(), sizes.get(i));
+      pods.put(input.cluster().racks().get(i).id(), sizes.get(i));
     }
     return pods;
   }
@@ -129,7 +130,7 @@ final class UpdateRules {
     boolean has = !racks(after).isEmpty();
     return had == has
         ? Stream.empty()
-        : Stream.of(RuleMatch.missing("spec.rackConfig", has ? "new" : "gone"));
+        : Stream.of(RuleMatch.missing("spec.rackConfig", has ? "added" : "removed"));
   }
 
   /** Reads the JSON, so that a malformed stored value can be corrected to either policy. */

@@ -12,17 +12,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What rules look at: one state of a resource, and the one it replaces if it replaces one.
+ * The input of the validation rules: one state of a resource, and the state that it replaces.
  *
  * @param object the whole object
- * @param effective the object with the template's values where its author leaves them open
- * @param cluster the effective spec as the core reads it; of an empty spec for a template
- * @param template the template it refers to, by its whole object; nothing if there is none of that
- *     name, unknown if that cannot be told, known and empty also for a spec that refers to none
- * @param configuration the server configurations as they are read, one for each rack
- * @param said what is to be said of them
- * @param before the state that is stored; absent for a new resource, and while the stored state is
- *     judged by itself
+ * @param effective the object with the template's values in its unset fields
+ * @param cluster the typed effective spec; empty for a template
+ * @param template the result of looking up the referenced template
+ * @param configuration the parsed Aerospike configuration of each rack
+ * @param said the findings for these configurations
+ * @param before the stored state; empty for a new resource, and when the stored state itself is
+ *     validated
  */
 public record ValidationInput(
     ResourceKind kind,
@@ -35,49 +34,54 @@ public record ValidationInput(
     List<Finding> said,
     Optional<ValidationInput> before) {
 
-  /** The same as what replaces another state. */
+  /** Returns this input as an update of another state. */
   public ValidationInput since(ValidationInput other) {
     return new ValidationInput(
         kind, object, effective, cluster, names, template, configuration, said, Optional.of(other));
   }
 
-  /** The spec as its author wrote it. */
+  /** Returns the spec as the user wrote it. */
   public SpecField written() {
     return new SpecField("spec", object.map("spec"));
   }
 
-  /** The spec with the template's values. */
+  /** Returns the spec with the template's values. */
   public SpecField spec() {
     return new SpecField("spec", effective.map("spec"));
   }
 
-  /** Whether the spec refers to a template. */
+  /** Returns whether the spec refers to a template. */
   public boolean isTemplated() {
     return written().at("templateRef").isMap();
   }
 
-  /** Whether nothing of the spec can still come from a template that is not known. */
+  /**
+   * Returns whether the effective spec is complete: it has no template, or the template was found.
+   */
   public boolean isWhole() {
     return !isTemplated() || template.found().isPresent();
   }
 
-  /** The pods over all racks, if that is known. */
+  /** Returns the number of pods in all racks, if it is known. */
   public Optional<Integer> size() {
     return Optional.of(cluster.size()).filter(size -> size > 0);
   }
 
-  /** The racks as they are written. */
+  /** Returns the items of {@code rackConfig.racks}. */
   public Stream<SpecField> racks() {
     return spec().at("rackConfig", "racks").items();
   }
 
-  /** Every storage: the cluster's, and that of each rack that has its own. */
+  /** Returns the storage sections of the cluster and of each rack that has its own. */
   public Stream<SpecField> storages() {
     return Stream.concat(
         spec().at("storage").ifPresent(), racks().flatMap(rack -> rack.at("storage").ifPresent()));
   }
 
-  /** The template's values that its author wrote: of a template all, of a cluster the overrides. */
+  /**
+   * Returns the template values that this resource defines: the spec of a template, or the
+   * overrides of a cluster.
+   */
   public Stream<SpecField> templateContents() {
     return switch (kind) {
       case CLUSTER -> written().at("overrides").ifPresent().filter(SpecField::isMap);
@@ -85,18 +89,20 @@ public record ValidationInput(
     };
   }
 
-  /** The effective spec of a cluster followed by its overrides, or the spec of a template. */
+  /**
+   * Returns the effective spec of a cluster followed by its overrides, or the spec of a template.
+   */
   public Stream<SpecField> specAndOverrides() {
     return kind == ResourceKind.CLUSTER
         ? Stream.concat(Stream.of(spec()), templateContents())
         : templateContents();
   }
 
-  /** A finding that says where its value comes from, if its author did not write it here. */
+  /** Adds the source of the value to a finding, if the value is inherited from the template. */
   Finding attributed(Finding finding) {
     FieldPath path = FieldPath.parse(finding.path());
-    boolean foreign = path.in(object).isEmpty() && path.in(effective).isPresent();
-    return foreign ? finding.withNote("the value comes from " + origin()) : finding;
+    boolean inherited = path.in(object).isEmpty() && path.in(effective).isPresent();
+    return inherited ? finding.withNote("the value comes from " + origin()) : finding;
   }
 
   private String origin() {

@@ -79,14 +79,14 @@ public record ValidationRule(
     return new ValidationRule(
         text,
         Set.of(ResourceKind.CLUSTER),
-        subject ->
-            validator.apply(subject).stream()
+        input ->
+            validator.apply(input).stream()
                 .filter(finding -> finding.rule().equals(text.id()))
-                .map(finding -> finding.withValue(valueAt(finding.path(), subject))));
+                .map(finding -> finding.withValue(valueAt(finding.path(), input))));
   }
 
-  private static String valueAt(String path, ValidationInput subject) {
-    return RuleMatch.of(path, FieldPath.parse(path).in(subject.effective()).orElse(JsonNull.NULL))
+  private static String valueAt(String path, ValidationInput input) {
+    return RuleMatch.of(path, FieldPath.parse(path).in(input.effective()).orElse(JsonNull.NULL))
         .value();
   }
 
@@ -95,12 +95,13 @@ public record ValidationRule(
     return new ValidationRule(
         text,
         Set.of(ResourceKind.CLUSTER),
-        subject ->
+        input ->
             check
-                .apply(subject)
+                .apply(input)
                 .map(
-                    spot ->
-                        text.finding(spot.path(), spot.words().toArray()).withValue(spot.value())));
+                    match ->
+                        text.finding(match.path(), match.words().toArray())
+                            .withValue(match.value())));
   }
 
   /** Returns this rule for both clusters and templates. */
@@ -125,10 +126,10 @@ public record ValidationRule(
     return text.path();
   }
 
-  /** Validates a subject and returns the findings in document order. */
-  public List<Finding> findings(ValidationInput subject) {
-    return kinds.contains(subject.kind())
-        ? check.apply(subject).map(subject::attributed).toList()
+  /** Validates the input and returns the findings in document order. */
+  public List<Finding> findings(ValidationInput input) {
+    return kinds.contains(input.kind())
+        ? check.apply(input).map(input::attributed).toList()
         : List.of();
   }
 }

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Where containers find the volumes. */
+/** Validates the volume mounts of all containers. */
 final class VolumeMountRules {
   private static final String MOUNT = "spec.storage.volumes[*].*";
 
-  /** What the operator mounts itself. */
+  /** The paths that the operator mounts, by container. */
   private static final Map<String, Set<String>> RESERVED =
       Map.of(
           ObjectNames.SERVER_CONTAINER, Set.of("/etc/aerospike"),
@@ -27,47 +27,47 @@ final class VolumeMountRules {
           ValidationRule.refusing(
               "mount-path-malformed",
               MOUNT + ".path",
-              "'{}' is no place in a container",
-              "write an absolute path without ':', such as /opt/aerospike/data",
+              "'{}' is not a valid mount path",
+              "use an absolute path without ':', such as /opt/aerospike/data",
               ifMissingOr(KubernetesNameFormat.MOUNT_PATH::isBrokenBy)
                   .in(VolumeMountRules::mounts, "path")),
           ValidationRule.refusing(
               "mount-path-repeated",
               MOUNT + ".path",
-              "'{}' is the place of another volume, too",
-              "give every volume a place of its own",
+              "'{}' is the mount path of more than one volume",
+              "give each volume a unique path",
               VolumeMountRules::repeated),
           ValidationRule.refusing(
               "mount-path-reserved",
               MOUNT + ".path",
-              "'{}' is where the operator puts the server's configuration",
-              "take another path",
-              subject ->
-                  mounts(subject)
+              "'{}' is reserved for the Aerospike configuration that the operator mounts",
+              "use a different path",
+              input ->
+                  mounts(input)
                       .filter(VolumeMountRules::isReserved)
                       .map(mount -> mount.at("path").spot())),
           ValidationRule.refusing(
               "mount-sub-path-ambiguous",
               MOUNT + ".subPathExpr",
-              "'{}' stands beside a subPath",
-              "keep one of the two",
+              "'{}' cannot be combined with subPath",
+              "remove subPath or subPathExpr",
               ifText(_ -> true)
                   .in(
-                      subject ->
-                          mounts(subject).filter(mount -> mount.at("subPath").text().isPresent()),
+                      input ->
+                          mounts(input).filter(mount -> mount.at("subPath").text().isPresent()),
                       "subPathExpr")),
           ValidationRule.refusing(
               "mount-sub-path-malformed",
               MOUNT + ".subPath*",
-              "'{}' leads out of the volume",
-              "write a relative path without '..'",
+              "'{}' points outside the volume",
+              "use a relative path without '..'",
               ifText(KubernetesNameFormat.SUB_PATH::isBrokenBy)
                   .in(VolumeMountRules::mounts, "subPath", "subPathExpr")),
           ValidationRule.refusing(
               "mount-container-missing",
               MOUNT + "[*].containerName",
               "is not set",
-              "write the name of the container that is to see the volume",
+              "set the name of the container that mounts the volume",
               ifMissing()
                   .in(
                       StorageRules::maps,
@@ -76,14 +76,14 @@ final class VolumeMountRules {
           ValidationRule.telling(
               "mount-container-unknown",
               MOUNT + "[*].containerName",
-              "'{}' is no container of the pods, so nothing sees the volume there",
-              "write a container of spec.podSpec, or remove it",
+              "container '{}' does not exist, so the mount is ignored",
+              "use a container from spec.podSpec, or remove the mount",
               VolumeMountRules::unknown));
 
   private VolumeMountRules() {}
 
-  private static Stream<SpecField> mounts(ValidationInput subject) {
-    return StorageRules.maps(subject).flatMap(VolumeMountRules::mountsOf);
+  private static Stream<SpecField> mounts(ValidationInput input) {
+    return StorageRules.maps(input).flatMap(VolumeMountRules::mountsOf);
   }
 
   private static Stream<SpecField> mountsOf(SpecField volume) {
@@ -102,8 +102,8 @@ final class VolumeMountRules {
         .anyMatch(mount.at("path")::is);
   }
 
-  private static Stream<RuleMatch> repeated(ValidationInput subject) {
-    return subject
+  private static Stream<RuleMatch> repeated(ValidationInput input) {
+    return input
         .storages()
         .map(storage -> storage.at("volumes").items().flatMap(VolumeMountRules::mountsOf))
         .flatMap(
@@ -116,9 +116,9 @@ final class VolumeMountRules {
         .map(mount -> mount.at("path").spot());
   }
 
-  private static Stream<RuleMatch> unknown(ValidationInput subject) {
-    PodSettings pod = subject.cluster().pod();
-    return StorageRules.maps(subject)
+  private static Stream<RuleMatch> unknown(ValidationInput input) {
+    PodSettings pod = input.cluster().pod();
+    return StorageRules.maps(input)
         .flatMap(
             volume ->
                 Stream.concat(

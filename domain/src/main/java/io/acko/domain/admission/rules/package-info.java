@@ -1,8 +1,6 @@
 /**
- * Every rule of admission, one class for each concern, and {@code Rules} as the list of all.
- *
- * <p>Why: a rule that is not in the list judges nothing, and one that stands elsewhere judges
- * otherwise in the webhook than in the reconcile pass.
+ * The validation rules, with one class per topic. {@code RuleCatalog} lists them all, so that the
+ * webhook, the reconcile and the CLI apply the same rules.
  */
 @NullMarked
 package io.acko.domain.admission.rules;

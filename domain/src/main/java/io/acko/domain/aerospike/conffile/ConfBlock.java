@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A block: its name, the words before its brace, and what is inside.
+ * A section of {@code aerospike.conf}.
  *
- * @param label a type such as {@code memory}, a name the user gave, or nothing
+ * @param label the tokens before the brace: a type such as {@code memory}, a user-defined name, or
+ *     none
  */
 public record ConfBlock(String name, List<String> label, List<ConfItem> items) implements ConfItem {
 
@@ -17,22 +18,24 @@ public record ConfBlock(String name, List<String> label, List<ConfItem> items) i
     ConfTokens.require(name, label);
   }
 
-  /** The first block of this name inside. */
-  public Optional<ConfBlock> block(String wanted) {
-    return ConfFile.block(items, wanted);
+  /** Returns the first nested block with this name. */
+  public Optional<ConfBlock> block(String key) {
+    return ConfFile.block(items, key);
   }
 
-  /** The values of the last line of this name, which is the one that counts. */
-  public Optional<List<String>> values(String wanted) {
+  /**
+   * Returns the values of the last setting with this name, which is the one that the server uses.
+   */
+  public Optional<List<String>> values(String key) {
     return items.stream()
         .filter(ConfSetting.class::isInstance)
         .map(ConfSetting.class::cast)
-        .filter(setting -> setting.name().equals(wanted))
+        .filter(setting -> setting.name().equals(key))
         .map(ConfSetting::values)
         .reduce((_, last) -> last);
   }
 
-  /** This with more inside, at the end. */
+  /** Returns this block with more items at the end. */
   public ConfBlock with(List<? extends ConfItem> more) {
     List<ConfItem> all = new ArrayList<>(items);
     all.addAll(more);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A whole {@code aerospike.conf} as a tree: what {@link ConfWriter} writes and {@link ConfParser}
- * reads (8.1.2, reference §1).
+ * The syntax tree of {@code aerospike.conf}, as {@link ConfWriter} writes it and {@link ConfParser}
+ * parses it.
  */
 public record ConfFile(List<ConfItem> items) {
 
@@ -14,12 +14,12 @@ public record ConfFile(List<ConfItem> items) {
     items = List.copyOf(items);
   }
 
-  /** The first block of this name at the top. */
+  /** Returns the first top-level block with this name. */
   public Optional<ConfBlock> block(String name) {
     return block(items, name);
   }
 
-  /** The blocks of this name at the top, in order. */
+  /** Returns all top-level blocks with this name, in order. */
   public List<ConfBlock> blocks(String name) {
     return items.stream()
         .filter(ConfBlock.class::isInstance)
@@ -28,12 +28,12 @@ public record ConfFile(List<ConfItem> items) {
         .toList();
   }
 
-  /** This with the blocks under a path of names changed; as it is if there are none. */
+  /** Returns this file with the blocks at a path transformed; unchanged if there are none. */
   public ConfFile change(UnaryOperator<ConfBlock> change, String... path) {
     return new ConfFile(changed(items, List.of(path), change));
   }
 
-  /** The text of the file. */
+  /** Returns the text of the file. */
   public String text() {
     return ConfWriter.of(this);
   }

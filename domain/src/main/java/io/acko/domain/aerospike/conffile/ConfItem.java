@@ -1,8 +1,8 @@
 package io.acko.domain.aerospike.conffile;
 
-/** One thing within a block of the file: a line, or a block with more (8.1.2, reference §1). */
+/** A setting or a block of {@code aerospike.conf}. */
 public sealed interface ConfItem permits ConfSetting, ConfBlock {
 
-  /** The first word of its line. */
+  /** Returns the first token of the item's line. */
   String name();
 }

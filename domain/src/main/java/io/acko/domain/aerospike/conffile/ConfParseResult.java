@@ -1,11 +1,11 @@
 package io.acko.domain.aerospike.conffile;
 
-/** What came of reading a file. */
+/** The result of parsing {@code aerospike.conf}. */
 public sealed interface ConfParseResult {
 
-  /** The file as a tree. */
+  /** The file was parsed. */
   record Read(ConfFile conf) implements ConfParseResult {}
 
-  /** The file is none; the line counts from 1, comments and empty lines included. */
+  /** A syntax error at a 1-based line number. */
   record Unreadable(int line, String why) implements ConfParseResult {}
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads the text of a file as a server does: line by line, comments to the end of the line, LF or
- * CRLF, a block's brace on the line of its name (8.1.2, reference §1 and §3).
+ * Parses {@code aerospike.conf} as the server does (8.1.2): line by line, with LF or CRLF, {@code
+ * #} comments, and the opening brace on the line of the block's name.
  */
 public final class ConfParser {
   private static final Pattern LINE_END = Pattern.compile("\r?\n");
@@ -22,7 +22,7 @@ public final class ConfParser {
 
   private record Open(String name, List<String> label, List<ConfItem> items) {}
 
-  /** The tree of this text, or the first line that is wrong. */
+  /** Returns the syntax tree, or the first syntax error. */
   public static ConfParseResult parse(String text) {
     ConfParser parser = new ConfParser();
     int number = 0;
@@ -38,7 +38,7 @@ public final class ConfParser {
         : new ConfParseResult.Unreadable(number, "parsing - final context missing '}'?");
   }
 
-  /** Takes one line; the answer is what is wrong with it, if anything. */
+  /** Parses one line and returns its error, or the empty string. */
   private String read(String line) {
     int comment = line.indexOf('#');
     String bare = (comment < 0 ? line : line.substring(0, comment)).strip();

@@ -2,7 +2,7 @@ package io.acko.domain.aerospike.conffile;
 
 import java.util.List;
 
-/** One line: a name and up to three values; the server would read over a fourth. */
+/** A line with a name and up to three values. The server ignores further values. */
 public record ConfSetting(String name, List<String> values) implements ConfItem {
 
   public ConfSetting {

@@ -4,39 +4,39 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What may stand in a line. Words are divided by white space, {@code #} begins a comment, and
- * braces begin and end blocks; there are no quotes, so nothing can be escaped.
+ * The token syntax of {@code aerospike.conf}. White space separates tokens, {@code #} starts a
+ * comment, and braces delimit blocks. There is no quoting or escaping.
  */
 public final class ConfTokens {
-  /** The longest line a server reads, in bytes. */
+  /** The maximum line length, in bytes. */
   public static final int LONGEST_LINE = 1023;
 
-  /** Below it every character behind the blank can be seen. */
+  /** DEL; all characters between the space and it are printable. */
   private static final int ASCII_END = 0x7f;
 
-  /** How many values a line may have; the server reads over more. */
+  /** The maximum number of values in a line. The server ignores further values. */
   public static final int MOST_VALUES = 3;
 
   private ConfTokens() {}
 
-  /** Whether a text is one word that stays in its line. */
+  /** Returns whether the text is a single valid token. */
   public static boolean isWord(String text) {
     return !text.isEmpty() && text.indexOf(' ') < 0 && staysInLine(text);
   }
 
-  /** Whether a text, blanks included, stays in its line. */
+  /** Returns whether the text contains only spaces and characters that are valid in a token. */
   public static boolean staysInLine(String text) {
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       int c = text.codePointAt(i);
-      if (c != ' ' && !isInk(c)) {
+      if (c != ' ' && !isTokenCharacter(c)) {
         return false;
       }
     }
     return text.indexOf('#') < 0;
   }
 
-  /** No control character, no other white space of Unicode, no half of a character, no brace. */
-  private static boolean isInk(int c) {
+  /** Excludes control characters, Unicode white space, lone surrogates and braces. */
+  private static boolean isTokenCharacter(int c) {
     if (c < ASCII_END) {
       return c > ' ' && c != '{' && c != '}';
     }
@@ -45,7 +45,7 @@ public final class ConfTokens {
     return !blank && Character.getType(c) != Character.SURROGATE;
   }
 
-  /** The words of a text divided by blanks. */
+  /** Splits a text at spaces. */
   public static List<String> of(String text) {
     String bare = text.strip();
     if (bare.indexOf(' ') < 0) {
@@ -54,7 +54,7 @@ public final class ConfTokens {
     return List.of(bare.split(" +"));
   }
 
-  /** The length of a line at a depth, as the server counts it. */
+  /** Returns the length in bytes of a line at this nesting depth. */
   public static int length(int depth, String name, List<String> values) {
     int length = depth + bytes(name);
     for (String value : values) {
@@ -63,7 +63,7 @@ public final class ConfTokens {
     return length;
   }
 
-  /** The length of a text as the server counts it. */
+  /** Returns the length of a text in UTF-8 bytes. */
   public static int bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
@@ -72,7 +72,7 @@ public final class ConfTokens {
     if (!isWord(name)
         || !values.stream().allMatch(ConfTokens::isWord)
         || values.size() > MOST_VALUES) {
-      throw new IllegalArgumentException("no line of aerospike.conf: a name with such values");
+      throw new IllegalArgumentException("invalid name or values for a line of aerospike.conf");
     }
   }
 }

@@ -2,7 +2,7 @@ package io.acko.domain.aerospike.conffile;
 
 import java.util.List;
 
-/** Writes a tree as text: one line for each setting, one tab for each level, as the peer does. */
+/** Writes a syntax tree in ACKO's format: one line per setting, indented with one tab per level. */
 final class ConfWriter {
   private final StringBuilder out = new StringBuilder();
 

@@ -1,8 +1,8 @@
 /**
- * The file {@code aerospike.conf} as a tree, written and read.
+ * The syntax tree of {@code aerospike.conf}, with its parser and writer.
  *
- * <p>Why a tree between the spec and the text: what was written can be read back and compared, and
- * a value that would break out of its line cannot become part of one.
+ * <p>The tree allows a rendered file to be parsed and compared, and it cannot hold a value that
+ * would inject another line.
  */
 @NullMarked
 package io.acko.domain.aerospike.conffile;

@@ -1,22 +1,21 @@
 package io.acko.domain.aerospike.config;
 
 /**
- * The fixed node id of a pod, from its rack and ordinal.
+ * The stable Aerospike node id of a pod, derived from its rack and ordinal.
  *
- * <p>Without one a server takes its id from the network card, so that a pod that was made again is
- * a new node and all its partitions move. The leading {@code AC} keeps it from being zero and, as
- * its top 16 bits are below every port that may be used, from meeting an id a server made itself
- * (8.1.2, reference §6).
+ * <p>By default the server derives its id from the MAC address, so a recreated pod would be a new
+ * node and all its partitions would migrate. The prefix {@code AC} makes the id non-zero. It also
+ * avoids collisions with generated ids, whose top 16 bits are a port of at least 1024 (8.1.2).
  */
 public record AerospikeNodeId(int rack, int ordinal) {
 
-  /** Stands in {@code aerospike.conf} until the pod's init script fills it in. */
+  /** The placeholder in {@code aerospike.conf} that the pod's init script replaces. */
   public static final String PLACEHOLDER = "MY_NODE_ID";
 
-  /** The same as a format of the shell's {@code printf} for rack and ordinal. */
+  /** The {@code printf} format of the id, for rack and ordinal. */
   public static final String FORMAT = "AC%08X%04X";
 
-  /** The id as the server prints it. */
+  /** Returns the id as the server prints it. */
   public String text() {
     return FORMAT.formatted(rack, ordinal);
   }

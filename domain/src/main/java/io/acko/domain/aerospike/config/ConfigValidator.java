@@ -13,16 +13,15 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Everything that is to be said of the configurations of a cluster, by the table of the image's
- * server version; admission, the reconcile pass and the command line ask here.
+ * Validates the Aerospike configuration of every rack against the parameter table for the image's
+ * version.
  *
- * @param reviews one for each rack, in the order of the racks, up to {@link #MOST_RACKS}
+ * @param reviews one result per rack, in rack order, up to {@link #MOST_RACKS}
  */
 public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> reviews) {
   /**
-   * How many racks are read, eight for each node that a cluster may have. Each may have a
-   * configuration of its own over the whole one of the cluster, so that a document of a megabyte
-   * could keep its judge busy for hours.
+   * The maximum number of racks that are validated. Each rack's configuration is merged with the
+   * cluster's, so without a limit a 1 MB resource could take hours to validate.
    */
   public static final int MOST_RACKS = 64;
 
@@ -32,10 +31,10 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> rev
     reviews = List.copyOf(reviews);
   }
 
-  /** Reads the configuration of every rack; of too many, which a rule refuses, the first. */
+  /** Parses and validates the configuration of each rack. */
   public static ConfigValidator of(ClusterSpec spec, ObjectNames names) {
     Map<ServerConfig, ConfigValidationResult> known =
-        new HashMap<>(); // Most racks have one and the same.
+        new HashMap<>(); // Most racks share one configuration.
     return new ConfigValidator(
         spec,
         spec.racks().stream()
@@ -45,12 +44,12 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> rev
             .toList());
   }
 
-  /** The findings of all racks, each once, with the path of what the user wrote. */
+  /** Returns the distinct findings of all racks, with their paths in the resource. */
   public static List<Finding> findings(ClusterSpec spec, ObjectNames names) {
     return of(spec, names).findings();
   }
 
-  /** The findings of all racks, each once, with the path of what the user wrote. */
+  /** Returns the distinct findings of all racks, with their paths in the resource. */
   public List<Finding> findings() {
     return IntStream.range(0, reviews.size())
         .boxed()
@@ -62,19 +61,20 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> rev
         .toList();
   }
 
-  /** Where the user wrote what is at a path of a rack's configuration. */
+  /** Converts a path in a rack's effective configuration to the path where the user set it. */
   public String path(int rack, String path) {
     JsonObject cluster = spec.aerospikeConfig().orElse(JsonObject.EMPTY);
     Rack one = spec.racks().get(rack);
-    return isOf(one.aerospikeConfig(), cluster, path)
+    return isSetByRack(one.aerospikeConfig(), cluster, path)
         ? "spec.rackConfig.racks[" + rack + "].aerospikeConfig." + path
         : CLUSTER + "." + path;
   }
 
   /**
-   * Whether a path leads further in the rack's configuration, or as far: it lies over the other.
+   * The rack's configuration overrides the cluster's, so it wins if it matches at least as much of
+   * the path.
    */
-  private static boolean isOf(JsonObject rack, JsonObject cluster, String path) {
+  private static boolean isSetByRack(JsonObject rack, JsonObject cluster, String path) {
     FieldPath at = FieldPath.parse(path);
     int inRack = at.reach(rack);
     return inRack > 0 && inRack >= at.reach(cluster);

@@ -27,13 +27,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The effective configuration of a rack's servers.
+ * The effective Aerospike configuration of a rack.
  *
- * @param document the cluster's configuration with the rack's laid over it; absent when neither
- *     gives one
+ * @param document the cluster's configuration overlaid with the rack's; empty if neither has one
  */
 public record ServerConfig(Optional<JsonObject> document) {
-  private static final int MOST_SEEDS = 8;
+  private static final int MAX_SEEDS = 8;
 
   public static ServerConfig of(ClusterSpec spec, Rack rack) {
     Optional<JsonObject> own = spec.aerospikeConfig();
@@ -44,16 +43,16 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * The digest by which a pod's configuration is known; the peer's, so that a running pod keeps its
-   * annotation. Addresses and mesh seeds are not part of it: scaling restarts nobody.
+   * Returns the configuration hash. It equals ACKO's, so that running pods keep their annotation.
+   * Addresses and mesh seeds are excluded, so scaling restarts no pod.
    */
   public String hash() {
     return document.map(JsonDigest::of).orElse("");
   }
 
   /**
-   * The number of a port that containers and Services name. It is the configured one, since a pod
-   * tells by it where its server is asked; the peer's pods always say 3000 (F120).
+   * Returns the configured number of a port, for containers and Services. The operator reads it
+   * from the pod to reach the server; ACKO's pods always declare 3000 (F120).
    */
   public int number(ServerPort port) {
     return switch (port) {
@@ -63,19 +62,19 @@ public record ServerConfig(Optional<JsonObject> document) {
     };
   }
 
-  /** The names of the configured namespaces. */
+  /** Returns the names of the configured namespaces. */
   public List<String> namespaceNames() {
     return document.orElse(JsonObject.EMPTY).list("namespaces").maps().stream()
         .map(namespace -> namespace.text("name").orElse(""))
         .toList();
   }
 
-  /** The port clients use. */
+  /** Returns the client port. */
   public int servicePort() {
     return port("service", ServerPort.SERVICE);
   }
 
-  /** The port by which nodes send one another records. */
+  /** Returns the port for replication and migration between Aerospike nodes. */
   public int fabricPort() {
     return port("fabric", ServerPort.FABRIC);
   }
@@ -84,8 +83,10 @@ public record ServerConfig(Optional<JsonObject> document) {
     return port("heartbeat", ServerPort.HEARTBEAT);
   }
 
-  /** As a server reads it: {@code 3K} is 3072, and of several the last one counts. */
-  private int port(String section, ServerPort otherwise) {
+  /**
+   * Parses the port as the server does: {@code 3K} is 3072, and the last of several values wins.
+   */
+  private int port(String section, ServerPort defaultPort) {
     return document
         .flatMap(config -> config.at("network", section, "port"))
         .map(
@@ -97,16 +98,16 @@ public record ServerConfig(Optional<JsonObject> document) {
         .flatMap(text -> ConfNumberParser.size(text.strip()))
         .filter(port -> port.bitLength() <= Short.SIZE)
         .map(BigInteger::intValueExact)
-        .orElse(otherwise.number());
+        .orElse(defaultPort.number());
   }
 
-  /** What it says and what is to be said of it, by the table of the image's server version. */
+  /** Parses and validates this configuration for the image's server version. */
   public ConfigValidationResult review(ObjectNames names, ClusterSpec spec) {
     ParameterTable table = table(spec);
     return ConfigValidationResult.of(effective(names, table), spec.size(), table);
   }
 
-  /** What servers with this configuration would have to do to have another. */
+  /** Returns the changes from this configuration to the next one. */
   public ConfigChangeSet changeTo(ServerConfig next, ObjectNames names, ClusterSpec spec) {
     return ConfigDiff.between(
         conf(names, spec, UnaryOperator.identity()),
@@ -115,12 +116,12 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * The text of {@code aerospike.conf} with what only the operator knows: advertised addresses,
-   * mesh seeds of every pod of every rack, and a place for the pod's node id.
+   * Renders {@code aerospike.conf}, adding the access addresses, the mesh seeds of all pods and the
+   * node id placeholder.
    *
-   * @param leaving pods that are to go and still run: without them those that take their place
-   *     could form a cluster of their own
-   * @param quorum how many servers have to be together before one takes clients; 0 for any
+   * @param leaving pods that are being removed but still run; without them as seeds, their
+   *     replacements could form a separate cluster
+   * @param quorum the {@code min-cluster-size} to set; 0 for none
    */
   public String render(ObjectNames names, ClusterSpec spec, List<String> leaving, int quorum) {
     ConfFile conf = conf(names, spec, config -> withAddresses(config, spec));
@@ -147,14 +148,14 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   private static ConfBlock withNodeId(ConfBlock service) {
-    boolean told =
+    boolean configured =
         service.values("node-id").isPresent() || service.values("node-id-interface").isPresent();
-    return told
+    return configured
         ? service
         : service.with(List.of(new ConfSetting("node-id", AerospikeNodeId.PLACEHOLDER)));
   }
 
-  /** Of several the last one counts. */
+  /** The server uses the last value, so this overrides the user's. */
   private static ConfBlock withQuorum(ConfBlock service, int quorum) {
     return quorum <= 1
         ? service
@@ -162,7 +163,7 @@ public record ServerConfig(Optional<JsonObject> document) {
             List.of(new ConfSetting("min-cluster-size", List.of(String.valueOf(quorum)))));
   }
 
-  /** The smallest cluster that its servers form; any unless it says so. */
+  /** Returns the configured {@code min-cluster-size}, or 1. */
   public int leastServers() {
     return document
         .flatMap(config -> config.at("service", "min-cluster-size"))
@@ -171,11 +172,11 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * One for each pod, as far as a server takes them; none for a cluster that is refused for having
-   * more.
+   * Returns one seed per pod, up to the server's limit; none for an oversized cluster, which
+   * validation rejects.
    */
   private List<ConfSetting> seeds(ObjectNames names, ClusterSpec spec, List<String> leaving) {
-    if (spec.size() > MOST_SEEDS) {
+    if (spec.size() > MAX_SEEDS) {
       return List.of();
     }
     List<String> hosts = new ArrayList<>();
@@ -187,12 +188,15 @@ public record ServerConfig(Optional<JsonObject> document) {
     leaving.forEach(pod -> hosts.add(names.podAddress(pod)));
     String port = String.valueOf(heartbeatPort());
     return hosts.stream()
-        .limit(MOST_SEEDS)
+        .limit(MAX_SEEDS)
         .map(host -> new ConfSetting("mesh-seed-address-port", List.of(host, port)))
         .toList();
   }
 
-  /** What its servers tell clients and their pods do not know by themselves. */
+  /**
+   * Returns the access addresses that the operator must pass to the pods, because they cannot
+   * determine them.
+   */
   public List<AccessAddressSource> told(ClusterSpec spec) {
     return advertised(service(document.orElse(JsonObject.EMPTY)), spec)
         .filter(AccessAddressSource::isTold)
@@ -203,7 +207,7 @@ public record ServerConfig(Optional<JsonObject> document) {
     return config.at("network", "service").map(JsonValue::asMap);
   }
 
-  /** Whoever writes an address into the configuration keeps it. */
+  /** An address in the user's configuration takes precedence. */
   private static Stream<AccessAddressSource> advertised(
       Optional<JsonObject> service, ClusterSpec spec) {
     return spec.networking().advertised().stream()

@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.config;
 
-/** The ports that containers and Services name, each with the number it has unless configured. */
+/** The named ports of the Aerospike container and the Services, with their default numbers. */
 public enum ServerPort {
   SERVICE("service", 3000),
   FABRIC("fabric", 3001),

@@ -1,4 +1,7 @@
-/** What is known of the database server: its configuration file, its editions, its ports. */
+/**
+ * The Aerospike configuration of a rack: its hash, ports, validation and rendered {@code
+ * aerospike.conf}.
+ */
 @NullMarked
 package io.acko.domain.aerospike.config;
 

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges the change of one parameter by its row of the table. */
+/** Determines the impact of changing one parameter, from the parameter table. */
 final class ChangeClassifier {
   private final ParameterTable table;
   private final FlattenedConfig before;
@@ -19,69 +19,78 @@ final class ChangeClassifier {
     this.after = after;
   }
 
-  /** The change of a line that differs; none if the servers behave the same. */
-  Optional<ParameterChange> of(ParameterKey line) {
-    Optional<ConfigParameter> known = table.parameter(line.spot().context(), line.name());
+  /** Classifies a changed parameter; empty if the change has no effect on the server. */
+  Optional<ParameterChange> of(ParameterKey key) {
+    Optional<ConfigParameter> known = table.parameter(key.spot().context(), key.name());
     if (known.isEmpty()) {
-      return Optional.of(change(line, ChangeImpact.RESTART, "it is no parameter of the table"));
+      return Optional.of(change(key, ChangeImpact.RESTART, "the parameter is unknown"));
     }
     ConfigParameter parameter = known.get();
-    Optional<String> then = effective(after, line, parameter);
-    if (then.equals(effective(before, line, parameter))) {
+    Optional<String> newValue = effective(after, key, parameter);
+    if (newValue.equals(effective(before, key, parameter))) {
       return Optional.empty();
     }
-    return switch (ChangeImpact.of(parameter, isBacked(line.spot()))) {
+    return switch (ChangeImpact.of(parameter, isBacked(key.spot()))) {
       case NONE -> Optional.empty();
       case FORBIDDEN ->
           Optional.of(
               change(
-                  line, ChangeImpact.FORBIDDEN, "nodes with different values form two clusters"));
+                  key,
+                  ChangeImpact.FORBIDDEN,
+                  "Aerospike nodes with different values form separate clusters"));
       case NEW_VOLUME_OR_WIPE ->
           Optional.of(
-              change(line, ChangeImpact.NEW_VOLUME_OR_WIPE, "data stays behind where it was"));
+              change(
+                  key,
+                  ChangeImpact.NEW_VOLUME_OR_WIPE,
+                  "the data in the previous location is no longer read"));
       case LIVE, RESTART ->
           Optional.of(
-              shrinksFile(line)
-                  ? change(line, ChangeImpact.NEW_VOLUME_OR_WIPE, "a smaller file loses its end")
-                  : liveOrRestart(line, parameter, then));
+              shrinksFile(key)
+                  ? change(
+                      key,
+                      ChangeImpact.NEW_VOLUME_OR_WIPE,
+                      "shrinking a data file truncates its data")
+                  : dynamicOrRestart(key, parameter, newValue));
     };
   }
 
-  private ParameterChange liveOrRestart(
-      ParameterKey line, ConfigParameter parameter, Optional<String> then) {
-    if (!parameter.isLive(isBacked(line.spot()))) {
-      return change(line, ChangeImpact.RESTART, "servers read it at start only");
+  private ParameterChange dynamicOrRestart(
+      ParameterKey key, ConfigParameter parameter, Optional<String> newValue) {
+    if (!parameter.isLive(isBacked(key.spot()))) {
+      return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
-    Optional<String> hindrance = DynamicChangeLimits.of(line.name(), then, before, after);
-    if (hindrance.isPresent()) {
-      return change(line, ChangeImpact.RESTART, hindrance.get());
+    Optional<String> restriction = DynamicChangeLimits.of(key.name(), newValue, before, after);
+    if (restriction.isPresent()) {
+      return change(key, ChangeImpact.RESTART, restriction.get());
     }
-    Optional<SetConfigCommand> command = then.flatMap(value -> SetConfigFormatter.of(line, value));
+    Optional<SetConfigCommand> command =
+        newValue.flatMap(value -> SetConfigFormatter.of(key, value));
     if (command.isEmpty()) {
       return change(
-          line,
+          key,
           ChangeImpact.RESTART,
-          then.isEmpty()
-              ? "the server computes its default at start"
-              : "its words do not fit a command");
+          newValue.isEmpty()
+              ? "the server computes the default at startup"
+              : "the value or a name cannot be used in a set-config command");
     }
     return new ParameterChange(
-        line.words(),
-        before.value(line),
-        after.value(line),
+        key.words(),
+        before.value(key),
+        after.value(key),
         ChangeImpact.LIVE,
         parameter.is(ParameterFlag.TOGETHER)
-            ? "running servers take it, and unequal values freeze the cluster"
-            : "running servers take it",
+            ? "the parameter is dynamic, and must change on all Aerospike nodes together"
+            : "the parameter is dynamic",
         List.of(command.get()),
         parameter.is(ParameterFlag.TOGETHER));
   }
 
-  /** The value that counts: that of the file, else the default of the table. */
+  /** Returns the configured value, or else the default. */
   private static Optional<String> effective(
-      FlattenedConfig lines, ParameterKey line, ConfigParameter parameter) {
-    return lines
-        .value(line)
+      FlattenedConfig config, ParameterKey key, ConfigParameter parameter) {
+    return config
+        .value(key)
         .or(
             () ->
                 parameter
@@ -93,22 +102,22 @@ final class ChangeClassifier {
   private boolean isBacked(SectionPath spot) {
     return List.of("file", "device").stream()
         .map(name -> new ParameterKey(spot, name))
-        .anyMatch(line -> before.has(line) && after.has(line));
+        .anyMatch(key -> before.has(key) && after.has(key));
   }
 
-  private boolean shrinksFile(ParameterKey line) {
-    return line.name().equals("filesize")
-        && number(before, line)
-            .flatMap(old -> number(after, line).map(now -> now.compareTo(old) < 0))
+  private boolean shrinksFile(ParameterKey key) {
+    return key.name().equals("filesize")
+        && number(before, key)
+            .flatMap(old -> number(after, key).map(now -> now.compareTo(old) < 0))
             .orElse(false);
   }
 
-  private static Optional<BigInteger> number(FlattenedConfig lines, ParameterKey line) {
-    return lines.value(line).filter(text -> text.matches("\\d+")).map(BigInteger::new);
+  private static Optional<BigInteger> number(FlattenedConfig config, ParameterKey key) {
+    return config.value(key).filter(text -> text.matches("\\d+")).map(BigInteger::new);
   }
 
-  ParameterChange change(ParameterKey line, ChangeImpact kind, String why) {
+  ParameterChange change(ParameterKey key, ChangeImpact kind, String why) {
     return new ParameterChange(
-        line.words(), before.value(line), after.value(line), kind, why, List.of(), false);
+        key.words(), before.value(key), after.value(key), kind, why, List.of(), false);
   }
 }

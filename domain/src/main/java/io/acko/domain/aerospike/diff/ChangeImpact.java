@@ -3,24 +3,24 @@ package io.acko.domain.aerospike.diff;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
 
-/**
- * What a change asks of a running cluster, from the weakest to the strongest; the strongest wins.
- */
+/** What a configuration change requires of a running cluster, from least to most disruptive. */
 public enum ChangeImpact {
-  /** Nothing: the servers behave the same. */
+  /** No effect on the servers. */
   NONE,
-  /** Commands to running servers; the file follows for the next start. */
+  /**
+   * Applied to running servers with {@code set-config}, and to {@code aerospike.conf} for the next
+   * start.
+   */
   LIVE,
-  /** A restart of each server, one after the other. */
+  /** Requires a rolling restart. */
   RESTART,
-  /** Servers start without data they had: volumes are new, or data is wiped or left behind. */
+  /** The servers restart without some of their data, because it is on other volumes or is wiped. */
   NEW_VOLUME_OR_WIPE,
-  /** It can not be done server by server without splitting the cluster. */
+  /** Cannot be rolled out without splitting the cluster. */
   FORBIDDEN;
 
   /**
-   * What a change of a parameter asks for, as far as its row of the table tells; some values ask
-   * for more.
+   * Returns the impact of changing a parameter. Some specific values have a higher impact.
    *
    * @param backed whether the namespace's memory is backed by files or devices
    */
@@ -37,7 +37,7 @@ public enum ChangeImpact {
     return parameter.isLive(backed) ? LIVE : RESTART;
   }
 
-  /** The stronger of the two. */
+  /** Returns the more disruptive of the two. */
   public ChangeImpact or(ChangeImpact other) {
     return compareTo(other) >= 0 ? this : other;
   }

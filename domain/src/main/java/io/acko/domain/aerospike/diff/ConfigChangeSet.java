@@ -3,10 +3,10 @@ package io.acko.domain.aerospike.diff;
 import java.util.List;
 
 /**
- * Everything that differs between two configurations.
+ * All differences between two configurations.
  *
- * @param commands of all live changes, in an order in which each is taken; they bring a server to
- *     the new configuration only if the whole is {@link ChangeImpact#LIVE}
+ * @param commands the commands for all dynamic changes, in an order that the server accepts; they
+ *     apply the whole set only if its impact is {@link ChangeImpact#LIVE}
  */
 public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigCommand> commands) {
   private static final SetConfigCommand RECLUSTER = new SetConfigCommand("recluster:");
@@ -16,24 +16,27 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
     commands = List.copyOf(commands);
   }
 
-  /** The class of the whole: that of its strongest part. */
+  /** Returns the highest impact of any change. */
   public ChangeImpact kind() {
     return changes.stream().map(ParameterChange::kind).reduce(ChangeImpact.NONE, ChangeImpact::or);
   }
 
-  /** What is to be sent once, to the principal, when every server took the commands. */
+  /** Returns the commands to send to the principal after every server has applied the changes. */
   public List<SetConfigCommand> afterwards() {
     return together() ? List.of(RECLUSTER) : List.of();
   }
 
-  /** The commands of some of its changes, in the order in which they are taken. */
-  public List<SetConfigCommand> commandsOf(List<ParameterChange> some) {
+  /** Returns the commands for a subset of the changes, in the order in which they must be sent. */
+  public List<SetConfigCommand> commandsOf(List<ParameterChange> subset) {
     return commands.stream()
-        .filter(command -> some.stream().anyMatch(change -> change.commands().contains(command)))
+        .filter(command -> subset.stream().anyMatch(change -> change.commands().contains(command)))
         .toList();
   }
 
-  /** Whether every running server needs the commands before any server starts with the file. */
+  /**
+   * Returns whether all running servers need the commands before any server starts with the new
+   * file.
+   */
   public boolean together() {
     return changes.stream().anyMatch(ParameterChange::together);
   }

@@ -11,33 +11,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Compares two configurations of one server version and says what the difference asks for.
+ * Compares two configurations for one server version and classifies each difference.
  *
- * <p>Both are to be trees of one kind: of two specs, or of two files with what the operator adds.
- * Mesh seeds and node ids are no difference, since scaling restarts nobody.
+ * <p>Both must come from specs, or both from rendered files. Mesh seeds and node ids are ignored,
+ * so scaling restarts no pod.
  */
 public final class ConfigDiff {
   private static final String ENGINE = "namespace/storage-engine-";
 
   private final FlattenedConfig before;
   private final FlattenedConfig after;
-  private final ChangeClassifier judgement;
+  private final ChangeClassifier classifier;
   private final List<ParameterChange> changes = new ArrayList<>();
 
   private ConfigDiff(ConfFile before, ConfFile after, ParameterTable table) {
     this.before = FlattenedConfig.of(before, table);
     this.after = FlattenedConfig.of(after, table);
-    this.judgement = new ChangeClassifier(table, this.before, this.after);
+    this.classifier = new ChangeClassifier(table, this.before, this.after);
   }
 
-  /** What differs, and what that asks for. */
+  /** Returns the differences and their impact. */
   public static ConfigChangeSet between(ConfFile before, ConfFile after, ParameterTable table) {
     ConfigDiff diff = new ConfigDiff(before, after, table);
     diff.changes.addAll(LogConfigDiff.between(before, after));
-    Set<SectionPath> told = diff.namespaces();
-    told.addAll(diff.engines(told));
-    diff.sections(told);
-    List<Ranked> lines = diff.lines(told);
+    Set<SectionPath> reported = diff.namespaces();
+    reported.addAll(diff.engines(reported));
+    diff.sections(reported);
+    List<Ranked> lines = diff.lines(reported);
     lines.forEach(ranked -> diff.changes.add(ranked.change()));
     return new ConfigChangeSet(diff.changes, diff.commands(lines));
   }
@@ -55,44 +55,45 @@ public final class ConfigDiff {
     return commands;
   }
 
-  /** Namespaces that only one side has; the answer is everything inside them, which is told. */
+  /** Reports added and removed namespaces, and returns the sections inside them. */
   private Set<SectionPath> namespaces() {
-    Set<SectionPath> told = new HashSet<>();
-    for (SectionPath spot : both()) {
-      if (spot.context().equals("namespace") && isOneSided(spot)) {
-        boolean gone = before.spots().contains(spot);
+    Set<SectionPath> reported = new HashSet<>();
+    for (SectionPath spot : allSections()) {
+      if (spot.context().equals("namespace") && isAddedOrRemoved(spot)) {
+        boolean removed = before.spots().contains(spot);
         boolean device = has(spot, "device");
         changes.add(
             new ParameterChange(
                 spot.words(),
-                gone ? Optional.of(ParameterChange.SECTION) : Optional.empty(),
-                gone ? Optional.empty() : Optional.of(ParameterChange.SECTION),
-                gone || device ? ChangeImpact.NEW_VOLUME_OR_WIPE : ChangeImpact.RESTART,
-                gone
-                    ? "its data is no longer served"
-                    : "servers make their namespaces at start" + (device ? ", on new devices" : ""),
+                removed ? Optional.of(ParameterChange.SECTION) : Optional.empty(),
+                removed ? Optional.empty() : Optional.of(ParameterChange.SECTION),
+                removed || device ? ChangeImpact.NEW_VOLUME_OR_WIPE : ChangeImpact.RESTART,
+                removed
+                    ? "its data becomes unavailable"
+                    : "namespaces are created at startup"
+                        + (device ? ", and this one needs new devices" : ""),
                 List.of(),
                 false));
-        both().stream()
+        allSections().stream()
             .filter(inner -> inner.label("namespace").equals(spot.label("namespace")))
             .filter(inner -> inner.isWithin("namespace"))
-            .forEach(told::add);
+            .forEach(reported::add);
       }
     }
-    return told;
+    return reported;
   }
 
   private boolean has(SectionPath namespace, String parameter) {
     return after.values().keySet().stream()
-        .filter(line -> line.name().equals(parameter))
-        .anyMatch(line -> line.spot().label("namespace").equals(namespace.label("namespace")));
+        .filter(key -> key.name().equals(parameter))
+        .anyMatch(key -> key.spot().label("namespace").equals(namespace.label("namespace")));
   }
 
-  /** Storage engines of another type than before; what is inside is not compared. */
-  private Set<SectionPath> engines(Set<SectionPath> told) {
+  /** Reports storage engines whose type changed, and returns their sections. */
+  private Set<SectionPath> engines(Set<SectionPath> reported) {
     Set<SectionPath> changed = new LinkedHashSet<>();
-    for (SectionPath spot : both()) {
-      if (spot.context().startsWith(ENGINE) && isOneSided(spot) && !told.contains(spot)) {
+    for (SectionPath spot : allSections()) {
+      if (spot.context().startsWith(ENGINE) && isAddedOrRemoved(spot) && !reported.contains(spot)) {
         changed.add(spot);
       }
     }
@@ -107,7 +108,7 @@ public final class ConfigDiff {
                         engine(before, namespace),
                         engine(after, namespace),
                         ChangeImpact.NEW_VOLUME_OR_WIPE,
-                        "another engine starts without the data of the former",
+                        "the new storage engine starts without the existing data",
                         List.of(),
                         false)));
     return changed;
@@ -121,45 +122,45 @@ public final class ConfigDiff {
         .findFirst();
   }
 
-  /** Sections that only one side has, unless their parameters tell it. */
-  private void sections(Set<SectionPath> told) {
-    for (SectionPath spot : both()) {
+  /** Reports an added or removed admin section. */
+  private void sections(Set<SectionPath> reported) {
+    for (SectionPath spot : allSections()) {
       boolean named = spot.context().equals("network/admin");
-      if (named && isOneSided(spot) && !told.contains(spot)) {
+      if (named && isAddedOrRemoved(spot) && !reported.contains(spot)) {
         changes.add(
-            judgement.change(
+            classifier.change(
                 new ParameterKey(spot, "port"),
                 ChangeImpact.RESTART,
-                "servers listen from their start"));
-        told.add(spot);
+                "ports are opened at startup"));
+        reported.add(spot);
       }
     }
   }
 
-  private List<Ranked> lines(Set<SectionPath> told) {
+  private List<Ranked> lines(Set<SectionPath> reported) {
     Set<ParameterKey> lines = new LinkedHashSet<>(before.values().keySet());
     lines.addAll(after.values().keySet());
     List<Ranked> ranked = new ArrayList<>();
-    for (ParameterKey line : lines) {
-      boolean differs = !before.value(line).equals(after.value(line));
-      if (differs && !line.spot().isWithin("logging") && !told.contains(line.spot())) {
-        judgement.of(line).map(change -> new Ranked(change, order(line))).ifPresent(ranked::add);
+    for (ParameterKey key : lines) {
+      boolean differs = !before.value(key).equals(after.value(key));
+      if (differs && !key.spot().isWithin("logging") && !reported.contains(key.spot())) {
+        classifier.of(key).map(change -> new Ranked(change, order(key))).ifPresent(ranked::add);
       }
     }
     return ranked;
   }
 
-  private SetConfigOrder order(ParameterKey line) {
-    return SetConfigOrder.of(line.name(), before.value(line), after.value(line));
+  private SetConfigOrder order(ParameterKey key) {
+    return SetConfigOrder.of(key.name(), before.value(key), after.value(key));
   }
 
-  private boolean isOneSided(SectionPath spot) {
+  private boolean isAddedOrRemoved(SectionPath spot) {
     return before.spots().contains(spot) != after.spots().contains(spot);
   }
 
-  private Set<SectionPath> both() {
-    Set<SectionPath> both = new LinkedHashSet<>(before.spots());
-    both.addAll(after.spots());
-    return both;
+  private Set<SectionPath> allSections() {
+    Set<SectionPath> allSections = new LinkedHashSet<>(before.spots());
+    allSections.addAll(after.spots());
+    return allSections;
   }
 }

@@ -3,35 +3,33 @@ package io.acko.domain.aerospike.diff;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a running server refuses a value that its file may have (8.1.2, reference §6). */
+/** Values that are valid in {@code aerospike.conf} but that {@code set-config} rejects (8.1.2). */
 final class DynamicChangeLimits {
-  /** What the names of parameters begin with that switch benchmark histograms on. */
+  /** The name prefix of the parameters that enable benchmark histograms. */
   static final String BENCHMARKS = "enable-benchmarks-";
 
   private DynamicChangeLimits() {}
 
-  /** One clause; nothing if the server takes the value. */
+  /** Returns why the new value cannot be set dynamically; empty if it can. */
   static Optional<String> of(
-      String name, Optional<String> then, FlattenedConfig before, FlattenedConfig after) {
+      String name, Optional<String> newValue, FlattenedConfig before, FlattenedConfig after) {
     return switch (name) {
       case "transaction-retry-ms" ->
-          then.filter("0"::equals).map(_ -> "running servers refuse 0, and take it at start");
+          newValue.filter("0"::equals).map(_ -> "the value 0 is accepted only at startup");
       case "microsecond-histograms" ->
           staysOn(before, after)
-              ? Optional.of("running servers refuse it while a benchmark is on")
+              ? Optional.of("it cannot be changed dynamically while a benchmark is enabled")
               : Optional.empty();
       default -> Optional.empty();
     };
   }
 
-  /** Whether a benchmark is on before and after, so that no order of commands helps. */
+  /** If a benchmark stays enabled, no order of commands works. */
   private static boolean staysOn(FlattenedConfig before, FlattenedConfig after) {
     Optional<String> on = Optional.of(String.valueOf(true));
     List<ParameterKey> benchmarks =
-        before.values().keySet().stream()
-            .filter(line -> line.name().startsWith(BENCHMARKS))
-            .toList();
+        before.values().keySet().stream().filter(key -> key.name().startsWith(BENCHMARKS)).toList();
     return benchmarks.stream()
-        .anyMatch(line -> before.value(line).equals(on) && after.value(line).equals(on));
+        .anyMatch(key -> before.value(key).equals(on) && after.value(key).equals(on));
   }
 }

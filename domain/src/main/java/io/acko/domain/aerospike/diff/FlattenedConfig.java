@@ -15,24 +15,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A file as values by place, each in the one way of writing it.
+ * A configuration as a map from parameter to canonical values.
  *
- * @param values of a parameter that may stand once, the last; of others, all in order
- * @param spots every section, also those without a line
+ * @param values all values of a repeatable parameter, or the last value of any other
  */
 record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> spots) {
 
   static FlattenedConfig of(ConfFile conf, ParameterTable table) {
-    FlattenedConfig lines = new FlattenedConfig(new LinkedHashMap<>(), new LinkedHashSet<>());
-    lines.add(SectionPath.TOP, conf.items(), table);
-    return lines;
+    FlattenedConfig config = new FlattenedConfig(new LinkedHashMap<>(), new LinkedHashSet<>());
+    config.add(SectionPath.TOP, conf.items(), table);
+    return config;
   }
 
   private void add(SectionPath spot, List<ConfItem> items, ParameterTable table) {
     for (ConfItem item : items) {
       switch (item) {
         case ConfBlock block -> open(spot, block, table);
-        // A type with nothing behind it stands without braces.
+        // A storage engine without parameters is written without braces.
         case ConfSetting(String name, List<String> words)
             when table.section(spot.context(), name).isPresent() ->
             open(spot, new ConfBlock(name, words, List.of()), table);
@@ -50,24 +49,24 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
     add(inner, block.items(), table);
   }
 
-  private void put(ParameterKey line, Optional<ConfigParameter> parameter, List<String> words) {
+  private void put(ParameterKey key, Optional<ConfigParameter> parameter, List<String> words) {
     String value =
         String.join(
             " ", parameter.map(known -> known.form().canonical(words)).orElse(List.copyOf(words)));
     boolean all = parameter.filter(ConfigParameter::isRepeatable).isPresent();
-    List<String> together = new ArrayList<>();
+    List<String> merged = new ArrayList<>();
     if (all) {
-      together.addAll(values.getOrDefault(line, List.of()));
+      merged.addAll(values.getOrDefault(key, List.of()));
     }
-    together.add(value);
-    values.put(line, List.copyOf(together));
+    merged.add(value);
+    values.put(key, List.copyOf(merged));
   }
 
-  Optional<String> value(ParameterKey line) {
-    return Optional.ofNullable(values.get(line)).map(all -> String.join(", ", all));
+  Optional<String> value(ParameterKey key) {
+    return Optional.ofNullable(values.get(key)).map(all -> String.join(", ", all));
   }
 
-  boolean has(ParameterKey line) {
-    return values.containsKey(line);
+  boolean has(ParameterKey key) {
+    return values.containsKey(key);
   }
 }

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The changes of logging: levels of the same sinks are live, through {@code log-set} and the sink's
- * number in the file; other sinks need a restart (8.1.2, reference §7).
+ * Compares logging sections. Log levels change dynamically with {@code log-set}, which identifies a
+ * sink by its position in the file. Any other change requires a restart (8.1.2).
  */
 final class LogConfigDiff {
   private static final String CONTEXT = "context";
 
-  /** What a sink logs of a context that no line names. */
-  private static final String SILENT = "critical";
+  /** The level of a context that is not configured. */
+  private static final String DEFAULT_LEVEL = "critical";
 
   private LogConfigDiff() {}
 
@@ -37,7 +37,7 @@ final class LogConfigDiff {
               Optional.of(String.join(", ", names(old))),
               Optional.of(String.join(", ", names(now))),
               ChangeImpact.RESTART,
-              "servers open their sinks at start only",
+              "log sinks are opened at startup",
               List.of(),
               false));
     }
@@ -66,10 +66,10 @@ final class LogConfigDiff {
     return sink.items().stream().filter(item -> !item.name().equals(CONTEXT)).toList();
   }
 
-  /** The levels by context; a line for any takes back what lines before it said. */
+  /** Returns the level by context. A line for {@code any} overrides all earlier lines. */
   private static Map<String, String> levels(ConfBlock sink) {
     Map<String, String> levels = new LinkedHashMap<>();
-    levels.put(LogLevelValueType.ANY, SILENT);
+    levels.put(LogLevelValueType.ANY, DEFAULT_LEVEL);
     for (ConfItem item : sink.items()) {
       if (item instanceof ConfSetting(String name, List<String> words)
           && name.equals(CONTEXT)
@@ -107,7 +107,7 @@ final class LogConfigDiff {
   }
 
   private static String level(Map<String, String> levels, String context) {
-    return levels.getOrDefault(context, levels.getOrDefault(LogLevelValueType.ANY, SILENT));
+    return levels.getOrDefault(context, levels.getOrDefault(LogLevelValueType.ANY, DEFAULT_LEVEL));
   }
 
   private static ParameterChange change(
@@ -118,7 +118,7 @@ final class LogConfigDiff {
         Optional.of(level(before, context)),
         Optional.of(level),
         ChangeImpact.LIVE,
-        "running servers take it",
+        "log levels are dynamic",
         List.of(new SetConfigCommand("log-set:id=" + id + ";" + context + "=" + level)),
         false);
   }

@@ -6,12 +6,12 @@ import java.util.Optional;
 /**
  * One difference between two configurations.
  *
- * @param where sections and parameter, such as {@code namespace test > default-ttl}
- * @param before the value in one way of writing it; absent if the file had none
- * @param after likewise
- * @param why one clause that says why it is of its class
- * @param commands what to send to each server, in this order; empty unless it is live
- * @param together whether every server needs it before any server starts with the new file
+ * @param where the sections and the parameter, such as {@code namespace test > default-ttl}
+ * @param before the old value in canonical form; empty if it was not set
+ * @param after the new value in canonical form; empty if it is not set
+ * @param why the reason for the impact, as a clause for messages
+ * @param commands the commands for each server, in order; empty unless the change is dynamic
+ * @param together whether all servers need the change before any starts with the new file
  */
 public record ParameterChange(
     String where,
@@ -21,7 +21,7 @@ public record ParameterChange(
     String why,
     List<SetConfigCommand> commands,
     boolean together) {
-  /** Stands for the value of a whole section, on the only side that has it. */
+  /** The value of an added or removed section. */
   public static final String SECTION = "(a section)";
 
   public ParameterChange {

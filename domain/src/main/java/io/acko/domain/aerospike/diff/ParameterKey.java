@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.diff;
 
-/** A parameter in a section of a file. */
+/** Identifies a parameter by its section and name. */
 record ParameterKey(SectionPath spot, String name) {
 
   String words() {

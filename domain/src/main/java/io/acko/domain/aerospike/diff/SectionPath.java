@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A section in a file, by the table's context and the names the user gave on the way to it.
+ * Identifies a section by its context in the parameter table and by its user-defined labels.
  *
- * @param labels name and label of each section from the top
+ * @param labels the name and label of each enclosing section, outermost first
  */
 record SectionPath(String context, List<List<String>> labels) {
   static final SectionPath TOP = new SectionPath("", List.of());
@@ -31,7 +31,7 @@ record SectionPath(String context, List<List<String>> labels) {
         typed && !block.label().isEmpty() ? inner + "-" + block.label().getFirst() : inner, deeper);
   }
 
-  /** The name the user gave the section of this kind on the way, or nothing. */
+  /** Returns the label of the enclosing section with this name, or the empty string. */
   String label(String section) {
     return labels.stream()
         .filter(step -> step.getFirst().equals(section) && step.size() > 1)
@@ -40,7 +40,7 @@ record SectionPath(String context, List<List<String>> labels) {
         .orElse("");
   }
 
-  /** Whether it is this context or one inside. */
+  /** Returns whether this is the given context or nested in it. */
   boolean isWithin(String outer) {
     return context.equals(outer) || context.startsWith(outer + "/");
   }

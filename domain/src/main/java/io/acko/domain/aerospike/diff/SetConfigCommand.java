@@ -1,9 +1,9 @@
 package io.acko.domain.aerospike.diff;
 
 /**
- * A command that gives a running server one other value; nothing of it survives a restart.
+ * An info command that changes one value on a running server, until the server restarts.
  *
- * <p>Servers apply one parameter of a command and answer {@code ok} for the others too, so each
- * command has one (8.1.2, reference §5).
+ * <p>Given several parameters, the server applies one and still responds {@code ok}, so each
+ * command has only one (8.1.2).
  */
 public record SetConfigCommand(String text) {}

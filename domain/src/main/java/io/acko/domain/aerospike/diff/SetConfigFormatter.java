@@ -2,7 +2,7 @@ package io.acko.domain.aerospike.diff;
 
 import java.util.Optional;
 
-/** How {@code set-config} names a parameter (8.1.2, reference §5). */
+/** Builds the {@code set-config} command for a parameter (8.1.2). */
 final class SetConfigFormatter {
   private static final String NAMESPACE = "namespace";
   private static final String SET = "namespace/set";
@@ -10,11 +10,13 @@ final class SetConfigFormatter {
 
   private SetConfigFormatter() {}
 
-  /** The command; none where a word would end its field, or the command. */
-  static Optional<SetConfigCommand> of(ParameterKey line, String value) {
-    return prefix(line.spot())
-        .map(prefix -> "set-config:context=" + prefix + line.name() + "=" + value)
-        .filter(text -> isOneCommand(line, value))
+  /**
+   * Returns the command; empty if the value or a name contains a separator of the info protocol.
+   */
+  static Optional<SetConfigCommand> of(ParameterKey key, String value) {
+    return prefix(key.spot())
+        .map(prefix -> "set-config:context=" + prefix + key.name() + "=" + value)
+        .filter(text -> isOneCommand(key, value))
         .map(SetConfigCommand::new);
   }
 
@@ -34,8 +36,8 @@ final class SetConfigFormatter {
     };
   }
 
-  private static boolean isOneCommand(ParameterKey line, String value) {
-    String words = value + line.spot().label(NAMESPACE) + line.spot().label("set");
+  private static boolean isOneCommand(ParameterKey key, String value) {
+    String words = value + key.spot().label(NAMESPACE) + key.spot().label("set");
     return !value.isEmpty() && words.chars().noneMatch(c -> ";:=\n\t ".indexOf(c) >= 0);
   }
 }

@@ -4,16 +4,16 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The order in which a server takes commands that lean on one another: it refuses a default-ttl
- * while nsup-period is 0, and a connect-timeout-ms above interval x timeout / 3 (8.1.2, §3 and §5).
+ * Orders {@code set-config} commands that depend on each other. The server rejects a default-ttl
+ * while nsup-period is 0, and a connect-timeout-ms above interval x timeout / 3 (8.1.2).
  */
 enum SetConfigOrder {
-  /** Makes room for others. */
+  /** Relaxes a constraint for later commands. */
   FIRST,
   EARLY,
   ANY,
   LATE,
-  /** Takes room that others needed. */
+  /** Tightens a constraint, so it must follow the others. */
   LAST;
 
   static SetConfigOrder of(String parameter, Optional<String> before, Optional<String> after) {
@@ -23,7 +23,7 @@ enum SetConfigOrder {
       case "connect-timeout-ms" -> grows(before, after, "500") ? LAST : FIRST;
       case "interval" -> grows(before, after, "150") ? EARLY : LATE;
       case "timeout" -> grows(before, after, "10") ? EARLY : LATE;
-      // The unit of histograms is taken only while no benchmark is on.
+      // The histogram unit can be changed only while no benchmark is enabled.
       case String benchmark when benchmark.startsWith(DynamicChangeLimits.BENCHMARKS) ->
           after.equals(Optional.of("true")) ? LAST : FIRST;
       default -> ANY;

@@ -1,9 +1,9 @@
 /**
- * What another configuration means for servers that run: nothing, a command, a restart, or loss.
+ * Compares Aerospike configurations and classifies each change: no effect, dynamic, restart, data
+ * loss or forbidden.
  *
- * <p>Why from the trees of two files and not from two specs: a file of a running pod can be read
- * back, so what is compared is what the server read, with units and defaults made equal. The danger
- * is a change that looks small and leaves data behind or splits the cluster.
+ * <p>It compares parsed {@code aerospike.conf} files instead of specs, with units and defaults
+ * normalized, so the configuration of a running pod can be compared too.
  */
 @NullMarked
 package io.acko.domain.aerospike.diff;

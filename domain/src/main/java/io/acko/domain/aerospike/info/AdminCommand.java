@@ -3,18 +3,18 @@ package io.acko.domain.aerospike.info;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import java.util.List;
 
-/** What a running server can be told to do. Nothing of it survives a restart. */
+/** A command that changes the state of a running server, until the server restarts. */
 public sealed interface AdminCommand {
 
   /**
-   * One setting or log level gets another value ({@code set-config}, {@code log-set}). What is done
-   * is not what was taken: servers say {@code ok} to some values that they take for 0.
+   * Changes one parameter or log level ({@code set-config}, {@code log-set}). The server responds
+   * {@code ok} to some invalid values and treats them as 0.
    */
   record SetConfig(SetConfigCommand change) implements AdminCommand {}
 
   /**
-   * Heartbeat seeds are forgotten ({@code tip-clear}), so that nobody looks for a node that has
-   * left. Refused where one is not among the seeds; the others are forgotten all the same.
+   * Removes heartbeat seeds ({@code tip-clear}), so that the server stops contacting a removed
+   * node. If one address is not a seed, the command fails but still removes the others.
    */
   record TipClear(List<HostAndPort> seeds) implements AdminCommand {
     public TipClear {
@@ -22,17 +22,16 @@ public sealed interface AdminCommand {
     }
   }
 
-  /** Nodes that have left are forgotten ({@code services-alumni-reset}). */
+  /** Clears the list of former cluster members ({@code services-alumni-reset}). */
   record AlumniReset() implements AdminCommand {}
 
   /**
-   * The cluster rebalances under a new key ({@code recluster}). Only the principal does it; the
-   * others refuse with {@link InfoErrorCode#NOT_PRINCIPAL}. Since nobody is sure who it is, all are
-   * to be told.
+   * Rebalances the cluster under a new cluster key ({@code recluster}). It is sent to all Aerospike
+   * nodes: the principal runs it, and the others respond {@link InfoErrorCode#NOT_PRINCIPAL}.
    */
   record Recluster() implements AdminCommand {}
 
-  /** The command that carries it. */
+  /** Returns the info command to send. */
   default InfoCommand<OkResponse> command() {
     return switch (this) {
       case SetConfig(SetConfigCommand change) -> ConfigInfoCommands.change(change);

@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.info;
 import io.acko.domain.failure.Reading;
 
 /**
- * What runs.
+ * The response to the {@code release} info command.
  *
  * @param edition such as {@code Aerospike Community Edition}
  * @param version such as {@code 8.1.2.0}
@@ -27,13 +27,12 @@ public record BuildInfo(
                             new BuildInfo(
                                 edition,
                                 version,
-                                told(fields, "os"),
-                                told(fields, "arch"),
-                                told(fields, "sha"))));
+                                optional(fields, "os"),
+                                optional(fields, "arch"),
+                                optional(fields, "sha"))));
   }
 
-  /** Of no meaning to anybody but readers. */
-  private static String told(InfoFields fields, String key) {
+  private static String optional(InfoFields fields, String key) {
     return fields.text(key).known().orElse("");
   }
 }

@@ -1,31 +1,34 @@
 package io.acko.domain.aerospike.info;
 
-/** What a server knows of its cluster and of its data. */
+/** Info commands for the state of the cluster and its namespaces. */
 public final class ClusterInfoCommands {
-  /** The service's statistics. */
+  /** The statistics of the Aerospike node. */
   public static final InfoCommand<InfoFields> STATISTICS =
       new InfoCommand<>("statistics", text -> InfoFields.read(text, ';'));
 
-  /** Counts rebalances; -1 before the first, when clients do not yet connect. */
+  /** The number of rebalances; -1 before the first, while clients cannot yet connect. */
   public static final InfoCommand<Long> PARTITION_GENERATION =
       new InfoCommand<>("partition-generation", InfoValueParser::generation);
 
   /**
-   * Asks for a new cluster key and rebalance. Only the principal does it, the others refuse with
-   * {@link InfoErrorCode#NOT_PRINCIPAL}; the safe form is to send it to all.
+   * Triggers a rebalance with a new cluster key. Send it to all Aerospike nodes: the principal runs
+   * it, and the others respond {@link InfoErrorCode#NOT_PRINCIPAL}.
    */
   public static final InfoCommand<OkResponse> RECLUSTER =
       new InfoCommand<>("recluster:", InfoValueParser::ok);
 
   private ClusterInfoCommands() {}
 
-  /** Statistics, then settings, of a namespace. */
+  /** Returns the command for the statistics and the configuration of a namespace. */
   public static InfoCommand<InfoFields> namespace(String name) {
     return new InfoCommand<>("namespace/" + name, text -> InfoFields.read(text, ';'));
   }
 
-  /** The cluster key, if the question is answered with yes, from this one node's point of view. */
-  public static InfoCommand<String> clusterStable(ClusterStableQuery question) {
-    return new InfoCommand<>(question.text(), InfoValueParser::hex);
+  /**
+   * Returns the {@code cluster-stable} command, which yields the cluster key if this Aerospike node
+   * considers the cluster stable.
+   */
+  public static InfoCommand<String> clusterStable(ClusterStableQuery query) {
+    return new InfoCommand<>(query.text(), InfoValueParser::hex);
   }
 }

@@ -4,16 +4,16 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * What {@code cluster-stable} is to be asked.
+ * The parameters of the {@code cluster-stable} command.
  *
- * @param size how many nodes the cluster has to have; any number if absent
- * @param ignoreMigrations whether migrations may be going on
- * @param namespace whose migrations count; all if absent
+ * @param size the required cluster size; any size if empty
+ * @param ignoreMigrations whether migrations may be in progress
+ * @param namespace the namespace whose migrations are checked; all if empty
  */
 public record ClusterStableQuery(
     Optional<Integer> size, boolean ignoreMigrations, Optional<String> namespace) {
 
-  /** A cluster of so many nodes in which nothing migrates. */
+  /** Requires this cluster size and no migrations. */
   public static ClusterStableQuery atSize(int size) {
     return new ClusterStableQuery(Optional.of(size), false, Optional.empty());
   }

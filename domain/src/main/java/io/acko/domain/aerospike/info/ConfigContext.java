@@ -1,18 +1,18 @@
 package io.acko.domain.aerospike.info;
 
-/** Which part of a server's settings. */
+/** The {@code context} parameter of {@code get-config}. */
 public sealed interface ConfigContext {
 
-  /** Of the process. */
+  /** The service section. */
   record Service() implements ConfigContext {}
 
-  /** Addresses, heartbeat, fabric; keys begin with their section, such as {@code heartbeat.}. */
+  /** The network section. Keys start with their subsection, such as {@code heartbeat.}. */
   record Network() implements ConfigContext {}
 
-  /** Of a namespace; keys of its storage begin with {@code storage-engine.}. */
+  /** A namespace. Storage keys start with {@code storage-engine.}. */
   record Namespace(String name) implements ConfigContext {}
 
-  /** As it stands in a command. */
+  /** Returns the value for the command. */
   default String text() {
     return switch (this) {
       case Service _ -> "service";

@@ -2,20 +2,20 @@ package io.acko.domain.aerospike.info;
 
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 
-/** What a running server is set to, and how it is set to something else. */
+/** Info commands that read and change the configuration of a running server. */
 public final class ConfigInfoCommands {
 
   private ConfigInfoCommands() {}
 
-  /** All settings of one part. */
+  /** Returns the {@code get-config} command for a context. */
   public static InfoCommand<InfoFields> getConfig(ConfigContext context) {
     return new InfoCommand<>(
         "get-config:context=" + context.text(), text -> InfoFields.read(text, ';'));
   }
 
   /**
-   * Gives one setting or log level another value. {@code ok} means little: servers take some wrong
-   * values for 0, and of several settings only one. Only reading back shows what was taken.
+   * Returns the command that changes one parameter or log level. The server also responds {@code
+   * ok} to some invalid values, so the caller must read the value back.
    */
   public static InfoCommand<OkResponse> change(SetConfigCommand command) {
     return new InfoCommand<>(command.text(), InfoValueParser::ok);

@@ -7,32 +7,32 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where something listens.
+ * A network endpoint.
  *
- * @param host a name or an address; one of version 6 without brackets
+ * @param host a host name or an IP address; IPv6 without brackets
  */
 public record HostAndPort(String host, int port) {
   private static final Pattern FORM =
       Pattern.compile("(?:\\[([0-9A-Fa-f:.%]+)]|([^:,\\[\\]\\s]+)):(\\d{1,5})");
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
-  /** As servers write it. */
+  /** Formats the endpoint as the server does. */
   public String text() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** Reads {@code host:port}. */
+  /** Parses {@code host:port}. */
   static Reading<HostAndPort> read(String text) {
     Matcher form = FORM.matcher(text);
-    if (!form.matches() || Integer.parseInt(form.group(3)) > LAST_PORT) {
-      return new Reading.Unknown<>("is no host and port: " + InfoValueParser.shown(text));
+    if (!form.matches() || Integer.parseInt(form.group(3)) > MAX_PORT) {
+      return new Reading.Unknown<>("is not a valid host:port: " + InfoValueParser.shown(text));
     }
     String bare = form.group(2);
     return new Reading.Known<>(
         new HostAndPort(bare == null ? form.group(1) : bare, Integer.parseInt(form.group(3))));
   }
 
-  /** Reads {@code host:port,host:port}; there may be none. */
+  /** Parses a comma-separated list, which may be empty. */
   static Reading<List<HostAndPort>> readAll(String text) {
     List<HostAndPort> endpoints = new ArrayList<>();
     for (String part : InfoValueParser.split(text, ',')) {

@@ -2,34 +2,34 @@ package io.acko.domain.aerospike.info;
 
 import java.util.List;
 
-/** What a server is: its version, its name, what it holds. */
+/** Info commands for the version, id, cluster name and namespaces of a server. */
 public final class IdentityInfoCommands {
   public static final InfoCommand<String> BUILD =
       new InfoCommand<>("build", InfoValueParser::version);
 
-  /** Deprecated since 8.1.1, and still answered by 8.1.2. */
+  /** Deprecated since 8.1.1, but still supported by 8.1.2. */
   public static final InfoCommand<String> EDITION =
       new InfoCommand<>("edition", InfoValueParser::word);
 
-  /** Since 8.1.1; an unrecognized command before. */
+  /** Available since 8.1.1. */
   public static final InfoCommand<BuildInfo> RELEASE =
       new InfoCommand<>("release", BuildInfo::read);
 
-  /** Upper-case hex without leading zeros. */
+  /** The node id, in uppercase hex without leading zeros. */
   public static final InfoCommand<String> NODE = new InfoCommand<>("node", InfoValueParser::hex);
 
   public static final InfoCommand<String> CLUSTER_NAME =
       new InfoCommand<>("cluster-name", InfoValueParser::word);
 
-  /** In the order of the file. */
+  /** The namespace names, in configuration order. */
   public static final InfoCommand<List<String>> NAMESPACES =
       new InfoCommand<>(
           "namespaces",
           text -> InfoValueParser.word(text).then(names -> InfoValueParser.list(names, ';')));
 
   /**
-   * Says no more than that the port is open: a node without a cluster, and the ninth of a Community
-   * Edition cluster, answer the same.
+   * Shows only that the port is open. An Aerospike node outside any cluster also responds {@code
+   * ok}.
    */
   public static final InfoCommand<OkResponse> STATUS =
       new InfoCommand<>("status", InfoValueParser::ok);

@@ -5,32 +5,32 @@ import io.acko.domain.aerospike.info.InfoResponse.Value;
 import io.acko.domain.failure.Reading;
 import java.util.function.Function;
 
-/** One command of the info protocol together with the way its answer is read. */
+/** An info protocol command with the parser for its response. */
 public final class InfoCommand<T> {
-  private static final int KEPT = 200;
+  private static final int MAX_RAW_LENGTH = 200;
 
   private final String text;
   private final Function<String, Reading<T>> reader;
-  private final boolean one;
+  private final boolean single;
 
   /**
-   * A command.
+   * Creates a command.
    *
-   * @param text as it is sent, without its line end
-   * @param reader reads an answer that is no error; what it does not know is unparsable
+   * @param text the command without a line terminator
+   * @param reader parses a response that is not an error
    */
   public InfoCommand(String text, Function<String, Reading<T>> reader) {
     this.text = text;
     this.reader = reader;
-    this.one = !text.isEmpty() && text.chars().noneMatch(Character::isISOControl);
+    this.single = !text.isEmpty() && text.chars().noneMatch(Character::isISOControl);
   }
 
-  /** What is sent, without its line end. */
+  /** Returns the command without a line terminator. */
   public String text() {
     return text;
   }
 
-  /** What an answer means. */
+  /** Parses a response. */
   public InfoResponse<T> read(String raw) {
     return InfoErrorParser.<T>read(raw)
         .<InfoResponse<T>>map(refused -> refused)
@@ -40,17 +40,17 @@ public final class InfoCommand<T> {
   private InfoResponse<T> readValue(String raw) {
     return switch (reader.apply(raw)) {
       case Reading.Known<T>(T value) -> new Value<>(value);
-      case Reading.Unknown<T>(String why) -> new Unparsable<>(beginning(raw), why);
+      case Reading.Unknown<T>(String why) -> new Unparsable<>(truncate(raw), why);
     };
   }
 
-  /** Whether servers take the text for one command: a line end within would begin another. */
+  /** Returns whether the text is a single command. A line break would inject a second one. */
   boolean isOne() {
-    return one;
+    return single;
   }
 
-  private static String beginning(String raw) {
-    return raw.length() <= KEPT ? raw : raw.substring(0, KEPT);
+  private static String truncate(String raw) {
+    return raw.length() <= MAX_RAW_LENGTH ? raw : raw.substring(0, MAX_RAW_LENGTH);
   }
 
   @Override

@@ -2,21 +2,21 @@ package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
 
-/** What became of a command that changes a server's state. */
+/** The outcome of a command that changes the state of a server. */
 public sealed interface InfoCommandOutcome {
 
-  /** The server says it did it. It says so too of some values that it takes for another. */
+  /** The server responded {@code ok}, which it also does for some invalid values. */
   record Done() implements InfoCommandOutcome {}
 
-  /** The server says it did not do it. */
+  /** The server rejected the command. */
   record Refused(InfoErrorCode code, String text) implements InfoCommandOutcome {}
 
-  /** There is no answer to go by: it may be done, or yet be done, or never. */
+  /** There was no usable response. The command may have run, or may still run. */
   record Unknown(String why) implements InfoCommandOutcome {}
 
-  /** What came of a command, if its server was reached at all. */
-  static InfoCommandOutcome of(Reading<InfoResponse<OkResponse>> reached) {
-    return switch (reached) {
+  /** Converts a response, which is unknown if the server was unreachable. */
+  static InfoCommandOutcome of(Reading<InfoResponse<OkResponse>> response) {
+    return switch (response) {
       case Reading.Known<InfoResponse<OkResponse>>(InfoResponse<OkResponse> answer) -> of(answer);
       case Reading.Unknown<InfoResponse<OkResponse>>(String why) -> new Unknown(why);
     };

@@ -1,35 +1,35 @@
 package io.acko.domain.aerospike.info;
 
 /**
- * Why a server says no, by its number; servers may give others than those named here.
+ * An error code of the info protocol. A server may return codes that are not listed here.
  *
- * <p>Some old commands refuse in a form of their own and without a number. Their meaning is put in
- * the number of the same meaning; only {@link #NOT_PRINCIPAL} has none.
+ * <p>Some older commands return errors without a code. They are mapped to the equivalent code,
+ * except {@link #NOT_PRINCIPAL}, for which the server has none.
  */
 public record InfoErrorCode(int number) {
-  /** Sent by a node that is not the principal, to which the command should have gone. */
+  /** The command must be sent to the principal node. */
   public static final InfoErrorCode NOT_PRINCIPAL = new InfoErrorCode(0);
 
-  /** The number that servers leave out. */
+  /** The generic error, whose code the server omits. */
   public static final InfoErrorCode UNSPECIFIC = new InfoErrorCode(1);
 
   public static final InfoErrorCode NOT_FOUND = new InfoErrorCode(2);
 
-  /** An unknown command, or a parameter that is bad or missing. */
+  /** An unknown command, or an invalid or missing parameter. */
   public static final InfoErrorCode PARAMETER = new InfoErrorCode(4);
 
-  /** The cluster is not the one asked for, or not stable. */
+  /** The cluster is unstable or does not match the query. */
   public static final InfoErrorCode CLUSTER_KEY_MISMATCH = new InfoErrorCode(7);
 
   public static final InfoErrorCode TIMEOUT = new InfoErrorCode(9);
 
-  /** The namespace is missing in the command, or on this node. */
+  /** The namespace is missing from the command or unknown to this Aerospike node. */
   public static final InfoErrorCode NAMESPACE = new InfoErrorCode(20);
 
   public static final InfoErrorCode FORBIDDEN = new InfoErrorCode(22);
   public static final InfoErrorCode ENTERPRISE_ONLY = new InfoErrorCode(25);
 
-  /** The refusal as servers write it. */
+  /** Formats an error text with this code, as the server does. */
   String inFrontOf(String text) {
     if (equals(NOT_PRINCIPAL)) {
       return text;

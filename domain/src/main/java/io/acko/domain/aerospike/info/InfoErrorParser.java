@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The forms in which servers say no, whatever the command (8.1.2). */
+/** Recognizes the error formats of info responses (8.1.2). */
 final class InfoErrorParser {
   private static final Pattern NUMBERED =
       Pattern.compile("(?:ERROR|FAIL):(\\d{0,4}):(.*)", Pattern.DOTALL);
 
-  /** Anything that begins like an error is one, also in a form that nobody has seen yet. */
+  /** Any response with an error prefix is an error, even in an unknown format. */
   private static final Pattern ERROR = Pattern.compile("(?is)(?:ERROR|FAIL)(?:[:=].*)?");
 
   private InfoErrorParser() {}
@@ -21,7 +21,8 @@ final class InfoErrorParser {
     }
     Matcher numbered = NUMBERED.matcher(raw);
     if (numbered.matches()) {
-      return Optional.of(new Refused<>(code(numbered.group(1)), once(numbered.group(2))));
+      return Optional.of(
+          new Refused<>(code(numbered.group(1)), withoutRepetition(numbered.group(2))));
     }
     InfoErrorCode code =
         raw.equals("error=not_found") ? InfoErrorCode.NOT_FOUND : InfoErrorCode.UNSPECIFIC;
@@ -34,13 +35,13 @@ final class InfoErrorParser {
         : new InfoErrorCode(Integer.parseInt(digits));
   }
 
-  /** {@code sindex-list} says the same error twice. */
-  private static String once(String text) {
+  /** {@code sindex-list} repeats its error. */
+  private static String withoutRepetition(String text) {
     int again = text.indexOf(";ERROR:");
     return again < 0 ? text : text.substring(0, again);
   }
 
-  /** No switch: it would hash all the thousands of letters of each statistic. */
+  /** A switch would hash the whole response, which can have thousands of characters. */
   private static Optional<InfoErrorCode> unmarked(String raw) {
     if (raw.equals("type=unknown") || raw.equals("ns_type=unknown")) {
       return Optional.of(InfoErrorCode.NAMESPACE);

@@ -7,68 +7,67 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Statistics or settings in the order of the server; a key may stand several times.
+ * The {@code key=value} pairs of an info response, in the server's order. A key may repeat.
  *
- * <p>Every value is read strictly: what is missing, told twice or of another kind is unknown. A
- * server tells hundreds of which a few dozen are looked for, so the text is kept as it is, with the
- * places of its keys.
+ * <p>Values are parsed strictly: a missing, repeated or malformed value is unknown. A response has
+ * hundreds of fields and few are read, so this class indexes the text instead of splitting it.
  */
 public final class InfoFields {
-  private static final int GROUPS = 256;
+  private static final int BUCKETS = 256;
 
-  /** How long one of them is with its separator, or somewhat less. */
-  private static final int ABOUT_A_FIELD = 24;
+  /** A low estimate of the length of one field, for the initial array size. */
+  private static final int ESTIMATED_FIELD_LENGTH = 24;
 
   private final String text;
 
-  /** Where each key begins, where its {@code =} stands, and where its value ends, in turn. */
-  private final int[] places;
+  /** Three offsets per field: the start of the key, the {@code =}, and the end of the value. */
+  private final int[] offsets;
 
-  /** The first field of each group of keys, counted from 1; 0 where there is none. */
-  private final int[] first = new int[GROUPS];
+  /** The first field in each hash bucket, 1-based; 0 for none. */
+  private final int[] first = new int[BUCKETS];
 
-  /** For each field the next of its group, likewise. */
+  /** The next field in the same bucket, 1-based; 0 for none. */
   private final int[] next;
 
-  private InfoFields(String text, int[] places) {
+  private InfoFields(String text, int[] offsets) {
     this.text = text;
-    this.places = places;
-    this.next = new int[places.length / 3];
+    this.offsets = offsets;
+    this.next = new int[offsets.length / 3];
     for (int i = next.length; i > 0; i--) {
-      int group = group(text, places[3 * i - 3], places[3 * i - 2]);
-      next[i - 1] = first[group];
-      first[group] = i;
+      int bucket = bucket(text, offsets[3 * i - 3], offsets[3 * i - 2]);
+      next[i - 1] = first[bucket];
+      first[bucket] = i;
     }
   }
 
-  /** Keys that are equal are in one group; of the others, few are in any one. */
-  private static int group(String text, int from, int to) {
+  /** A cheap hash that reads only two characters of the key. */
+  private static int bucket(String text, int from, int to) {
     int length = to - from;
-    return (31 * length + 7 * text.charAt(from + length / 2) + text.charAt(to - 1)) % GROUPS;
+    return (31 * length + 7 * text.charAt(from + length / 2) + text.charAt(to - 1)) % BUCKETS;
   }
 
-  /** One {@code key=value}. */
+  /** One {@code key=value} pair. */
   public record Field(String key, String value) {}
 
-  /** Reads {@code key=value} pairs between which {@code separator} stands. */
+  /** Parses {@code key=value} pairs that are separated by {@code separator}. */
   static Reading<InfoFields> read(String text, char separator) {
-    int[] places = new int[3 * (16 + text.length() / ABOUT_A_FIELD)];
+    int[] offsets = new int[3 * (16 + text.length() / ESTIMATED_FIELD_LENGTH)];
     int count = 0;
-    for (int from = 0; from < text.length(); from = places[count - 1] + 1) {
+    for (int from = 0; from < text.length(); from = offsets[count - 1] + 1) {
       int equals = text.indexOf('=', from);
       int end = end(text, separator, from);
       if (equals <= from || equals >= end) {
         return new Reading.Unknown<>(
-            "no key=value: " + InfoValueParser.shown(text.substring(from, end)));
+            "is not a key=value pair: " + InfoValueParser.shown(text.substring(from, end)));
       }
-      if (count == places.length) {
-        places = Arrays.copyOf(places, 2 * count);
+      if (count == offsets.length) {
+        offsets = Arrays.copyOf(offsets, 2 * count);
       }
-      places[count++] = from;
-      places[count++] = equals;
-      places[count++] = end;
+      offsets[count++] = from;
+      offsets[count++] = equals;
+      offsets[count++] = end;
     }
-    return new Reading.Known<>(new InfoFields(text, Arrays.copyOf(places, count)));
+    return new Reading.Known<>(new InfoFields(text, Arrays.copyOf(offsets, count)));
   }
 
   private static int end(String text, char separator, int from) {
@@ -76,16 +75,16 @@ public final class InfoFields {
     return to < 0 ? text.length() : to;
   }
 
-  /** All of them in their order. */
+  /** Returns all fields in order. */
   public List<Field> all() {
     List<Field> fields = new ArrayList<>();
-    for (int i = 0; i < places.length; i += 3) {
-      fields.add(new Field(text.substring(places[i], places[i + 1]), value(i)));
+    for (int i = 0; i < offsets.length; i += 3) {
+      fields.add(new Field(text.substring(offsets[i], offsets[i + 1]), value(i)));
     }
     return List.copyOf(fields);
   }
 
-  /** Every value of a key. */
+  /** Returns all values of a key. */
   public List<String> values(String key) {
     List<String> values = new ArrayList<>();
     for (int i = first(key); i > 0; i = after(i, key)) {
@@ -94,7 +93,7 @@ public final class InfoFields {
     return List.copyOf(values);
   }
 
-  /** The one value of a key. */
+  /** Returns the value of a key that occurs exactly once. */
   public Reading<String> text(String key) {
     int only = first(key);
     if (only == 0) {
@@ -102,12 +101,12 @@ public final class InfoFields {
     }
     return after(only, key) == 0
         ? new Reading.Known<>(value(3 * only - 3))
-        : new Reading.Unknown<>(key + " is told " + values(key).size() + " times");
+        : new Reading.Unknown<>(key + " occurs " + values(key).size() + " times");
   }
 
-  /** The first field of a key, counted from 1; 0 if there is none. */
+  /** Returns the first field with this key, 1-based; 0 for none. */
   private int first(String key) {
-    return key.isEmpty() ? 0 : ofKey(key, first[group(key, 0, key.length())]);
+    return key.isEmpty() ? 0 : ofKey(key, first[bucket(key, 0, key.length())]);
   }
 
   private int after(int field, String key) {
@@ -122,40 +121,41 @@ public final class InfoFields {
     return field;
   }
 
-  private boolean isAt(int place, String key) {
-    return places[place + 1] - places[place] == key.length() && text.startsWith(key, places[place]);
+  private boolean isAt(int index, String key) {
+    return offsets[index + 1] - offsets[index] == key.length()
+        && text.startsWith(key, offsets[index]);
   }
 
-  private String value(int place) {
-    return text.substring(places[place + 1] + 1, places[place + 2]);
+  private String value(int index) {
+    return text.substring(offsets[index + 1] + 1, offsets[index + 2]);
   }
 
-  /** A number from 0. */
+  /** Returns a non-negative long. */
   public Reading<Long> count(String key) {
     return text(key).then(value -> InfoValueParser.count(value).because(key));
   }
 
-  /** A number from 0 that is small. */
+  /** Returns a non-negative int. */
   public Reading<Integer> number(String key) {
     return text(key).then(value -> InfoValueParser.number(value).because(key));
   }
 
-  /** A share in percent, from 0 to 100. */
+  /** Returns a percentage from 0 to 100. */
   public Reading<Integer> percent(String key) {
     return number(key)
         .then(
             number ->
                 number <= 100
                     ? new Reading.Known<>(number)
-                    : new Reading.Unknown<>(key + " is no percentage: " + number));
+                    : new Reading.Unknown<>(key + " is not a percentage: " + number));
   }
 
-  /** A truth in lower case. */
+  /** Returns a boolean, which must be in lowercase. */
   public Reading<Boolean> truth(String key) {
     return text(key).then(value -> InfoValueParser.truth(value).because(key));
   }
 
-  /** A node id or cluster key. */
+  /** Returns a hex value, such as a node id or a cluster key. */
   public Reading<String> hex(String key) {
     return text(key).then(value -> InfoValueParser.hex(value).because(key));
   }
@@ -164,12 +164,12 @@ public final class InfoFields {
   public boolean equals(Object other) {
     return other instanceof InfoFields fields
         && text.equals(fields.text)
-        && Arrays.equals(places, fields.places);
+        && Arrays.equals(offsets, fields.offsets);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(text, Arrays.hashCode(places));
+    return Objects.hash(text, Arrays.hashCode(offsets));
   }
 
   @Override

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Several commands that go to a server as one request. */
+/** Several info commands that are sent in one request. */
 public record InfoRequest(List<InfoCommand<?>> commands) {
 
   public InfoRequest {
     commands = List.copyOf(commands);
   }
 
-  /** A request of these commands in this order. */
+  /** Creates a request with these commands, in order. */
   public static InfoRequest of(InfoCommand<?>... commands) {
     return new InfoRequest(List.of(commands));
   }
 
   /**
-   * What is sent: every command ends with a line end, since a server drops a last one without.
-   * Empty if there is nothing to send; an empty request must not be sent, it asks for a summary.
+   * Returns the request body. Every command ends with a newline, because the server ignores an
+   * unterminated one. An empty body must not be sent: the server would respond with a summary.
    */
   public String body() {
     StringBuilder body = new StringBuilder();
@@ -29,38 +29,38 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   /**
-   * Takes the body of the response apart. If it does not hold one answer for each command in the
-   * same order, none of it is believed: it may belong to something else.
+   * Parses the response body. Unless it has exactly one response per command, in order, all of it
+   * is discarded, because it may belong to another request.
    */
   public InfoResponses read(String body) {
     List<String> sent = sent();
     List<String> lines = new ArrayList<>(List.of(body.split("\n", -1)));
     if (!lines.removeLast().isEmpty()) {
-      return InfoResponses.none("the last answer is cut off");
+      return InfoResponses.none("the response is truncated");
     }
     if (lines.size() != sent.size()) {
-      return InfoResponses.none(lines.size() + " answers to " + sent.size() + " commands");
+      return InfoResponses.none(lines.size() + " responses to " + sent.size() + " commands");
     }
-    Map<String, String> answers = new LinkedHashMap<>();
+    Map<String, String> responses = new LinkedHashMap<>();
     for (int i = 0; i < sent.size(); i++) {
       String command = sent.get(i) + '\t';
       if (!lines.get(i).startsWith(command)) {
-        return InfoResponses.none("answer " + (i + 1) + " is not one to " + sent.get(i));
+        return InfoResponses.none("response " + (i + 1) + " does not belong to " + sent.get(i));
       }
-      answers.put(sent.get(i), lines.get(i).substring(command.length()));
+      responses.put(sent.get(i), lines.get(i).substring(command.length()));
     }
-    return new InfoResponses(answers, "not asked");
+    return new InfoResponses(responses, "was not requested");
   }
 
-  /** The answers of a server that can be asked without a wire between. */
+  /** Runs the commands against an in-process server. */
   public InfoResponses answeredBy(UnaryOperator<String> server) {
-    Map<String, String> answers = new LinkedHashMap<>();
+    Map<String, String> responses = new LinkedHashMap<>();
     for (InfoCommand<?> command : commands) {
       if (command.isOne()) {
-        answers.computeIfAbsent(command.text(), server);
+        responses.computeIfAbsent(command.text(), server);
       }
     }
-    return new InfoResponses(answers, "not asked");
+    return new InfoResponses(responses, "was not requested");
   }
 
   private List<String> sent() {

@@ -2,28 +2,28 @@ package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
 
-/** What one server answered to one command; an error is never a value. */
+/** The response of one server to one info command. */
 public sealed interface InfoResponse<T> {
 
-  /** The server answered what the command is for. */
+  /** A successfully parsed response. */
   record Value<T>(T value) implements InfoResponse<T> {}
 
-  /** The server says no. */
+  /** The server returned an error. */
   record Refused<T>(InfoErrorCode code, String text) implements InfoResponse<T> {}
 
   /**
-   * The server said something else, or nothing.
+   * The response is missing or malformed.
    *
-   * @param raw its first characters
+   * @param raw the start of the response
    */
   record Unparsable<T>(String raw, String why) implements InfoResponse<T> {}
 
-  /** The value, or why there is none. */
+  /** Returns the value, or the reason why it is unknown. */
   default Reading<T> reading() {
     return switch (this) {
       case Value<T>(T value) -> new Reading.Known<>(value);
       case Refused<T>(InfoErrorCode code, String text) ->
-          new Reading.Unknown<>("answered " + code.inFrontOf(text));
+          new Reading.Unknown<>("returned " + code.inFrontOf(text));
       case Unparsable<T>(String _, String why) -> new Reading.Unknown<>(why);
     };
   }

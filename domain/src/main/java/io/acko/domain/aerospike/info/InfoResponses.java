@@ -5,31 +5,32 @@ import io.acko.domain.failure.Reading;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a server answered to one request, typed by the command that is looked up. */
+/** The responses of a server to one request, looked up by command. */
 public final class InfoResponses {
-  private final Map<String, String> answers;
-  private final String whyNone;
+  private final Map<String, String> responses;
+  private final String missingReason;
 
-  InfoResponses(Map<String, String> answers, String whyNone) {
-    this.answers = Map.copyOf(answers);
-    this.whyNone = whyNone;
+  InfoResponses(Map<String, String> responses, String missingReason) {
+    this.responses = Map.copyOf(responses);
+    this.missingReason = missingReason;
   }
 
   static InfoResponses none(String why) {
     return new InfoResponses(Map.of(), why);
   }
 
-  /** The answer to a command; unparsable if there is none. */
+  /** Returns the response to a command; unparsable if there is none. */
   public <T> InfoResponse<T> to(InfoCommand<T> command) {
     if (!command.isOne()) {
-      return new Unparsable<>("", "it was not sent, for it is not one command");
+      return new Unparsable<>(
+          "", "was not sent, because it is empty or contains control characters");
     }
-    return Optional.ofNullable(answers.get(command.text()))
+    return Optional.ofNullable(responses.get(command.text()))
         .map(command::read)
-        .orElseGet(() -> new Unparsable<>("", whyNone));
+        .orElseGet(() -> new Unparsable<>("", missingReason));
   }
 
-  /** The value of a command's answer, or why there is none, beginning with the command. */
+  /** Returns the value for a command, or a reason that starts with the command's text. */
   public <T> Reading<T> reading(InfoCommand<T> command) {
     return to(command).reading().because(command.text());
   }

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the words of answers: numbers, truths, names and lists of them. */
+/** Parses the numbers, booleans, names and lists in info responses. */
 final class InfoValueParser {
   private static final Pattern GENERATION = Pattern.compile("-?[0-9]{1,18}");
   private static final Pattern HEX = Pattern.compile("[0-9A-Fa-f]{1,16}");
   private static final Pattern VERSION = Pattern.compile("[0-9]+(?:\\.[0-9]+){1,9}\\S*");
-  private static final int MOST_OF_A_COUNT = 18;
-  private static final int MOST_OF_A_NUMBER = 9;
-  private static final int SHOWN = 60;
+  private static final int MAX_LONG_DIGITS = 18;
+  private static final int MAX_INT_DIGITS = 9;
+  private static final int MAX_SHOWN_LENGTH = 60;
 
   private InfoValueParser() {}
 
@@ -23,30 +23,30 @@ final class InfoValueParser {
   }
 
   static Reading<Long> count(String text) {
-    return isDigits(text, MOST_OF_A_COUNT)
+    return isDigits(text, MAX_LONG_DIGITS)
         ? new Reading.Known<>(Long.parseLong(text))
-        : new Reading.Unknown<>("is no number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + shown(text));
   }
 
   static Reading<Integer> number(String text) {
-    return isDigits(text, MOST_OF_A_NUMBER)
+    return isDigits(text, MAX_INT_DIGITS)
         ? new Reading.Known<>(Integer.parseInt(text))
-        : new Reading.Unknown<>("is no number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + shown(text));
   }
 
-  private static boolean isDigits(String text, int most) {
-    boolean digits = !text.isEmpty() && text.length() <= most;
+  private static boolean isDigits(String text, int maxDigits) {
+    boolean digits = !text.isEmpty() && text.length() <= maxDigits;
     for (int i = 0; digits && i < text.length(); i++) {
       digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
     }
     return digits;
   }
 
-  /** A number that is -1 before there is anything to count. */
+  /** Parses a generation counter, which starts at -1. */
   static Reading<Long> generation(String text) {
     return GENERATION.matcher(text).matches()
         ? new Reading.Known<>(Long.parseLong(text))
-        : new Reading.Unknown<>("is no number: " + shown(text));
+        : new Reading.Unknown<>("is not a number: " + shown(text));
   }
 
   static Reading<Boolean> truth(String text) {
@@ -57,21 +57,21 @@ final class InfoValueParser {
     };
   }
 
-  /** A node id or cluster key. */
+  /** Parses a node id or a cluster key. */
   static Reading<String> hex(String text) {
     return HEX.matcher(text).matches()
         ? new Reading.Known<>(text)
         : new Reading.Unknown<>("is not hexadecimal: " + shown(text));
   }
 
-  /** Such as {@code 8.1.2.0}. */
+  /** Parses a version such as {@code 8.1.2.0}. */
   static Reading<String> version(String text) {
     return VERSION.matcher(text).matches()
         ? new Reading.Known<>(text)
-        : new Reading.Unknown<>("is no version: " + shown(text));
+        : new Reading.Unknown<>("is not a version: " + shown(text));
   }
 
-  /** Anything that is not blank. */
+  /** Accepts any text that is not blank. */
   static Reading<String> word(String text) {
     return text.isBlank() ? new Reading.Unknown<>("is empty") : new Reading.Known<>(text);
   }
@@ -80,7 +80,7 @@ final class InfoValueParser {
     return new Reading.Known<>(split(text, separator));
   }
 
-  /** The parts of a list; a separator behind the last is of no meaning. */
+  /** Splits a list, ignoring a trailing separator. */
   static List<String> split(String text, char separator) {
     List<String> parts = new ArrayList<>();
     int from = 0;
@@ -93,8 +93,8 @@ final class InfoValueParser {
     return List.copyOf(parts);
   }
 
-  /** Short enough for a sentence. */
+  /** Truncates a text for a message. */
   static String shown(String text) {
-    return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "…";
+    return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
   }
 }

@@ -1,6 +1,6 @@
 package io.acko.domain.aerospike.info;
 
-/** A server's {@code ok}. */
+/** The response {@code ok}. */
 public enum OkResponse {
   OK
 }

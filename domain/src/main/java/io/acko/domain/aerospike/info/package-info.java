@@ -1,11 +1,8 @@
 /**
- * The info protocol's commands and answers as values: what is sent, and what an answer means.
+ * The commands and responses of the Aerospike info protocol (Community Edition 8.1.2).
  *
- * <p>Rule: an answer is a value, a refusal or unparsable, and every reader is strict. Why here and
- * not beside the sockets: the simulated and the real servers are read by the same code, so what is
- * proven of one holds for the other. Danger: an error text taken for a value, or an answer taken
- * for that of another command; both would open the gate of a restart. Facts are those of Community
- * Edition 8.1.2.
+ * <p>A response is a value, an error or unparsable. Parsing is strict, because an error taken for a
+ * value could permit an unsafe restart. The simulated and the real adapters share these parsers.
  */
 @NullMarked
 package io.acko.domain.aerospike.info;

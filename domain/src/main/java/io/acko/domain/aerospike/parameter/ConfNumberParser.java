@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Numbers as the file writes them: digits and at most one letter, no sign, fraction or exponent.
+ * Parses the numbers of {@code aerospike.conf}: digits with an optional unit letter, and no sign,
+ * fraction or exponent.
  */
 public final class ConfNumberParser {
   private static final String SIZES = "kmgtp";
@@ -16,13 +17,13 @@ public final class ConfNumberParser {
 
   private ConfNumberParser() {}
 
-  /** The number {@code 512M} stands for, with {@code K M G T P} as powers of 1024. */
+  /** Parses a size such as {@code 512M}; {@code K M G T P} are powers of 1024. */
   public static Optional<BigInteger> size(String text) {
     int letter = letter(text, SIZES);
     return digits(text, letter).map(number -> number.shiftLeft(10 * (letter + 1)));
   }
 
-  /** The seconds {@code 30d} stands for, with {@code s m h d} as units. */
+  /** Parses a duration such as {@code 30d} into seconds; the units are {@code s m h d}. */
   public static Optional<BigInteger> seconds(String text) {
     int letter = letter(text, TIMES);
     return digits(text, letter)
@@ -34,7 +35,7 @@ public final class ConfNumberParser {
       return -1;
     }
     char last = text.charAt(text.length() - 1);
-    // Some letters beyond ASCII have a lower case within it: the sign of the kelvin has k.
+    // Some non-ASCII letters have an ASCII lowercase form, such as the Kelvin sign.
     return last < 128 ? letters.indexOf(Character.toLowerCase(last)) : -1;
   }
 

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One row of the table: everything known of one parameter.
+ * A parameter in the parameter table.
  *
- * @param context the sections around it, such as {@code network/heartbeat}
- * @param unit what a bare number counts; empty if it counts things
- * @param most how often its line may stand in one section
- * @param since the first version that knows it, if not all that the table is for do
+ * @param context the enclosing sections, such as {@code network/heartbeat}
+ * @param unit the unit of a bare number; empty for a count
+ * @param most how often the parameter may occur in one section
+ * @param since the first server version that supports it; empty if all versions of the table do
  */
 public record ConfigParameter(
     String context,
@@ -27,9 +27,9 @@ public record ConfigParameter(
     traits = Set.copyOf(traits);
   }
 
-  /** Whether this is told of it. */
-  public boolean is(ParameterFlag trait) {
-    return traits.contains(trait);
+  /** Returns whether the parameter has this flag. */
+  public boolean is(ParameterFlag flag) {
+    return traits.contains(flag);
   }
 
   public boolean isEnterpriseOnly() {
@@ -41,7 +41,7 @@ public record ConfigParameter(
   }
 
   /**
-   * Whether a running Community server takes another value.
+   * Returns whether the value can be changed on a running Community Edition server.
    *
    * @param backed whether the namespace's memory is backed by files or devices
    */

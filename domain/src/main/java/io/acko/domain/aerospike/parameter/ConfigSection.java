@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One row of the table for a block of the file.
+ * A section in the parameter table.
  *
- * @param context the sections around it; empty at the top
- * @param plural the name under which a configuration lists several, if there is one
- * @param since the first version that knows it, if not all that the table is for do
+ * @param context the enclosing sections; empty at the top level
+ * @param plural the key under which the spec lists several of these sections, if any
+ * @param since the first server version that supports it; empty if all versions of the table do
  */
 public record ConfigSection(
     String context,
@@ -18,31 +18,31 @@ public record ConfigSection(
     Optional<String> plural,
     Optional<ServerVersion> since) {
 
-  /** What stands between a section's name and its brace. */
+  /** The kind of label between the section name and its opening brace. */
   public sealed interface Kind {}
 
-  /** Nothing. */
+  /** No label. */
   public record Plain() implements Kind {}
 
-  /** A name the user gives, so long. */
+  /** A user-defined name with a length in this range. */
   public record Named(int shortest, int longest) implements Kind {}
 
-  /** One of some words, and what may be inside depends on it. */
+  /** One of several types, which determines the allowed parameters. */
   public record Typed(List<String> types) implements Kind {
     public Typed {
       types = List.copyOf(types);
     }
   }
 
-  /** Anything: the server reads over the whole section. */
+  /** The server ignores the whole section. */
   public record Ignored() implements Kind {}
 
-  /** The context of what is inside. */
+  /** Returns the context of the section's contents. */
   public String inside() {
     return context.isEmpty() ? name : context + "/" + name;
   }
 
-  /** The context of what is inside a section of this type. */
+  /** Returns the context of the contents for one type of this section. */
   public String inside(String type) {
     return inside() + "-" + type;
   }

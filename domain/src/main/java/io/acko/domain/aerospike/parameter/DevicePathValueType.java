@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.parameter;
 import java.util.List;
 import java.util.Optional;
 
-/** The path of a device or file, and perhaps that of its shadow behind it. */
+/** The path of a device or file, optionally followed by the path of its shadow device. */
 public record DevicePathValueType() implements ValueType {
   @Override
   public Optional<String> fault(List<String> words) {
@@ -11,12 +11,13 @@ public record DevicePathValueType() implements ValueType {
       case 0 -> Optional.of("must have a value specified");
       case 1, 2 -> Optional.empty();
       default ->
-          Optional.of("must be a path and perhaps its shadow, not " + words.size() + " words");
+          Optional.of("must be a path and an optional shadow path, not " + words.size() + " words");
     };
   }
 
   @Override
   public String advice() {
-    return "write one path, or a path, a space and the path of its shadow; list several";
+    return "use one path, optionally followed by a space and its shadow path, and a list"
+        + " for several devices";
   }
 }

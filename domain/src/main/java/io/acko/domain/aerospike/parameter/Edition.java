@@ -1,6 +1,8 @@
 package io.acko.domain.aerospike.parameter;
 
-/** The editions whose servers take a name in their file; Community refuses what is Enterprise's. */
+/**
+ * The edition that supports a parameter. A Community Edition server rejects Enterprise parameters.
+ */
 public enum Edition {
   COMMUNITY,
   ENTERPRISE

@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.parameter;
 import java.util.List;
 import java.util.Optional;
 
-/** One of some words, such as a mode or a policy. */
+/** One of a fixed set of values, such as a mode or a policy. */
 public record EnumValueType(List<String> values) implements ValueType {
   public EnumValueType {
     values = List.copyOf(values);
@@ -21,6 +21,6 @@ public record EnumValueType(List<String> values) implements ValueType {
 
   @Override
   public String advice() {
-    return "write one of " + String.join(", ", values);
+    return "use one of " + String.join(", ", values);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A 64-bit number in hex digits. */
+/** A 64-bit hexadecimal number. */
 public record HexValueType() implements ValueType {
   @Override
   public Optional<String> fault(List<String> words) {
@@ -14,12 +14,12 @@ public record HexValueType() implements ValueType {
         word ->
             word.matches("(0[xX])?[0-9a-fA-F]{1,16}") && !word.matches("(0[xX])?0+")
                 ? Optional.empty()
-                : Optional.of("must be a 64-bit hex number and not zero, not " + word));
+                : Optional.of("must be a non-zero 64-bit hex number, not " + word));
   }
 
   @Override
   public String advice() {
-    return "write 1 to 16 hex digits";
+    return "use 1 to 16 hex digits";
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.parameter;
 import java.util.List;
 import java.util.Optional;
 
-/** A host and a port as two words, as mesh seeds have them. */
+/** A host and a port separated by a space, as in a mesh seed. */
 public record HostPortValueType(NumberRange port) implements ValueType {
   @Override
   public Optional<String> fault(List<String> words) {
@@ -18,6 +18,6 @@ public record HostPortValueType(NumberRange port) implements ValueType {
 
   @Override
   public String advice() {
-    return "write a host, a space and a port " + port.range();
+    return "use a host, a space and a port " + port.range();
   }
 }

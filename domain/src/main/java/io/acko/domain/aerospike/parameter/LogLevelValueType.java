@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A logging context and its level as two words. */
+/** A logging context and a level, separated by a space. */
 public record LogLevelValueType(List<String> levels, List<String> contexts) implements ValueType {
-  /** The context that stands for all. */
+  /** The context that matches all contexts. */
   public static final String ANY = "any";
 
   public LogLevelValueType {
@@ -39,7 +39,7 @@ public record LogLevelValueType(List<String> levels, List<String> contexts) impl
 
   @Override
   public String advice() {
-    return "write a context such as any, a space and one of " + String.join(", ", levels);
+    return "use a context such as 'any', a space and one of " + String.join(", ", levels);
   }
 
   @Override

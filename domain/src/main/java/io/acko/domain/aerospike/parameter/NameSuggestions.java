@@ -4,22 +4,22 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Which names a mistyped one may have meant, by edit distance with swapped neighbours as one. */
+/** Suggests corrections for a misspelled name by Damerau-Levenshtein distance. */
 public final class NameSuggestions {
-  private static final int MOST = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   private NameSuggestions() {}
 
-  /** The nearest names, nearest first; none if all are far. */
+  /** Returns up to three similar names, the closest first. */
   public static List<String> nearest(String name, Collection<String> names) {
-    int far = Math.max(2, name.length() / 4);
+    int maxDistance = Math.max(2, name.length() / 4);
     return names.stream()
-        .filter(other -> Math.abs(other.length() - name.length()) <= far)
-        .filter(other -> distance(name, other) <= far)
+        .filter(other -> Math.abs(other.length() - name.length()) <= maxDistance)
+        .filter(other -> distance(name, other) <= maxDistance)
         .sorted(
             Comparator.<String>comparingInt(other -> distance(name, other))
                 .thenComparing(Comparator.naturalOrder()))
-        .limit(MOST)
+        .limit(MAX_SUGGESTIONS)
         .toList();
   }
 

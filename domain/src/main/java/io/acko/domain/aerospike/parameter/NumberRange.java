@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The least and the greatest number allowed; a least of -1 stands for the special value alone.
+ * An inclusive range of numbers. A minimum of -1 allows that special value, but no other negative
+ * one.
  *
- * @param written the two as the table writes them, which is how people think of them
+ * @param written the range for messages, with the units of the parameter table
  */
 public record NumberRange(BigInteger least, BigInteger most, String written) {
   private static final BigInteger UNSIGNED_64 = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
   private static final BigInteger SPECIAL = BigInteger.ONE.negate();
 
-  /** Reads {@code 1..256}, {@code 64M..} or {@code -1..100}. */
+  /** Parses {@code 1..256}, {@code 64M..} or {@code -1..100}. */
   static NumberRange parse(String text) {
     int dots = text.indexOf("..");
     String least = text.substring(0, dots);

@@ -2,10 +2,10 @@ package io.acko.domain.aerospike.parameter;
 
 import java.util.Optional;
 
-/** What a server takes for a parameter that its file does not have. */
+/** The value that the server uses for a parameter that is not configured. */
 public sealed interface ParameterDefault {
 
-  /** The value in words of the file, if there is one that can be written down. */
+  /** Returns the default in {@code aerospike.conf} syntax, if it is a constant. */
   default Optional<String> literal() {
     return switch (this) {
       case Literal(String text) -> Optional.of(text);
@@ -13,12 +13,12 @@ public sealed interface ParameterDefault {
     };
   }
 
-  /** A value that can be written down. */
+  /** A constant default. */
   record Literal(String text) implements ParameterDefault {}
 
-  /** The server finds the value by itself. */
+  /** The server computes the default at startup. */
   record Computed(String description) implements ParameterDefault {}
 
-  /** There is no value. */
+  /** The parameter has no default. */
   record Nothing() implements ParameterDefault {}
 }

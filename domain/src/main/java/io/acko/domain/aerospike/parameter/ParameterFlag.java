@@ -1,22 +1,27 @@
 package io.acko.domain.aerospike.parameter;
 
-/** What else the table tells of a parameter. */
+/** A property of a parameter in the parameter table. */
 public enum ParameterFlag {
-  /** The server does not start without it. */
+  /** The server does not start without the parameter. */
   REQUIRED("required"),
-  /** It still works, and the server advises against it. */
+  /** The parameter still works, but is deprecated. */
   DEPRECATED("deprecated"),
-  /** {@code any} is no value of this address. */
+  /** The address must not be {@code any}. */
   NOT_ANY("not-any"),
-  /** Nodes with different values freeze the cluster: all running nodes get it before any file. */
+  /**
+   * Different values stall migrations, so a change is first applied to all running Aerospike nodes.
+   */
   TOGETHER("together"),
-  /** Nodes with different values form two clusters, so that a change one by one splits it. */
+  /**
+   * Aerospike nodes with different values form separate clusters, so a rolling change splits the
+   * cluster.
+   */
   PARTS("parts"),
-  /** Another value leaves the data of this node behind. */
+  /** After a change, the Aerospike node no longer reads its existing data. */
   WIPES("wipes"),
-  /** Whom to ask at start; means nothing to a server that runs. */
+  /** A seed address, which is used only at startup. */
   SEED("seed"),
-  /** Differs for each node. */
+  /** The value is unique to each Aerospike node. */
   IDENTITY("identity");
 
   private final String text;
@@ -25,7 +30,7 @@ public enum ParameterFlag {
     this.text = text;
   }
 
-  /** The word in the table. */
+  /** Returns the keyword in the table file. */
   public String text() {
     return text;
   }

@@ -2,23 +2,23 @@ package io.acko.domain.aerospike.parameter;
 
 import java.util.List;
 
-/** What the table answers to a name in a section. */
+/** The result of looking up a name in a section of the parameter table. */
 public sealed interface ParameterLookup {
 
-  /** A parameter of that section. */
+  /** A parameter of the section. */
   record Found(ConfigParameter parameter) implements ParameterLookup {}
 
-  /** A section within that section. */
+  /** A subsection. */
   record Block(ConfigSection section) implements ParameterLookup {}
 
-  /** A name that servers had once. */
+  /** A parameter that was removed in an earlier server version. */
   record Removed(RemovedParameter obsolete) implements ParameterLookup {}
 
   /**
-   * No name of that section.
+   * The section has no such name.
    *
-   * @param similar names of that section that look like it, nearest first
-   * @param elsewhere other sections that have exactly this name; empty is the top of the file
+   * @param similar similar names in the section, the closest first
+   * @param elsewhere the contexts that have exactly this name; the empty string is the top level
    */
   record Unknown(List<String> similar, List<String> elsewhere) implements ParameterLookup {
     public Unknown {

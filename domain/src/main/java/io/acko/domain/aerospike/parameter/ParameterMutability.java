@@ -1,16 +1,16 @@
 package io.acko.domain.aerospike.parameter;
 
-/** Whether a running server takes another value of a parameter, and how well it looks at it. */
+/** Whether {@code set-config} can change a parameter on a running server. */
 public enum ParameterMutability {
-  /** It takes another value and checks its range as it does in the file. */
+  /** Dynamic, with the same range check as at startup. */
   LIVE("live"),
-  /** It takes any number, also one that the file may not have. */
+  /** Dynamic, but without a range check: it accepts values that fail at startup. */
   LIVE_UNCHECKED("live-unchecked"),
-  /** It takes another value if the namespace's memory is backed by files or devices. */
+  /** Dynamic if the namespace's memory is backed by files or devices. */
   LIVE_WITH_BACKING("live-with-backing"),
-  /** Only the Enterprise Edition takes another value. */
+  /** Dynamic in Enterprise Edition only. */
   ENTERPRISE_LIVE("ee-live"),
-  /** Only the file counts. */
+  /** A change requires a restart. */
   STATIC("static");
 
   private final String text;
@@ -19,7 +19,7 @@ public enum ParameterMutability {
     this.text = text;
   }
 
-  /** The word in the table. */
+  /** Returns the keyword in the table file. */
   public String text() {
     return text;
   }

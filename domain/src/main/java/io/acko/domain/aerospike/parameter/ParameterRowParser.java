@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads one row of a table; a row that cannot be read is a fault of the data and ends the loading.
+ * Parses one row of a parameter table file. A malformed row throws {@link IllegalStateException}.
  */
 record ParameterRowParser(String context, String name, List<String> cells) {
-  private static final int ENDLESS = Integer.MAX_VALUE;
+  private static final int UNLIMITED = Integer.MAX_VALUE;
 
   static ParameterRowParser parse(String key, String text) {
     int slash = key.lastIndexOf('/');
@@ -42,7 +42,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
           case "ignored" -> new ConfigSection.Ignored();
           case "typed" -> new ConfigSection.Typed(List.of(words[2].split(",")));
           case "named" -> named(NumberRange.parse(words[2]));
-          default -> throw new IllegalStateException(broken("kind of section", words[1]));
+          default -> throw new IllegalStateException(invalid("kind of section", words[1]));
         };
     return new ConfigSection(
         context, name, kind, edition(cells.get(1)), trait(2, "plural"), since(2));
@@ -54,7 +54,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
 
   ConfigParameter parameter() {
     if (cells.size() != 6) {
-      throw new IllegalStateException(broken("number of cells", String.valueOf(cells.size())));
+      throw new IllegalStateException(invalid("number of cells", String.valueOf(cells.size())));
     }
     return new ConfigParameter(
         context,
@@ -85,7 +85,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
       case "path-shadow" -> new DevicePathValueType();
       case "host-port" -> new HostPortValueType(NumberRange.parse(of));
       case "log-level" -> logLevel(of);
-      default -> throw new IllegalStateException(broken("form", words[0]));
+      default -> throw new IllegalStateException(invalid("form", words[0]));
     };
   }
 
@@ -117,14 +117,14 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         return one;
       }
     }
-    throw new IllegalStateException(broken("set-config", cell));
+    throw new IllegalStateException(invalid("set-config", cell));
   }
 
   private Edition edition(String cell) {
     return switch (cell) {
       case "ce" -> Edition.COMMUNITY;
       case "ee" -> Edition.ENTERPRISE;
-      default -> throw new IllegalStateException(broken("edition", cell));
+      default -> throw new IllegalStateException(invalid("edition", cell));
     };
   }
 
@@ -133,7 +133,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     for (String text : texts(5)) {
       boolean counted = text.startsWith("repeated ") || text.startsWith("since ");
       if (!counted && !found.addAll(traits(text))) {
-        throw new IllegalStateException(broken("trait", text));
+        throw new IllegalStateException(invalid("trait", text));
       }
     }
     return found;
@@ -147,7 +147,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
 
   private int most() {
     return trait(5, "repeated")
-        .map(most -> most.equals("*") ? ENDLESS : Integer.parseInt(most))
+        .map(most -> most.equals("*") ? UNLIMITED : Integer.parseInt(most))
         .orElse(1);
   }
 
@@ -168,7 +168,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         : List.of(cells.get(cell).split("; "));
   }
 
-  private String broken(String what, String found) {
-    return "%s/%s: no %s is called '%s'".formatted(context, name, what, found);
+  private String invalid(String what, String found) {
+    return "%s/%s: invalid %s '%s'".formatted(context, name, what, found);
   }
 }

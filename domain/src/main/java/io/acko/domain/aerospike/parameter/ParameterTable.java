@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Everything a server's file may say, for one version: parameters, sections and removed names.
+ * The parameters, sections and removed names of {@code aerospike.conf} for one server version.
  *
- * <p>Source: Aerospike Community Edition 8.1.2, configuration reference §6 to §12.
+ * <p>Measured on Aerospike Community Edition 8.1.2.
  */
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
@@ -36,7 +36,7 @@ public final class ParameterTable {
     this.obsolete = obsolete;
   }
 
-  /** The newest table that is not newer than the server, else the oldest. */
+  /** Returns the newest table that is not newer than the server, or else the oldest table. */
   public static ParameterTable of(ServerVersion version) {
     ParameterTable best = KNOWN.firstEntry().getValue();
     for (ParameterTable table : KNOWN.values()) {
@@ -45,7 +45,7 @@ public final class ParameterTable {
     return new ParameterTable(version, best.parameters, best.sections, best.obsolete);
   }
 
-  /** The first version of each table, oldest first. */
+  /** Returns the first server version of each table, oldest first. */
   public static List<ServerVersion> versions() {
     return List.copyOf(KNOWN.keySet());
   }
@@ -57,7 +57,6 @@ public final class ParameterTable {
     return tables;
   }
 
-  /** Reads rows by their keys. */
   static ParameterTable parse(ServerVersion version, Map<String, String> rows) {
     ParameterTable table =
         new ParameterTable(version, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
@@ -79,27 +78,27 @@ public final class ParameterTable {
     return version;
   }
 
-  /** All parameters, by context and name. */
+  /** Returns all parameters, sorted by context and name. */
   public Collection<ConfigParameter> parameters() {
     return Collections.unmodifiableCollection(parameters.values());
   }
 
-  /** All sections, by context and name. */
+  /** Returns all sections, sorted by context and name. */
   public Collection<ConfigSection> sections() {
     return List.copyOf(sections.values());
   }
 
-  /** All removed names, by context and name. */
+  /** Returns all removed parameters, sorted by context and name. */
   public Collection<RemovedParameter> obsolete() {
     return List.copyOf(obsolete.values());
   }
 
-  /** The parameter of this name in this context, if there is one. */
+  /** Finds a parameter by context and name. */
   public Optional<ConfigParameter> parameter(String context, String name) {
     return Optional.ofNullable(parameters.get(key(context, name)));
   }
 
-  /** The section of this name, or of this plural, in this context, if there is one. */
+  /** Finds a section by context and by its name or plural name. */
   public Optional<ConfigSection> section(String context, String name) {
     ConfigSection named = sections.get(key(context, name));
     return named == null ? plural(context, name) : Optional.of(named);
@@ -115,12 +114,12 @@ public final class ParameterTable {
     return Optional.empty();
   }
 
-  /** Whether this version is new enough for something that came with another. */
+  /** Returns whether this server version is at least {@code since}. */
   public boolean knows(Optional<ServerVersion> since) {
     return since.isEmpty() || since.get().compareTo(version) <= 0;
   }
 
-  /** What a name in a context is; for an unknown one, what may have been meant. */
+  /** Looks up a name in a context. The result for an unknown name contains suggestions. */
   public ParameterLookup lookup(String context, String name) {
     Optional<ConfigParameter> parameter = parameter(context, name);
     if (parameter.isPresent()) {
@@ -134,7 +133,10 @@ public final class ParameterTable {
     return removed == null ? unknown(context, name) : new ParameterLookup.Removed(removed);
   }
 
-  /** A section of the table that only says what is in another of some type has no such name. */
+  /**
+   * A section such as {@code storage-engine-memory} exists only in the table and is not a valid
+   * name.
+   */
   private ParameterLookup block(ConfigSection section) {
     return typed(section)
         .<ParameterLookup>map(
@@ -179,7 +181,7 @@ public final class ParameterTable {
         NameSuggestions.nearest(name.toLowerCase(Locale.ROOT), here), elsewhere);
   }
 
-  /** A slash divides the steps of a key; a name with one is none, also if a key is like it. */
+  /** A slash separates the parts of a key, so a name that contains one must match nothing. */
   private static String key(String context, String name) {
     if (name.indexOf('/') >= 0) {
       return "/";

@@ -7,10 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The rows of the tables that come with the operator.
+ * Loads the parameter table files from the class path.
  *
- * <p>They are read from the class path as resource bundles: that is how the JDK reads data that
- * belongs to the code, and it needs neither a stream nor a file here.
+ * <p>They are read as resource bundles, so the domain needs no stream or file API.
  */
 final class ParameterTableLoader {
   private static final String PACKAGE = "io.acko.domain.aerospike.parameter.";
@@ -19,7 +18,7 @@ final class ParameterTableLoader {
 
   private ParameterTableLoader() {}
 
-  /** The rows of every table, by the first version it is for. */
+  /** Returns the rows of each table, by its first server version. */
   static SortedMap<ServerVersion, Map<String, String>> all() {
     Map<String, String> versions = read("versions");
     SortedMap<ServerVersion, Map<String, String>> all = new TreeMap<>();
@@ -28,14 +27,14 @@ final class ParameterTableLoader {
   }
 
   private static Map<String, String> complete(Map<String, String> own, Map<String, String> all) {
-    String below = own.get(BUILDS_ON);
-    String name = below == null ? null : all.get(below);
+    String base = own.get(BUILDS_ON);
+    String name = base == null ? null : all.get(base);
     return name == null ? own : over(complete(read(name), all), own);
   }
 
-  /** A table with the rows of the one it builds on below its own. */
-  static Map<String, String> over(Map<String, String> below, Map<String, String> own) {
-    SortedMap<String, String> rows = new TreeMap<>(below);
+  /** Overlays the rows of a base table with those of a table that builds on it. */
+  static Map<String, String> over(Map<String, String> base, Map<String, String> own) {
+    SortedMap<String, String> rows = new TreeMap<>(base);
     own.forEach(
         (key, text) -> {
           if (text.strip().equals(ABSENT)) {
@@ -49,8 +48,8 @@ final class ParameterTableLoader {
   }
 
   private static ServerVersion start(String text) {
-    ServerVersion told = ServerVersion.parse(text).orElseThrow();
-    return new ServerVersion(told.major(), told.minor(), 0);
+    ServerVersion version = ServerVersion.parse(text).orElseThrow();
+    return new ServerVersion(version.major(), version.minor(), 0);
   }
 
   private static Map<String, String> read(String name) {

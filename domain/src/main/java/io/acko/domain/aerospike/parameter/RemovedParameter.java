@@ -1,4 +1,4 @@
 package io.acko.domain.aerospike.parameter;
 
-/** One row of the table for a name that servers refuse, with the hint they give. */
+/** A parameter that the server rejects as obsolete, with the server's own hint. */
 public record RemovedParameter(String context, String name, String hint) {}

@@ -5,19 +5,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A server's version as far as tables depend on it; a part that is not told counts as the newest.
- */
+/** An Aerospike server version. An omitted part compares as the newest. */
 public record ServerVersion(int major, int minor, int patch) implements Comparable<ServerVersion> {
   private static final Pattern NUMBERS =
       Pattern.compile("(\\d{1,6})(?:\\.(\\d{1,6}))?(?:\\.(\\d{1,6}))?.*");
   private static final Pattern EDITION = Pattern.compile("^(?:ce-|ee-|fe-|v)");
 
-  /** Later than every version there is: what an image without a readable tag is taken for. */
+  /** Newer than every real version. It is assumed for an image whose tag has no version. */
   public static final ServerVersion NEWEST =
       new ServerVersion(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
-  /** Reads {@code 8.1.2.0}, {@code 8.1} or {@code ce-8.1.1.1}. */
+  /** Parses {@code 8.1.2.0}, {@code 8.1} or {@code ce-8.1.1.1}. */
   public static Optional<ServerVersion> parse(String text) {
     Matcher numbers = NUMBERS.matcher(EDITION.matcher(text).replaceFirst(""));
     return numbers.matches()
@@ -25,7 +23,7 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
         : Optional.empty();
   }
 
-  /** The version an image's tag tells; {@link #NEWEST} if it tells none. */
+  /** Returns the version in an image tag, or {@link #NEWEST} if there is none. */
   public static ServerVersion ofImage(String image) {
     String lastPart = image.substring(image.lastIndexOf('/') + 1);
     String untilDigest = lastPart.split("@", 2)[0];
@@ -46,7 +44,7 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
         .compare(this, other);
   }
 
-  /** The parts that are told, with dots. */
+  /** Returns the known parts, separated by dots. */
   public String text() {
     StringBuilder text = new StringBuilder();
     for (int part : new int[] {major, minor, patch}) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The check that there is one word, before what the word is. */
+/** Checks that a value is a single token before the token itself is validated. */
 final class SingleTokenCheck {
   private SingleTokenCheck() {}
 

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** One word of some length: a name, a path, an address. */
+/** A single token of limited length, such as a name, a path or an address. */
 public record StringValueType(String what, int shortest, int longest) implements ValueType {
   @Override
   public Optional<String> fault(List<String> words) {
@@ -14,16 +14,16 @@ public record StringValueType(String what, int shortest, int longest) implements
             bytes(word) >= shortest && bytes(word) <= longest
                 ? Optional.empty()
                 : Optional.of(
-                    "has %d characters, allowed are %d to %d: %s"
+                    "has %d characters, but must have %d to %d: %s"
                         .formatted(bytes(word), shortest, longest, word)));
   }
 
   @Override
   public String advice() {
-    return "write one " + what + " without spaces, of at most " + longest + " characters";
+    return "use one " + what + " without spaces, of at most " + longest + " characters";
   }
 
-  /** The length as the server counts it. */
+  /** The server measures the length in bytes. */
   private static int bytes(String word) {
     return word.getBytes(StandardCharsets.UTF_8).length;
   }

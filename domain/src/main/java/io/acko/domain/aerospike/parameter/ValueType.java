@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Which words a parameter takes; faults are told in the words of the server (8.1.2, table §3). */
+/** The type of a parameter value. Error texts follow those of the server (8.1.2). */
 public sealed interface ValueType
     permits ValueType.Bool,
         ValueType.Int,
@@ -18,25 +18,25 @@ public sealed interface ValueType
         LogLevelValueType,
         DevicePathValueType {
 
-  /** Why these words are no value, without the parameter's name; empty if they are one. */
+  /** Returns why the tokens are invalid, without the parameter name; empty if they are valid. */
   Optional<String> fault(List<String> words);
 
-  /** What to write instead. */
+  /** Describes the valid values, as the fix of a finding. */
   String advice();
 
-  /** What to write instead of these words, if that can be told better. */
+  /** Returns the fix for these specific tokens. */
   default String advice(List<String> words) {
     return advice();
   }
 
-  /** These words in the one way of writing them that {@code set-config} and a comparison need. */
+  /** Returns the tokens in the canonical form used for {@code set-config} and for comparisons. */
   default List<String> canonical(List<String> words) {
     return words;
   }
 
-  /** True or false, in any letter case. */
+  /** True or false, case-insensitive. */
   record Bool() implements ValueType {
-    /** Without the letters beyond ASCII that are like one of these in the other case. */
+    /** Matches ASCII only; {@code equalsIgnoreCase} would also accept some non-ASCII letters. */
     private static final Pattern WORDS = Pattern.compile("(?i)true|false");
 
     @Override
@@ -51,7 +51,7 @@ public sealed interface ValueType
 
     @Override
     public String advice() {
-      return "write true or false";
+      return "use true or false";
     }
 
     @Override
@@ -60,9 +60,9 @@ public sealed interface ValueType
     }
   }
 
-  /** A whole number, perhaps with a unit letter. */
+  /** An integer with an optional size unit. */
   record Int(NumberRange bounds, boolean powerOfTwo) implements ValueType {
-    private static final Pattern OF_KUBERNETES = Pattern.compile("[0-9]{1,40}[KMGTP]i");
+    private static final Pattern KUBERNETES_QUANTITY = Pattern.compile("[0-9]{1,40}[KMGTP]i");
 
     @Override
     public Optional<String> fault(List<String> words) {
@@ -71,23 +71,23 @@ public sealed interface ValueType
           word ->
               bounds
                   .read(word, ConfNumberParser::size)
-                  .map(number -> bounds.fault(number, word).or(() -> uneven(number, word)))
+                  .map(number -> bounds.fault(number, word).or(() -> notPowerOfTwo(number, word)))
                   .orElse(Optional.of("must be an unsigned number, not " + word)));
     }
 
-    /** People who write for Kubernetes write its units here, and mean the same by them. */
+    /** Suggests the Aerospike spelling of a Kubernetes quantity such as {@code 4Gi}. */
     @Override
     public String advice(List<String> words) {
       String word = words.size() == 1 ? words.getFirst() : "";
-      return OF_KUBERNETES.matcher(word).matches()
-          ? "write "
+      return KUBERNETES_QUANTITY.matcher(word).matches()
+          ? "use "
               + word.substring(0, word.length() - 1)
-              + ", which servers read in powers of 1024 as Kubernetes does "
+              + ", which in Aerospike means the same as "
               + word
           : advice();
     }
 
-    private Optional<String> uneven(BigInteger number, String word) {
+    private Optional<String> notPowerOfTwo(BigInteger number, String word) {
       return powerOfTwo && number.bitCount() != 1
           ? Optional.of("must be an exact power of 2, not " + word)
           : Optional.empty();
@@ -95,7 +95,7 @@ public sealed interface ValueType
 
     @Override
     public String advice() {
-      return "write " + (powerOfTwo ? "a power of 2 " : "a whole number ") + bounds.range();
+      return "use " + (powerOfTwo ? "a power of 2 " : "an integer ") + bounds.range();
     }
 
     @Override
@@ -104,7 +104,7 @@ public sealed interface ValueType
     }
   }
 
-  /** A time in seconds, perhaps with a unit letter. */
+  /** A duration in seconds, with an optional time unit. */
   record Seconds(NumberRange bounds) implements ValueType {
     @Override
     public Optional<String> fault(List<String> words) {
@@ -122,7 +122,7 @@ public sealed interface ValueType
 
     @Override
     public String advice() {
-      return "write seconds " + bounds.range() + ", or with a unit such as 30d";
+      return "use a number of seconds " + bounds.range() + ", or a value with a unit such as 30d";
     }
 
     @Override

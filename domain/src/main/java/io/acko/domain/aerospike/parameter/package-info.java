@@ -1,9 +1,9 @@
 /**
- * What is known of each configuration parameter of a server, as a table for each version.
+ * The Aerospike configuration parameters, with one table per server version.
  *
- * <p>Why: the server ends at the first line that it does not like and names no other, so everything
- * that can be told from the text alone is told before a pod exists. Facts are rows of a data file;
- * a newer server is another file.
+ * <p>The server exits at the first invalid line and reports no others. The tables allow all errors
+ * to be reported before a pod exists. They are data files, so a new server version needs only a new
+ * file.
  */
 @NullMarked
 package io.acko.domain.aerospike.parameter;

@@ -5,24 +5,24 @@ import io.acko.domain.aerospike.parameter.ParameterDefault;
 import java.math.BigInteger;
 
 /**
- * How much unique data a Community node may hold: configured size by twice the replication factor,
- * over all namespaces (8.1.2, reference §4).
+ * Checks the Community Edition limit on unique data per Aerospike node: the sum over all namespaces
+ * of size / (2 x replication factor) (8.1.2).
  */
 final class CommunityDataLimit {
   private static final BigInteger DATA_LIMIT = BigInteger.valueOf(640).shiftLeft(30);
 
-  /** Divisible by every replication factor, so that no share is rounded. */
+  /** Divisible by every replication factor, so that no division is rounded. */
   private static final int SHARES = 840;
 
-  private final ConfigRuleContext judged;
+  private final ConfigRuleContext context;
 
-  CommunityDataLimit(ConfigRuleContext judged) {
-    this.judged = judged;
+  CommunityDataLimit(ConfigRuleContext context) {
+    this.context = context;
   }
 
   void judge() {
     BigInteger shares = BigInteger.ZERO;
-    for (ConfigStanza namespace : judged.namespaces()) {
+    for (ConfigStanza namespace : context.namespaces()) {
       int factor = namespace.number("replication-factor", defaultFactor()).intValue();
       if (factor < 1 || factor > 8) {
         return;
@@ -33,12 +33,12 @@ final class CommunityDataLimit {
     }
     BigInteger data = shares.divide(BigInteger.valueOf(2L * SHARES));
     if (shares.compareTo(DATA_LIMIT.multiply(BigInteger.valueOf(2L * SHARES))) > 0) {
-      judged.findings().add(CrossFieldRules.DATA_LIMIT.finding("namespaces", data.shiftRight(30)));
+      context.findings().add(CrossFieldRules.DATA_LIMIT.finding("namespaces", data.shiftRight(30)));
     }
   }
 
   private long defaultFactor() {
-    return judged
+    return context
         .table()
         .parameter("namespace", "replication-factor")
         .map(ConfigParameter::fallback)
@@ -47,7 +47,7 @@ final class CommunityDataLimit {
         .orElseThrow();
   }
 
-  /** The configured size; that of a device is not known here. */
+  /** Returns the configured size. The size of a raw device is unknown here. */
   private static BigInteger size(ConfigStanza engine) {
     BigInteger files = BigInteger.valueOf(engine.entries("file").size());
     return engine.number("data-size", 0).add(engine.number("filesize", 0).multiply(files));

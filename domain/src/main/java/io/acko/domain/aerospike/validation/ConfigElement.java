@@ -2,12 +2,12 @@ package io.acko.domain.aerospike.validation;
 
 import io.acko.domain.aerospike.conffile.ConfItem;
 
-/** One thing a configuration says, with the place in the spec where it says it. */
+/** A parameter value or a section of a parsed Aerospike configuration. */
 public sealed interface ConfigElement permits ConfigValue, ConfigStanza {
 
-  /** Its path below the configuration. */
+  /** Returns the path relative to {@code aerospikeConfig}. */
   String path();
 
-  /** It as a part of the file. */
+  /** Returns this element as an item of {@code aerospike.conf}. */
   ConfItem item();
 }

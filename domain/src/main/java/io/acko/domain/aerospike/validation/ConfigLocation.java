@@ -1,10 +1,11 @@
 package io.acko.domain.aerospike.validation;
 
 /**
- * Where in the file and in the spec the reading is.
+ * The current position while a configuration is read.
  *
- * @param context the table's context
- * @param depth how many blocks are around
+ * @param context the enclosing sections as the parameter table names them
+ * @param path the path relative to {@code aerospikeConfig}
+ * @param depth the number of enclosing sections
  */
 record ConfigLocation(String context, String path, int depth) {
   static final ConfigLocation TOP = new ConfigLocation("", "", 0);
@@ -17,8 +18,20 @@ record ConfigLocation(String context, String path, int depth) {
     return new ConfigLocation(newContext, newPath, depth + 1);
   }
 
-  /** The place for a person. */
+  /** Describes the enclosing section for a message. */
   String words() {
-    return context.isEmpty() ? "the top of the file" : context.replace("/", " > ");
+    return describe(context);
+  }
+  /** Converts a context of the parameter table to the section that the user writes in the spec. */
+
+  static String describe(String context) {
+    return context.isEmpty()
+        ? "the top level of aerospikeConfig"
+        : context
+            .replaceFirst("^namespace", "namespaces[*]")
+            .replaceFirst("/set$", "/sets[*]")
+            .replaceFirst("/storage-engine-\\w+$", "/storage-engine")
+            .replaceFirst("^logging/\\w+", "logging[*]")
+            .replace('/', '.');
   }
 }

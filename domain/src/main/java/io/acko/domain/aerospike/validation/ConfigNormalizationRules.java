@@ -5,70 +5,69 @@ import static io.acko.domain.failure.RuleMessage.telling;
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;
 
-/** What is completed, translated or left out on the way to the file. */
+/**
+ * Warnings about settings that are defaulted, translated or omitted when {@code aerospike.conf} is
+ * rendered.
+ */
 final class ConfigNormalizationRules {
   static final RuleMessage SECURITY =
       telling(
           "config-security-left-out",
           "security",
-          "is left out of aerospike.conf, because Community Edition has no security",
-          "remove it, or leave it for servers that have users");
+          "is ignored, because Community Edition has no security features",
+          "remove it");
 
   static final RuleMessage INFO =
-      telling(
-          "config-info-left-out",
-          "network.info",
-          "the info service is obsolete, servers read over it",
-          "remove it");
+      telling("config-info-left-out", "network.info", "is obsolete and ignored", "remove it");
 
   static final RuleMessage SEEDS =
       telling(
           "config-seeds-left-out",
           "network.heartbeat.*",
-          "the cluster's own pods are the seeds, these are left out",
+          "is ignored, because the operator uses the cluster's pods as mesh seeds",
           "remove it");
 
   static final RuleMessage DEVICES =
       telling(
           "config-devices-translated",
           "namespaces[*].storage-engine.devices",
-          "no server knows 'devices', it is read as 'device'",
-          "write device");
+          "'devices' is not an Aerospike parameter and is treated as 'device'",
+          "rename it to device");
 
   static final RuleMessage IN_MEMORY =
       telling(
           "config-data-in-memory-translated",
           "namespaces[*].storage-engine.data-in-memory",
-          "is obsolete, it is read as storage-engine memory backed by the same file or device",
-          "write type: memory instead");
+          "is obsolete and treated as type: memory, backed by the same file or device",
+          "remove it and set type: memory");
 
   static final RuleMessage NOT_IN_MEMORY =
       telling(
           "config-data-in-memory-left-out",
           "namespaces[*].storage-engine.data-in-memory",
-          "is obsolete and false, it is left out",
+          "is obsolete and ignored",
           "remove it");
 
   static final RuleMessage DATA_SIZE_MOVED =
       telling(
           "config-data-size-moved",
           "namespaces[*].data-size",
-          "no server knows it here, it is read as the storage-engine's",
+          "is not a namespace parameter and is treated as storage-engine.data-size",
           "move it to storage-engine");
 
   static final RuleMessage DATA_SIZE_LEFT_OUT =
       telling(
           "config-data-size-left-out",
           "namespaces[*].data-size",
-          "no server knows it here and the storage-engine needs none, it is left out",
+          "is not a namespace parameter and is ignored",
           "remove it");
 
   static final RuleMessage DATA_SIZE_SMALLEST =
       telling(
           "config-data-size-smallest",
           "namespaces[*].storage-engine.data-size",
-          "is not set and no server starts without it, the smallest is taken: {}",
-          "write the memory the namespace may use");
+          "is not set, so the minimum of {} bytes is used",
+          "set the amount of memory that the namespace may use");
 
   static final List<RuleMessage> ALL =
       List.of(

@@ -6,7 +6,7 @@ import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the rules about several values at once look at, and where they say what they find. */
+/** The input of the cross-field configuration rules, and the list to which they add findings. */
 record ConfigRuleContext(
     JsonObject document,
     ConfigStanza root,
@@ -18,7 +18,7 @@ record ConfigRuleContext(
     return root.stanzas("namespace");
   }
 
-  /** The section under two names at the top, as often as it is there. */
+  /** Returns every section {@code inner} of the top-level section {@code outer}. */
   List<ConfigStanza> sections(String outer, String inner) {
     List<ConfigStanza> found = new ArrayList<>();
     root.stanzas(outer).forEach(stanza -> found.addAll(stanza.stanzas(inner)));

@@ -11,89 +11,89 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A section as the spec gives it.
+ * A section of a parsed Aerospike configuration.
  *
- * @param context the table's context of what is inside; empty for the whole file
- * @param name the section's name in the file
- * @param label the words before its brace
+ * @param context the parameter table's context for its contents; empty for the whole file
+ * @param name the section name in {@code aerospike.conf}
+ * @param label the tokens between the name and the opening brace
  */
 public record ConfigStanza(
     String context, String name, List<String> label, String path, List<ConfigElement> nodes)
     implements ConfigElement {
 
-  private static final Pattern WHOLE = Pattern.compile("\\d+");
+  private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   public ConfigStanza {
     label = List.copyOf(label);
     nodes = List.copyOf(nodes);
   }
 
-  /** The sections of this name inside. */
-  public List<ConfigStanza> stanzas(String wanted) {
+  /** Returns the subsections with this name. */
+  public List<ConfigStanza> stanzas(String key) {
     List<ConfigStanza> found = new ArrayList<>();
     for (ConfigElement node : nodes) {
-      if (node instanceof ConfigStanza stanza && stanza.name().equals(wanted)) {
+      if (node instanceof ConfigStanza stanza && stanza.name().equals(key)) {
         found.add(stanza);
       }
     }
     return List.copyOf(found);
   }
 
-  /** The first section of this name inside. */
-  public Optional<ConfigStanza> stanza(String wanted) {
-    return stanzas(wanted).stream().findFirst();
+  /** Returns the first subsection with this name. */
+  public Optional<ConfigStanza> stanza(String key) {
+    return stanzas(key).stream().findFirst();
   }
 
-  /** The entries of this parameter. */
-  public List<ConfigValue> entries(String wanted) {
+  /** Returns all values of a parameter. */
+  public List<ConfigValue> entries(String key) {
     List<ConfigValue> found = new ArrayList<>();
     for (ConfigElement node : nodes) {
-      if (node instanceof ConfigValue entry && entry.parameter().name().equals(wanted)) {
+      if (node instanceof ConfigValue entry && entry.parameter().name().equals(key)) {
         found.add(entry);
       }
     }
     return List.copyOf(found);
   }
 
-  /** The last entry of this parameter, which is the one that counts. */
-  public Optional<ConfigValue> entry(String wanted) {
-    List<ConfigValue> all = entries(wanted);
+  /** Returns the last value of a parameter, which is the one that the server uses. */
+  public Optional<ConfigValue> entry(String key) {
+    List<ConfigValue> all = entries(key);
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
   }
 
-  public boolean has(String wanted) {
-    return entry(wanted).isPresent();
+  public boolean has(String key) {
+    return entry(key).isPresent();
   }
 
-  /** The number given for this parameter, if one is given and it is one. */
-  public Optional<BigInteger> number(String wanted) {
-    return entry(wanted)
+  /** Returns the value of a parameter, if it is set to a number. */
+  public Optional<BigInteger> number(String key) {
+    return entry(key)
         .map(ConfigValue::canonical)
-        .filter(text -> WHOLE.matcher(text).matches())
+        .filter(text -> DIGITS.matcher(text).matches())
         .map(BigInteger::new);
   }
 
-  /** The number given for this parameter, or another. */
-  public BigInteger number(String wanted, long otherwise) {
-    return number(wanted).orElse(BigInteger.valueOf(otherwise));
+  /** Returns the numeric value of a parameter, or the given default. */
+  public BigInteger number(String key, long defaultValue) {
+    return number(key).orElse(BigInteger.valueOf(defaultValue));
   }
 
-  /** Whether this parameter is given as true. */
-  public boolean isTrue(String wanted) {
-    return entry(wanted).map(ConfigValue::canonical).equals(Optional.of("true"));
+  /** Returns whether a parameter is set to true. */
+  public boolean isTrue(String key) {
+    return entry(key).map(ConfigValue::canonical).equals(Optional.of("true"));
   }
 
-  /** The name the user gave it, or its type. */
+  /** Returns the user-defined name or the type of the section. */
   public String labelText() {
     return String.join(" ", label);
   }
 
-  /** The tree of the file, if this is the whole file. */
+  /** Converts the root section to the syntax tree of {@code aerospike.conf}. */
   public ConfFile conf() {
     return new ConfFile(items());
   }
 
-  /** A type with nothing behind it stands without braces. */
+  /** A storage engine without parameters is written without braces. */
   @Override
   public ConfItem item() {
     return nodes.isEmpty() && name.equals(StorageEngine.SECTION)

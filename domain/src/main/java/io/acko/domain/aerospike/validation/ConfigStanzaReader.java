@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a configuration as the sections and parameters of the table.
+ * Parses {@code aerospikeConfig} into the sections and parameters of the parameter table.
  *
- * <p>Names come in ascending order, so that equal configurations give equal files; lists keep
- * theirs. A map is a block, and a list of scalars repeats the name.
+ * <p>Keys are sorted, so that equal configurations render equal files; lists keep their order. A
+ * map becomes a section, and a list of scalars repeats the parameter.
  */
 final class ConfigStanzaReader {
   private final ParameterTable table;
@@ -38,65 +38,65 @@ final class ConfigStanzaReader {
     return new ConfigStanza("", "", List.of(), "", inside(ConfigLocation.TOP, document));
   }
 
-  private List<ConfigElement> inside(ConfigLocation place, JsonObject map) {
+  private List<ConfigElement> inside(ConfigLocation location, JsonObject map) {
     List<ConfigElement> nodes = new ArrayList<>();
-    map.entries().forEach((key, value) -> nodes.addAll(key(place, map, key, value)));
+    map.entries().forEach((key, value) -> nodes.addAll(key(location, map, key, value)));
     return nodes;
   }
 
   private List<? extends ConfigElement> key(
-      ConfigLocation place, JsonObject map, String key, JsonValue value) {
-    String path = place.path(key);
+      ConfigLocation location, JsonObject map, String key, JsonValue value) {
+    String path = location.path(key);
     List<String> words = ConfTokens.of(key);
     if (!ConfTokens.staysInLine(key) || words.isEmpty()) {
       String printable = ConfigValueReader.printable(key);
-      findings.add(ConfigSyntaxRules.NAME_BREAKS_LINE.finding(place.path(printable), printable));
+      findings.add(ConfigSyntaxRules.NAME_BREAKS_LINE.finding(location.path(printable), printable));
       return List.of();
     }
     if (value instanceof JsonNull) {
       return List.of();
     }
-    Optional<String> meant = meant(place, map, key, words);
-    if (meant.isPresent()) {
-      unknown.tell(place, key, meant.stream().toList(), List.of());
+    Optional<String> corrected = corrected(location, map, key, words);
+    if (corrected.isPresent()) {
+      unknown.tell(location, key, corrected.stream().toList(), List.of());
       return List.of();
     }
     List<String> label = words.subList(1, words.size());
-    return switch (table.lookup(place.context(), words.getFirst())) {
+    return switch (table.lookup(location.context(), words.getFirst())) {
       case ParameterLookup.Found(var parameter) when label.isEmpty() ->
-          entries.read(place, path, parameter, value);
+          entries.read(location, path, parameter, value);
       case ParameterLookup.Found(var parameter) -> {
         findings.add(
             ConfigSyntaxRules.UNKNOWN_NAME.finding(
-                path, key, place.words(), "write " + parameter.name()));
+                path, key, location.words(), "use " + parameter.name()));
         yield List.of();
       }
       case ParameterLookup.Block(ConfigSection section) ->
-          sections.read(place, path, section, label, value);
+          sections.read(location, path, section, label, value);
       case ParameterLookup.Removed(var obsolete) -> {
         findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
         yield List.of();
       }
       case ParameterLookup.Unknown(var similar, var elsewhere) -> {
-        unknown.tell(place, key, similar, elsewhere);
+        unknown.tell(location, key, similar, elsewhere);
         yield List.of();
       }
     };
   }
 
   /**
-   * What a key means that is not as it should be written; nothing if it is. A section that stands
-   * once would be there twice with it, or get past what looks for it by its name.
+   * Returns the correct spelling of a key with stray spaces or an unexpected label. Such a key
+   * would duplicate a section or bypass the rules that look it up by name.
    */
-  private Optional<String> meant(
-      ConfigLocation place, JsonObject map, String key, List<String> words) {
+  private Optional<String> corrected(
+      ConfigLocation location, JsonObject map, String key, List<String> words) {
     String name = words.getFirst();
-    String tidy = String.join(" ", words);
-    if (!key.equals(tidy)) {
-      return Optional.of(tidy);
+    String normalized = String.join(" ", words);
+    if (!key.equals(normalized)) {
+      return Optional.of(normalized);
     }
     if (words.size() == 1
-        || !(table.lookup(place.context(), name) instanceof ParameterLookup.Block block)) {
+        || !(table.lookup(location.context(), name) instanceof ParameterLookup.Block block)) {
       return Optional.empty();
     }
     return switch (block.section().kind()) {
@@ -106,7 +106,7 @@ final class ConfigStanzaReader {
     };
   }
 
-  /** The first key of this name that has something, with or without a word behind it. */
+  /** Returns the first key with this name and a non-null value, with or without a label. */
   private static Optional<String> first(JsonObject map, String name) {
     return map.entries().entrySet().stream()
         .filter(one -> !(one.getValue() instanceof JsonNull))
@@ -115,14 +115,15 @@ final class ConfigStanzaReader {
         .findFirst();
   }
 
-  /** The block of a section whose name and label are known. */
+  /** Reads the contents of a section whose name and label are known. */
   ConfigStanza block(
-      ConfigLocation place,
+      ConfigLocation location,
       String path,
       String context,
       String name,
       List<String> label,
       JsonObject map) {
-    return new ConfigStanza(context, name, label, path, inside(place.inside(context, path), map));
+    return new ConfigStanza(
+        context, name, label, path, inside(location.inside(context, path), map));
   }
 }

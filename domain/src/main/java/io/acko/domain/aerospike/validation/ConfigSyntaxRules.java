@@ -6,69 +6,74 @@ import static io.acko.domain.failure.RuleMessage.telling;
 import io.acko.domain.failure.RuleMessage;
 import java.util.List;
 
-/** What is said of a single name or value: what a server of the table would not read. */
+/** Messages about a single name or value that the Aerospike server would reject. */
 final class ConfigSyntaxRules {
   static final RuleMessage ENTERPRISE_PARAMETER =
       refusing(
           "config-enterprise-parameter",
           "**",
-          "'{}' is Enterprise-only: a Community Edition server refuses to start with it, whatever the value",
+          "'{}' is Enterprise-only, and a Community Edition server fails to start with "
+              + "any value of it",
           "remove it");
 
   static final RuleMessage ENTERPRISE_SECTION =
       refusing(
           "config-enterprise-section",
           "**",
-          "'{}' is Enterprise-only: a Community Edition server refuses to start with it",
+          "'{}' is Enterprise-only, and a Community Edition server fails to start with it",
           "remove it");
 
   static final RuleMessage NOT_YET_KNOWN =
       refusing(
           "config-not-yet-known",
           "**",
-          "'{}' is not known to server {}",
-          "remove it, or use a server of at least {}");
+          "'{}' is not supported by Aerospike {}",
+          "remove it, or use version {} or later");
 
   static final RuleMessage DEPRECATED =
-      telling("config-deprecated", "**", "'{}' is deprecated and still works", "plan to remove it");
+      telling("config-deprecated", "**", "'{}' is deprecated but still works", "plan to remove it");
 
   static final RuleMessage REPEATED_VALUE =
       refusing(
           "config-repeated-value",
           "**",
-          "has {} values, and of '{}' the server takes the last one silently",
-          "write one value");
+          "has {} values, but the server uses only the last value of '{}'",
+          "use a single value");
 
   static final RuleMessage TOO_MANY_VALUES =
-      refusing("config-too-many-values", "**", "has {} values, allowed are {}", "write at most {}");
+      refusing(
+          "config-too-many-values",
+          "**",
+          "has {} values, more than the limit of {}",
+          "use at most {}");
 
   static final RuleMessage NO_SINGLE_VALUE =
       refusing(
           "config-no-single-value",
           "**",
-          "'{}' has more values inside, and is a single value",
+          "'{}' must be a single value, not a map or nested list",
           "{}");
 
   static final RuleMessage BARE_OFF =
       refusing(
           "config-bare-off",
           "**",
-          "{} has unknown value 'false', which is how YAML reads a bare off",
-          "write \"off\" with quotes");
+          "{} has unknown value 'false', because YAML reads an unquoted off as false",
+          "use \"off\" in quotes");
 
   static final RuleMessage VALUE_BREAKS_LINE =
       refusing(
           "config-value-breaks-line",
           "**",
-          "value '{}' would break out of its line in aerospike.conf",
-          "use no line break, control character, '#', '{' or '}'");
+          "value '{}' contains a character that aerospike.conf does not allow",
+          "remove line breaks, control characters, '#', '{' and '}'");
 
   static final RuleMessage NAME_BREAKS_LINE =
       refusing(
           "config-name-breaks-line",
           "**",
-          "name '{}' would break out of its line in aerospike.conf",
-          "use no line break, control character, '#', '{' or '}'");
+          "name '{}' contains a character that aerospike.conf does not allow",
+          "remove line breaks, control characters, '#', '{' and '}'");
 
   static final RuleMessage VALUE_REFUSED = refusing("config-value-refused", "**", "{} {}", "{}");
 
@@ -76,46 +81,52 @@ final class ConfigSyntaxRules {
       refusing(
           "config-line-too-long",
           "**",
-          "makes a line of {} characters, a server reads {}",
-          "write a shorter value");
+          "produces a line of {} characters in aerospike.conf, but the limit is {}",
+          "use a shorter value");
 
   static final RuleMessage OBSOLETE_NAME =
       refusing(
-          "config-obsolete-name", "**", "'{}' is obsolete and stops the server", "remove it; {}");
+          "config-obsolete-name",
+          "**",
+          "'{}' is obsolete, and the server fails to start with it",
+          "remove it (Aerospike's advice: {})");
 
   static final RuleMessage UNKNOWN_NAME =
       refusing("config-unknown-name", "**", "unknown config parameter name '{}' in {}", "{}");
 
   static final RuleMessage SECTION_TYPE =
-      refusing("config-section-type", "**.type", "{}", "write {}");
+      refusing("config-section-type", "**.type", "{}", "use {}");
 
   static final RuleMessage NO_LIST =
       refusing(
-          "config-no-list", "**", "must be a list of {}", "write one item with a name for each {}");
+          "config-no-list",
+          "**",
+          "must be a list of {}",
+          "use one list item with a name for each {}");
 
   static final RuleMessage SECTION_NAME =
       refusing(
           "config-section-name",
           "**.name",
           "{}",
-          "write one word of {} to {} characters without '#', '{' or '}'");
+          "use {} to {} characters without spaces, '#', '{' or '}'");
 
   static final RuleMessage NO_MAP =
-      refusing("config-no-map", "**", "'{}' must be a map", "write its parameters below it");
+      refusing("config-no-map", "**", "'{}' must be a map", "nest its parameters under it");
 
   static final RuleMessage NO_SINKS =
       refusing(
           "config-logging-no-list",
           "logging",
-          "must be a list of sinks",
-          "write one item with a name (console, syslog or a path) for each sink");
+          "must be a list of log sinks",
+          "use one list item with a name (console, syslog or a file path) for each sink");
 
   static final RuleMessage SINK_NAME =
       refusing(
           "config-logging-sink-name",
           "logging[*].name",
           "{}",
-          "write console, syslog or the path of a file, of at most 1000 characters");
+          "use console, syslog or a file path of at most 1000 characters");
 
   static final List<RuleMessage> ALL =
       List.of(

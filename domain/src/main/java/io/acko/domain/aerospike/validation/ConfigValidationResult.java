@@ -9,42 +9,79 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A configuration read and judged.
+ * A parsed and validated Aerospike configuration.
  *
- * @param stanza the whole file as the table knows it; what could not stand in it is left out
+ * @param stanza the root section, without the elements that cannot be rendered
  */
 public record ConfigValidationResult(ConfigStanza stanza, List<Finding> findings) {
   public ConfigValidationResult {
     findings = List.copyOf(findings);
   }
 
-  /** Everything that may be said of a configuration. */
+  /** The messages of all configuration rules. */
   public static final List<RuleMessage> RULES =
       Stream.of(ConfigSyntaxRules.ALL, CrossFieldRules.ALL, ConfigNormalizationRules.ALL)
           .flatMap(List::stream)
           .toList();
 
+  private static final List<RuleMessage> MISSING_SETTING =
+      List.of(
+          CrossFieldRules.NO_NAMESPACE,
+          CrossFieldRules.NO_STORAGE_ENGINE,
+          CrossFieldRules.NO_BACKING,
+          CrossFieldRules.NO_DATA_SIZE,
+          CrossFieldRules.NO_FILESIZE,
+          CrossFieldRules.FILESIZE_WITHOUT_FILE,
+          CrossFieldRules.TTL_WITHOUT_NSUP,
+          ConfigNormalizationRules.DATA_SIZE_SMALLEST);
+
   /**
-   * Reads a configuration and says everything that a server of the table would refuse.
+   * Parses a configuration and reports everything that a server of the table's version would
+   * reject.
    *
-   * @param size the pods of the cluster, 0 if it is not known
+   * @param size the number of pods in the cluster; 0 if unknown
    */
   public static ConfigValidationResult of(EffectiveConfig config, int size, ParameterTable table) {
     List<Finding> draft = new ArrayList<>();
     ConfigStanza root = new ConfigStanzaReader(table, draft).read(config.document());
-    ConfigRuleContext judged = new ConfigRuleContext(config.document(), root, size, table, draft);
-    new ServiceNetworkRules(judged).judge();
-    new NamespaceConfigRules(judged).judge();
+    List<Finding> syntaxErrors = Finding.errors(draft);
+    ConfigRuleContext context = new ConfigRuleContext(config.document(), root, size, table, draft);
+    new ServiceNetworkRules(context).judge();
+    new NamespaceConfigRules(context).judge();
     return new ConfigValidationResult(
-        root, Stream.concat(config.findings().stream(), draft.stream()).distinct().toList());
+        root,
+        Stream.concat(config.findings().stream(), draft.stream())
+            .filter(finding -> syntaxErrors.stream().noneMatch(error -> causes(error, finding)))
+            .distinct()
+            .toList());
   }
 
-  /** The tree of the file that a configuration makes, judged or not. */
+  /** A setting that has a syntax error or a misspelled name is not also reported as missing. */
+  private static boolean causes(Finding error, Finding finding) {
+    if (MISSING_SETTING.stream().noneMatch(rule -> rule.id().equals(finding.rule()))) {
+      return false;
+    }
+    String path = finding.path();
+    String section = finding.rule().equals(CrossFieldRules.NO_BACKING.id()) ? path : parent(path);
+    return error.path().equals(path)
+        || error.path().equals(path + ".type")
+        || (UnknownParameterHints.isMisspelling(error) && parent(error.path()).equals(section));
+  }
+
+  private static String parent(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('.')));
+  }
+
+  /**
+   * Returns the syntax tree of {@code aerospike.conf} for a configuration, without validating it.
+   */
   public static ConfFile conf(EffectiveConfig config, ParameterTable table) {
     return new ConfigStanzaReader(table, new ArrayList<>()).read(config.document()).conf();
   }
 
-  /** The tree of the file, without what only the operator adds. */
+  /**
+   * Returns the syntax tree of {@code aerospike.conf}, without the settings that the operator adds.
+   */
   public ConfFile conf() {
     return stanza.conf();
   }

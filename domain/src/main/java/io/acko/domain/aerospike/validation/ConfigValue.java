@@ -5,7 +5,7 @@ import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import java.util.List;
 
-/** A value of a parameter of the table; several values of one are several entries. */
+/** One value of a configuration parameter. A repeated parameter has one instance per value. */
 public record ConfigValue(ConfigParameter parameter, String path, List<String> words)
     implements ConfigElement {
 
@@ -13,12 +13,12 @@ public record ConfigValue(ConfigParameter parameter, String path, List<String> w
     words = List.copyOf(words);
   }
 
-  /** The value in the one way of writing it. */
+  /** Returns the value in canonical form. */
   public String canonical() {
     return String.join(" ", parameter.form().canonical(words));
   }
 
-  /** The value as it is written. */
+  /** Returns the value as the user wrote it. */
   public String text() {
     return String.join(" ", words);
   }

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the values of one parameter and says what the server would say of each. */
+/** Parses and validates the values of one parameter. */
 final class ConfigValueReader {
-  private static final int SHOWN = 100;
+  private static final int MAX_SHOWN_LENGTH = 100;
 
   private final ParameterTable table;
   private final List<Finding> findings;
@@ -29,9 +29,9 @@ final class ConfigValueReader {
     this.findings = findings;
   }
 
-  /** The entries that can stand in the file; what can not is left out and told. */
+  /** Returns the values that can be rendered, and reports the others. */
   List<ConfigValue> read(
-      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+      ConfigLocation location, String path, ConfigParameter parameter, JsonValue value) {
     if (parameter.isEnterpriseOnly()) {
       findings.add(ConfigSyntaxRules.ENTERPRISE_PARAMETER.finding(path, parameter.name()));
       return List.of();
@@ -48,13 +48,13 @@ final class ConfigValueReader {
     if (parameter.is(ParameterFlag.DEPRECATED)) {
       findings.add(ConfigSyntaxRules.DEPRECATED.finding(path, parameter.name()));
     }
-    return values(place, path, parameter, value);
+    return values(location, path, parameter, value);
   }
 
   private List<ConfigValue> values(
-      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+      ConfigLocation location, String path, ConfigParameter parameter, JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
-      return one(place, path, parameter, value);
+      return one(location, path, parameter, value);
     }
     if (!parameter.isRepeatable() && items.size() > 1) {
       findings.add(ConfigSyntaxRules.REPEATED_VALUE.finding(path, items.size(), parameter.name()));
@@ -66,19 +66,19 @@ final class ConfigValueReader {
     }
     List<ConfigValue> entries = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
-      entries.addAll(one(place, path + "[" + i + "]", parameter, items.get(i)));
+      entries.addAll(one(location, path + "[" + i + "]", parameter, items.get(i)));
     }
     return entries;
   }
 
   private List<ConfigValue> one(
-      ConfigLocation place, String path, ConfigParameter parameter, JsonValue value) {
+      ConfigLocation location, String path, ConfigParameter parameter, JsonValue value) {
     return switch (value) {
-      case JsonString(String text) -> text(place, path, parameter, text);
-      case JsonNumber number -> text(place, path, parameter, number.plain());
+      case JsonString(String text) -> text(location, path, parameter, text);
+      case JsonNumber number -> text(location, path, parameter, number.plain());
       case JsonBoolean(boolean flag) -> {
         boolean unquoted = unquoted(path, parameter, flag);
-        yield unquoted ? List.of() : text(place, path, parameter, String.valueOf(flag));
+        yield unquoted ? List.of() : text(location, path, parameter, String.valueOf(flag));
       }
       case JsonObject _, JsonArray _ -> {
         findings.add(
@@ -90,7 +90,7 @@ final class ConfigValueReader {
     };
   }
 
-  /** YAML reads {@code off} without quotes as false. */
+  /** YAML reads an unquoted {@code off} as false. */
   private boolean unquoted(String path, ConfigParameter parameter, boolean flag) {
     boolean off =
         !flag && parameter.form() instanceof EnumValueType(var values) && values.contains("off");
@@ -101,7 +101,7 @@ final class ConfigValueReader {
   }
 
   private List<ConfigValue> text(
-      ConfigLocation place, String path, ConfigParameter parameter, String text) {
+      ConfigLocation location, String path, ConfigParameter parameter, String text) {
     if (!ConfTokens.staysInLine(text)) {
       findings.add(ConfigSyntaxRules.VALUE_BREAKS_LINE.finding(path, printable(text)));
       return List.of();
@@ -116,7 +116,7 @@ final class ConfigValueReader {
                 findings.add(
                     ConfigSyntaxRules.VALUE_REFUSED.finding(
                         path, parameter.name(), shortened(fault), parameter.form().advice(words))));
-    int length = ConfTokens.length(place.depth(), parameter.name(), words);
+    int length = ConfTokens.length(location.depth(), parameter.name(), words);
     if (length > ConfTokens.LONGEST_LINE) {
       findings.add(ConfigSyntaxRules.LINE_TOO_LONG.finding(path, length, ConfTokens.LONGEST_LINE));
       return List.of();
@@ -128,7 +128,7 @@ final class ConfigValueReader {
 
   private static Optional<String> any(ConfigParameter parameter, List<String> words) {
     return parameter.is(ParameterFlag.NOT_ANY) && words.equals(List.of("any"))
-        ? Optional.of("must be an address that clients can reach, not any")
+        ? Optional.of("must be an address that clients can reach, not 'any'")
         : Optional.empty();
   }
 
@@ -137,8 +137,8 @@ final class ConfigValueReader {
   }
 
   private static String shortened(String text) {
-    return text.codePointCount(0, text.length()) <= SHOWN
+    return text.codePointCount(0, text.length()) <= MAX_SHOWN_LENGTH
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "...";
+        : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "...";
   }
 }

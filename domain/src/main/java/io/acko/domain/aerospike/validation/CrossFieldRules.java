@@ -6,7 +6,8 @@ import io.acko.domain.failure.RuleMessage;
 import java.util.List;
 
 /**
- * What must hold between values, and what a Community server limits (8.1.2, reference §2 to §4).
+ * Messages about combinations of values and about Community Edition limits (8.1.2). Where the
+ * server has its own error text, the message repeats it.
  */
 final class CrossFieldRules {
   static final RuleMessage TWO_NODE_IDS =
@@ -14,120 +15,122 @@ final class CrossFieldRules {
           "config-two-node-ids",
           "service.node-id",
           "may not configure both 'node-id' and 'node-id-interface'",
-          "remove one, or both: the operator gives every pod an id");
+          "remove one or both (the operator assigns a node id to each pod)");
 
   static final RuleMessage SHARED_NODE_ID =
       refusing(
           "config-shared-node-id",
           "service.node-id",
-          "'{}' would be the id of all {} nodes, and nodes of one id find no cluster",
-          "remove it: the operator gives every pod an id");
+          "'{}' would be the id of all {} Aerospike nodes, so they could not form a cluster",
+          "remove it (the operator assigns a node id to each pod)");
 
   static final RuleMessage MIN_CLUSTER_SIZE =
       refusing(
           "config-min-cluster-size",
           "service.min-cluster-size",
-          "is {} and the cluster has {} nodes: none would ever serve",
-          "write at most {}, or raise spec.size");
+          "{} exceeds the cluster size of {}, so the cluster would never form",
+          "use at most {}, or raise spec.size");
 
   static final RuleMessage NO_NODE_TO_SPARE =
       RuleMessage.telling(
           "config-min-cluster-size-of-all",
           "service.min-cluster-size",
-          "is {}, as many as there are nodes: while one restarts, none serves",
-          "write at most {}, or raise spec.size");
+          "{} equals the cluster size, so the whole cluster is unavailable while one "
+              + "pod restarts",
+          "use at most {}, or raise spec.size");
 
   static final RuleMessage ADMIN_ENFORCED =
       refusing(
           "config-admin-enforced",
           "service.enforce-best-practices",
-          "is true, and a server without a network.admin section then ends with 'failed best-practices checks'",
-          "write network.admin.port such as 3008, or remove enforce-best-practices");
+          "is true, so without a network.admin section the server exits with 'failed "
+              + "best-practices checks'",
+          "set network.admin.port (such as 3008), or remove enforce-best-practices");
 
   static final RuleMessage HEARTBEAT_TIMES =
       refusing(
           "config-heartbeat-times",
           "network.heartbeat.connect-timeout-ms",
           "'connect-timeout-ms' must be <= 'interval' * 'timeout' / 3, which is {}, not {}",
-          "write connect-timeout-ms of at most {}, or a longer interval or timeout");
+          "set connect-timeout-ms to at most {}, or raise interval or timeout");
 
   static final RuleMessage MULTICAST =
       refusing(
           "config-multicast",
           "network.heartbeat.mode",
-          "multicast does not reach other pods, and the operator writes mesh seeds",
-          "write mesh");
+          "multicast is not supported, because pods discover each other through mesh seeds",
+          "use mesh");
 
   static final RuleMessage FABRIC_RECEIVERS =
       refusing(
           "config-fabric-receivers",
           "network.fabric.channel-rw-recv-threads",
-          "is {}, which is no multiple of channel-rw-recv-pools, {}",
-          "write a multiple of {}");
+          "{} is not a multiple of channel-rw-recv-pools ({})",
+          "use a multiple of {}");
 
   static final RuleMessage PORT_TAKEN =
       refusing(
           "config-port-taken",
           "network.*.port",
-          "{} is the port of {}, too",
-          "give every listener a port of its own");
+          "{} is already used as the {} port",
+          "use a different port");
 
   static final RuleMessage NAMESPACE_COUNT =
       refusing(
           "config-namespace-count",
           "namespaces",
-          "has {} namespaces, Community Edition allows {}",
-          "keep at most two");
+          "has {} namespaces, but Community Edition allows only {}",
+          "use at most two namespaces");
 
   static final RuleMessage NO_NAMESPACE =
       refusing(
           "config-no-namespace",
           "namespaces",
           "must configure at least one namespace",
-          "write a list with one item");
+          "add a namespace with a name and a storage-engine");
 
   static final RuleMessage NAMESPACE_REPEATED =
       refusing(
           "config-namespace-repeated",
           "namespaces[*].name",
           "{{}} duplicate namespace",
-          "give every namespace a name of its own");
+          "give each namespace a unique name");
 
   static final RuleMessage REPLICATION_FACTOR =
       refusing(
           "config-replication-factor",
           "namespaces[*].replication-factor",
-          "is {} and the cluster has {} nodes",
-          "write at most {}, or raise spec.size");
+          "{} exceeds the cluster size of {}",
+          "use at most {}, or raise spec.size");
 
   static final RuleMessage TTL_WITHOUT_NSUP =
       refusing(
           "config-ttl-without-nsup",
           "namespaces[*].**default-ttl",
-          "does nothing while the namespace's nsup-period is 0: that is how often, in seconds, expired"
-              + " records are removed",
-          "write nsup-period: 120 in the namespace, or default-ttl: 0 to keep records for ever");
+          "requires nsup-period (the interval in seconds for removing expired records) "
+              + "to be above 0",
+          "set nsup-period: 120 in the namespace, or default-ttl: 0 to keep records forever");
 
   static final RuleMessage NO_STORAGE_ENGINE =
       refusing(
           "config-no-storage-engine",
           "namespaces[*].storage-engine",
           "{{}} must configure 'storage-engine'",
-          "write storage-engine with type memory or device");
+          "add a storage-engine with type memory or device");
 
   static final RuleMessage NO_DATA_SIZE =
       refusing(
           "config-no-data-size",
           "namespaces[*].storage-engine.data-size",
           "{{}} must configure 'data-size' if not using storage backing",
-          "write a data-size of at least 512M");
+          "set data-size to at least 512M");
 
   static final RuleMessage DATA_SIZE_WITH_BACKING =
       refusing(
           "config-data-size-with-backing",
           "namespaces[*].storage-engine.data-size",
           "{{}} can't configure 'data-size' if using storage backing",
-          "remove it: the file or device tells the size");
+          "remove it (the file or device determines the size)");
 
   static final RuleMessage FLUSH_SIZE_WITHOUT_BACKING =
       refusing(
@@ -141,35 +144,36 @@ final class CrossFieldRules {
           "config-no-backing",
           "namespaces[*].storage-engine",
           "{{}} has no devices or files",
-          "write file with filesize, or device");
+          "set file and filesize, or set device");
 
   static final RuleMessage NO_FILESIZE =
       refusing(
           "config-no-filesize",
           "namespaces[*].storage-engine.filesize",
           "{{}} must configure 'filesize' if using storage files",
-          "write a filesize from 128M to 2T");
+          "set filesize to a value from 128M to 2T");
 
   static final RuleMessage FILESIZE_WITHOUT_FILE =
       refusing(
           "config-filesize-without-file",
           "namespaces[*].storage-engine.filesize",
-          "{{}} has a filesize and no file",
-          "write file, or remove it");
+          "namespace '{}' has a filesize but no file",
+          "set file, or remove filesize");
 
   static final RuleMessage PATH_USED_TWICE =
       refusing(
           "config-path-used-twice",
           "namespaces[*].storage-engine.*",
-          "'{}' is used twice",
-          "give each its own path");
+          "'{}' is used more than once",
+          "use a unique path for each file and device");
 
   static final RuleMessage DATA_LIMIT =
       refusing(
           "config-data-limit",
           "namespaces",
-          "hold {} GiB of unique data a node, Community Edition limit exceeded: size / (2 x replication-factor) may come to 640 GiB",
-          "write smaller sizes");
+          "Community Edition limit exceeded: the namespaces are sized for {} GiB of "
+              + "unique data per Aerospike node, and the limit is 640 GiB",
+          "reduce data-size or filesize (unique data is size / (2 x replication-factor))");
 
   static final List<RuleMessage> ALL =
       List.of(

@@ -11,13 +11,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A configuration with what the peer's webhook would have filled in, and with the forms translated
- * that existing resources have and no server reads.
+ * A configuration with ACKO's defaults applied and legacy settings translated.
  *
- * <p>It is for rendering and judging only: the hash by which a pod's configuration is known stays
- * the one of what the user wrote.
+ * <p>It is used only for rendering and validation. The configuration hash is computed from what the
+ * user wrote.
  *
- * @param findings what was translated or left out, as warnings
+ * @param findings a warning for each translated or omitted setting
  */
 public record EffectiveConfig(JsonObject document, List<Finding> findings) {
   private static final List<String> ENDPOINTS = List.of("service", "fabric", "heartbeat");
@@ -29,7 +28,7 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
     findings = List.copyOf(findings);
   }
 
-  /** Completes and translates what a user wrote; absent, it becomes the peer's minimum. */
+  /** Applies defaults and translations. An absent configuration becomes ACKO's minimal one. */
   public static EffectiveConfig of(
       Optional<JsonObject> written, String clusterName, ParameterTable table) {
     List<Finding> findings = new ArrayList<>();
@@ -92,7 +91,7 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
     return heartbeat;
   }
 
-  /** The document with a section changed; what is no map stays as it is, for the rules to tell. */
+  /** Changes a section. A value that is not a map is left for the rules to report. */
   private static JsonObject defaulted(
       JsonObject document, String section, UnaryOperator<JsonObject> change) {
     JsonValue given = document.get(section).orElse(JsonObject.EMPTY);
@@ -100,8 +99,8 @@ public record EffectiveConfig(JsonObject document, List<Finding> findings) {
     return map ? document.with(section, change.apply(given.asMap())) : document;
   }
 
-  private static JsonObject or(JsonObject section, String name, JsonValue otherwise) {
+  private static JsonObject or(JsonObject section, String name, JsonValue defaultValue) {
     boolean given = section.get(name).filter(value -> !value.isEmpty()).isPresent();
-    return given ? section : section.with(name, otherwise);
+    return given ? section : section.with(name, defaultValue);
   }
 }

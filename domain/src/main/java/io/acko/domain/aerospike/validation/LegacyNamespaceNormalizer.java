@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Translates the forms of namespaces that the peer's samples and templates have.
+ * Translates the legacy namespace settings that ACKO's samples and templates use.
  *
- * <p>The peer admits them and its servers end at start; refusing them would keep existing resources
- * from applying, so each becomes what it plainly means, with a warning.
+ * <p>ACKO admits them, although the server rejects them at startup. They are translated with a
+ * warning, so that existing resources still apply.
  */
 final class LegacyNamespaceNormalizer {
   private static final String DATA_SIZE = "data-size";
@@ -58,7 +58,7 @@ final class LegacyNamespaceNormalizer {
     return given.without(DATA_SIZE).with(StorageEngine.SECTION, engine);
   }
 
-  /** The engine as a map that tells its type. */
+  /** Returns the engine as a map with an explicit type. */
   private static JsonObject typed(JsonValue written) {
     return written.asMap().with("type", JsonValue.of(StorageEngine.type(written)));
   }
@@ -73,8 +73,8 @@ final class LegacyNamespaceNormalizer {
   }
 
   private JsonObject inMemory(String here, JsonObject engine) {
-    Optional<JsonValue> asked = engine.get(IN_MEMORY);
-    if (asked.isEmpty() || !(asked.get() instanceof JsonBoolean(boolean inMemory))) {
+    Optional<JsonValue> value = engine.get(IN_MEMORY);
+    if (value.isEmpty() || !(value.get() instanceof JsonBoolean(boolean inMemory))) {
       return engine;
     }
     RuleMessage rule =
@@ -84,7 +84,9 @@ final class LegacyNamespaceNormalizer {
     return inMemory ? rest.with("type", JsonValue.of(StorageEngine.MEMORY)) : rest;
   }
 
-  /** Memory without backing needs a size; a size beside the engine is meant for it. */
+  /**
+   * A memory engine without file or device needs a data-size; one in the namespace is moved to it.
+   */
   private JsonObject sized(String path, JsonObject engine, Optional<JsonValue> misplaced) {
     boolean needs =
         engine.text("type").equals(Optional.of(StorageEngine.MEMORY))

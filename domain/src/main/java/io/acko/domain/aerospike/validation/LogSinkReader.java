@@ -10,9 +10,9 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code logging}: a list of sinks, each with the console's, syslog's or a file's name. */
+/** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
 final class LogSinkReader {
-  private static final int LONGEST_PATH = 1000;
+  private static final int MAX_PATH_LENGTH = 1000;
 
   private final ConfigStanzaReader reader;
   private final ParameterTable table;
@@ -25,12 +25,12 @@ final class LogSinkReader {
   }
 
   List<ConfigStanza> read(
-      ConfigLocation place, String path, ConfigSection logging, JsonValue value) {
+      ConfigLocation location, String path, ConfigSection logging, JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {
       findings.add(ConfigSyntaxRules.NO_SINKS.finding(path));
       return List.of();
     }
-    ConfigLocation inside = place.inside(logging.inside(), path);
+    ConfigLocation inside = location.inside(logging.inside(), path);
     List<ConfigElement> sinks = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
@@ -38,15 +38,15 @@ final class LogSinkReader {
     return List.of(new ConfigStanza(logging.inside(), logging.name(), List.of(), path, sinks));
   }
 
-  private List<ConfigStanza> sink(ConfigLocation place, String path, JsonObject sink) {
+  private List<ConfigStanza> sink(ConfigLocation location, String path, JsonObject sink) {
     String name = sink.text("name").orElse("");
-    if (!ConfTokens.isWord(name) || ConfTokens.bytes(name) > LONGEST_PATH) {
+    if (!ConfTokens.isWord(name) || ConfTokens.bytes(name) > MAX_PATH_LENGTH) {
       findings.add(
           ConfigSyntaxRules.SINK_NAME.finding(
               path + ".name",
               name.isEmpty()
                   ? "the sink has no name"
-                  : "'" + ConfigValueReader.printable(name) + "' is no name of a sink"));
+                  : "'" + ConfigValueReader.printable(name) + "' is not a valid sink name"));
       return List.of();
     }
     String kind =
@@ -56,10 +56,10 @@ final class LogSinkReader {
           default -> "file";
         };
     List<String> label = kind.equals("file") ? List.of(name) : List.of();
-    return table.section(place.context(), kind).stream()
+    return table.section(location.context(), kind).stream()
         .map(
             section ->
-                reader.block(place, path, section.inside(), kind, label, sink.without("name")))
+                reader.block(location, path, section.inside(), kind, label, sink.without("name")))
         .toList();
   }
 }

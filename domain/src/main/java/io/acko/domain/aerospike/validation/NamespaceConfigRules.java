@@ -7,68 +7,69 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What must hold between the values of namespaces (8.1.2, reference §2 to §4). */
+/** Cross-field checks of the namespace sections (8.1.2). */
 final class NamespaceConfigRules {
   private static final int MAX_NAMESPACES = 2;
 
-  private final ConfigRuleContext judged;
+  private final ConfigRuleContext context;
 
-  NamespaceConfigRules(ConfigRuleContext judged) {
-    this.judged = judged;
+  NamespaceConfigRules(ConfigRuleContext context) {
+    this.context = context;
   }
 
   void judge() {
     count();
     names();
     Set<String> used = new HashSet<>();
-    for (ConfigStanza namespace : judged.namespaces()) {
+    for (ConfigStanza namespace : context.namespaces()) {
       replicas(namespace);
       ttl(namespace);
       if (namespace.stanza(StorageEngine.SECTION).isEmpty()) {
-        told(
+        report(
             CrossFieldRules.NO_STORAGE_ENGINE,
             namespace.path() + "." + StorageEngine.SECTION,
             namespace.labelText());
       }
       namespace.stanzas(StorageEngine.SECTION).forEach(engine -> backing(namespace, engine, used));
     }
-    new CommunityDataLimit(judged).judge();
+    new CommunityDataLimit(context).judge();
   }
 
   private void count() {
-    int count = judged.document().list("namespaces").items().size();
-    int all = Math.max(count, judged.namespaces().size());
+    int count = context.document().list("namespaces").items().size();
+    int all = Math.max(count, context.namespaces().size());
     if (all > MAX_NAMESPACES) {
-      told(CrossFieldRules.NAMESPACE_COUNT, "namespaces", all, MAX_NAMESPACES);
+      report(CrossFieldRules.NAMESPACE_COUNT, "namespaces", all, MAX_NAMESPACES);
     }
-    if (all == 0 && judged.document().get("namespaces").stream().allMatch(one -> one.isEmpty())) {
-      told(CrossFieldRules.NO_NAMESPACE, "namespaces");
+    if (all == 0 && context.document().get("namespaces").stream().allMatch(one -> one.isEmpty())) {
+      report(CrossFieldRules.NO_NAMESPACE, "namespaces");
     }
   }
 
   private void names() {
     Set<String> seen = new HashSet<>();
-    for (ConfigStanza namespace : judged.namespaces()) {
+    for (ConfigStanza namespace : context.namespaces()) {
       if (!seen.add(namespace.labelText())) {
-        told(CrossFieldRules.NAMESPACE_REPEATED, namespace.path() + ".name", namespace.labelText());
+        report(
+            CrossFieldRules.NAMESPACE_REPEATED, namespace.path() + ".name", namespace.labelText());
       }
     }
   }
 
   private void replicas(ConfigStanza namespace) {
     Optional<BigInteger> factor = namespace.number("replication-factor");
-    if (judged.size() > 0 && factor.isPresent() && exceedsSize(factor.get())) {
-      told(
+    if (context.size() > 0 && factor.isPresent() && exceedsSize(factor.get())) {
+      report(
           CrossFieldRules.REPLICATION_FACTOR,
           namespace.path() + ".replication-factor",
           factor.get(),
-          judged.size(),
-          judged.size());
+          context.size(),
+          context.size());
     }
   }
 
   private boolean exceedsSize(BigInteger number) {
-    return number.compareTo(BigInteger.valueOf(judged.size())) > 0;
+    return number.compareTo(BigInteger.valueOf(context.size())) > 0;
   }
 
   private void ttl(ConfigStanza namespace) {
@@ -84,7 +85,7 @@ final class NamespaceConfigRules {
 
   private void ttlWithoutExpiry(ConfigStanza stanza) {
     if (stanza.number("default-ttl", 0).signum() > 0) {
-      told(CrossFieldRules.TTL_WITHOUT_NSUP, stanza.path() + ".default-ttl");
+      report(CrossFieldRules.TTL_WITHOUT_NSUP, stanza.path() + ".default-ttl");
     }
   }
 
@@ -95,16 +96,16 @@ final class NamespaceConfigRules {
     String name = namespace.labelText();
     String path = engine.path();
     if (memory && !backed && !engine.has("data-size")) {
-      told(CrossFieldRules.NO_DATA_SIZE, path + ".data-size", name);
+      report(CrossFieldRules.NO_DATA_SIZE, path + ".data-size", name);
     }
     if (backed && engine.has("data-size")) {
-      told(CrossFieldRules.DATA_SIZE_WITH_BACKING, path + ".data-size", name);
+      report(CrossFieldRules.DATA_SIZE_WITH_BACKING, path + ".data-size", name);
     }
     if (memory && !backed && engine.has("flush-size")) {
-      told(CrossFieldRules.FLUSH_SIZE_WITHOUT_BACKING, path + ".flush-size", name);
+      report(CrossFieldRules.FLUSH_SIZE_WITHOUT_BACKING, path + ".flush-size", name);
     }
     if (!memory && !backed) {
-      told(CrossFieldRules.NO_BACKING, path, name);
+      report(CrossFieldRules.NO_BACKING, path, name);
     }
     fileSize(name, engine, files);
     usedOnce(engine, used);
@@ -112,10 +113,10 @@ final class NamespaceConfigRules {
 
   private void fileSize(String name, ConfigStanza engine, boolean files) {
     if (files && !engine.has("filesize")) {
-      told(CrossFieldRules.NO_FILESIZE, engine.path() + ".filesize", name);
+      report(CrossFieldRules.NO_FILESIZE, engine.path() + ".filesize", name);
     }
     if (!files && engine.has("filesize")) {
-      told(CrossFieldRules.FILESIZE_WITHOUT_FILE, engine.path() + ".filesize", name);
+      report(CrossFieldRules.FILESIZE_WITHOUT_FILE, engine.path() + ".filesize", name);
     }
   }
 
@@ -124,14 +125,14 @@ final class NamespaceConfigRules {
       for (ConfigValue entry : engine.entries(kind)) {
         for (String word : entry.words()) {
           if (!used.add(word)) {
-            told(CrossFieldRules.PATH_USED_TWICE, entry.path(), word);
+            report(CrossFieldRules.PATH_USED_TWICE, entry.path(), word);
           }
         }
       }
     }
   }
 
-  private void told(RuleMessage rule, String path, Object... words) {
-    judged.findings().add(rule.finding(path, words));
+  private void report(RuleMessage rule, String path, Object... words) {
+    context.findings().add(rule.finding(path, words));
   }
 }

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the sections of a configuration: a plain one is a map, a typed one has {@code type} among
- * its values, a named one is a list of maps with {@code name}, or has the name behind its key.
+ * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
+ * type}. A named section is a list of maps with {@code name}, or has its name in the key.
  */
 final class SectionReader {
   private static final String NAME = "name";
@@ -28,7 +28,7 @@ final class SectionReader {
   }
 
   List<ConfigStanza> read(
-      ConfigLocation place,
+      ConfigLocation location,
       String path,
       ConfigSection section,
       List<String> label,
@@ -43,20 +43,20 @@ final class SectionReader {
               path, section.name(), table.version().text(), section.since().orElseThrow().text()));
       return List.of();
     }
-    if (place.context().isEmpty() && section.name().equals("logging")) {
-      return new LogSinkReader(reader, table, findings).read(place, path, section, value);
+    if (location.context().isEmpty() && section.name().equals("logging")) {
+      return new LogSinkReader(reader, table, findings).read(location, path, section, value);
     }
     return switch (section.kind()) {
       case ConfigSection.Ignored _ -> List.of();
-      case ConfigSection.Plain _ -> plain(place, path, section, value);
+      case ConfigSection.Plain _ -> plain(location, path, section, value);
       case ConfigSection.Typed(List<String> types) when !label.isEmpty() ->
           value instanceof JsonObject map
-              ? typed(place, path, section, types, String.join(" ", label), map)
+              ? typed(location, path, section, types, String.join(" ", label), map)
               : notAMap(path, section.name());
       case ConfigSection.Typed(List<String> types) ->
           StorageEngine.isReadable(value)
               ? typed(
-                  place,
+                  location,
                   path,
                   section,
                   types,
@@ -65,21 +65,21 @@ final class SectionReader {
               : notAMap(path, section.name());
       case ConfigSection.Named named when !label.isEmpty() ->
           value instanceof JsonObject map
-              ? named(place, path, section, named, String.join(" ", label), map)
+              ? named(location, path, section, named, String.join(" ", label), map)
               : notAMap(path, section.name());
-      case ConfigSection.Named named -> list(place, path, section, named, value);
+      case ConfigSection.Named named -> list(location, path, section, named, value);
     };
   }
 
   private List<ConfigStanza> plain(
-      ConfigLocation place, String path, ConfigSection section, JsonValue value) {
+      ConfigLocation location, String path, ConfigSection section, JsonValue value) {
     return value instanceof JsonObject map
-        ? List.of(reader.block(place, path, section.inside(), section.name(), List.of(), map))
+        ? List.of(reader.block(location, path, section.inside(), section.name(), List.of(), map))
         : notAMap(path, section.name());
   }
 
   private List<ConfigStanza> typed(
-      ConfigLocation place,
+      ConfigLocation location,
       String path,
       ConfigSection section,
       List<String> types,
@@ -100,7 +100,7 @@ final class SectionReader {
       return List.of();
     }
     return List.of(
-        reader.block(place, path, section.inside(type), section.name(), List.of(type), map));
+        reader.block(location, path, section.inside(type), section.name(), List.of(type), map));
   }
 
   private boolean isEnterprise(ConfigSection section, String type) {
@@ -109,7 +109,7 @@ final class SectionReader {
   }
 
   private List<ConfigStanza> list(
-      ConfigLocation place,
+      ConfigLocation location,
       String path,
       ConfigSection section,
       ConfigSection.Named named,
@@ -125,7 +125,7 @@ final class SectionReader {
       String here = path + "[" + i + "]";
       if (items.get(i) instanceof JsonObject map) {
         String name = map.text(NAME).orElse("");
-        stanzas.addAll(named(place, here, section, named, name, map.without(NAME)));
+        stanzas.addAll(named(location, here, section, named, name, map.without(NAME)));
       } else {
         notAMap(here, section.name());
       }
@@ -134,7 +134,7 @@ final class SectionReader {
   }
 
   private List<ConfigStanza> named(
-      ConfigLocation place,
+      ConfigLocation location,
       String path,
       ConfigSection section,
       ConfigSection.Named named,
@@ -148,13 +148,14 @@ final class SectionReader {
               path + "." + NAME,
               name.isEmpty()
                   ? section.name() + " has no name"
-                  : "'%s' is no name of a %s"
+                  : "'%s' is not a valid %s name"
                       .formatted(ConfigValueReader.printable(name), section.name()),
               named.shortest(),
               named.longest()));
       return List.of();
     }
-    return List.of(reader.block(place, path, section.inside(), section.name(), List.of(name), map));
+    return List.of(
+        reader.block(location, path, section.inside(), section.name(), List.of(name), map));
   }
 
   private List<ConfigStanza> notAMap(String path, String name) {

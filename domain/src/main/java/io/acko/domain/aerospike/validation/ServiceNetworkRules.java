@@ -7,55 +7,59 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What must hold between the values of service and network (8.1.2, reference §2 to §4). */
+/** Cross-field checks of the service and network sections (8.1.2). */
 final class ServiceNetworkRules {
   private static final List<String> LISTENERS = List.of("service", "fabric", "heartbeat", "admin");
   private static final String ENFORCED = "enforce-best-practices";
 
-  private final ConfigRuleContext judged;
+  private final ConfigRuleContext context;
 
-  ServiceNetworkRules(ConfigRuleContext judged) {
-    this.judged = judged;
+  ServiceNetworkRules(ConfigRuleContext context) {
+    this.context = context;
   }
 
   void judge() {
-    judged.root().stanzas("service").forEach(this::identity);
-    judged.root().stanzas("service").forEach(this::smallestCluster);
-    judged.root().stanzas("service").forEach(this::bestPractices);
-    judged.sections("network", "heartbeat").forEach(this::heartbeat);
-    judged.sections("network", "fabric").forEach(this::receivers);
+    context.root().stanzas("service").forEach(this::identity);
+    context.root().stanzas("service").forEach(this::smallestCluster);
+    context.root().stanzas("service").forEach(this::bestPractices);
+    context.sections("network", "heartbeat").forEach(this::heartbeat);
+    context.sections("network", "fabric").forEach(this::receivers);
     ports();
   }
 
   private void identity(ConfigStanza service) {
     Optional<ConfigValue> id = service.entry("node-id");
     if (id.isPresent() && service.has("node-id-interface")) {
-      told(CrossFieldRules.TWO_NODE_IDS, id.get().path());
+      report(CrossFieldRules.TWO_NODE_IDS, id.get().path());
     }
-    if (id.isPresent() && judged.size() > 1) {
-      told(CrossFieldRules.SHARED_NODE_ID, id.get().path(), id.get().text(), judged.size());
+    if (id.isPresent() && context.size() > 1) {
+      report(CrossFieldRules.SHARED_NODE_ID, id.get().path(), id.get().text(), context.size());
     }
   }
 
   private void smallestCluster(ConfigStanza service) {
-    BigInteger least = service.number("min-cluster-size", 0);
-    if (judged.size() > 0 && least.compareTo(BigInteger.valueOf(judged.size())) > 0) {
-      told(
+    BigInteger minSize = service.number("min-cluster-size", 0);
+    if (context.size() > 0 && minSize.compareTo(BigInteger.valueOf(context.size())) > 0) {
+      report(
           CrossFieldRules.MIN_CLUSTER_SIZE,
           "service.min-cluster-size",
-          least,
-          judged.size(),
-          judged.size());
-    } else if (judged.size() > 1 && least.equals(BigInteger.valueOf(judged.size()))) {
-      told(CrossFieldRules.NO_NODE_TO_SPARE, "service.min-cluster-size", least, judged.size() - 1);
+          minSize,
+          context.size(),
+          context.size());
+    } else if (context.size() > 1 && minSize.equals(BigInteger.valueOf(context.size()))) {
+      report(
+          CrossFieldRules.NO_NODE_TO_SPARE,
+          "service.min-cluster-size",
+          minSize,
+          context.size() - 1);
     }
   }
 
-  /** Of the checks that may be enforced, only this one can be told from the configuration. */
+  /** This is the only best-practices check that depends on the configuration alone. */
   private void bestPractices(ConfigStanza service) {
-    boolean unopened = judged.sections("network", "admin").isEmpty();
-    if (unopened && service.isTrue(ENFORCED)) {
-      told(CrossFieldRules.ADMIN_ENFORCED, service.path() + "." + ENFORCED);
+    boolean noAdminPort = context.sections("network", "admin").isEmpty();
+    if (noAdminPort && service.isTrue(ENFORCED)) {
+      report(CrossFieldRules.ADMIN_ENFORCED, service.path() + "." + ENFORCED);
     }
   }
 
@@ -66,7 +70,7 @@ final class ServiceNetworkRules {
             .multiply(orDefault(heartbeat, "timeout"))
             .divide(BigInteger.valueOf(3));
     if (connect.compareTo(third) > 0) {
-      told(
+      report(
           CrossFieldRules.HEARTBEAT_TIMES,
           heartbeat.path() + ".connect-timeout-ms",
           third,
@@ -76,14 +80,14 @@ final class ServiceNetworkRules {
     heartbeat
         .entry("mode")
         .filter(mode -> mode.text().equals("multicast"))
-        .ifPresent(mode -> told(CrossFieldRules.MULTICAST, mode.path()));
+        .ifPresent(mode -> report(CrossFieldRules.MULTICAST, mode.path()));
   }
 
   private void receivers(ConfigStanza fabric) {
     BigInteger threads = orDefault(fabric, "channel-rw-recv-threads");
     BigInteger pools = orDefault(fabric, "channel-rw-recv-pools");
     if (pools.signum() > 0 && threads.mod(pools).signum() != 0) {
-      told(
+      report(
           CrossFieldRules.FABRIC_RECEIVERS,
           fabric.path() + ".channel-rw-recv-threads",
           threads,
@@ -95,11 +99,11 @@ final class ServiceNetworkRules {
   private void ports() {
     Map<BigInteger, String> taken = new HashMap<>();
     for (String listener : LISTENERS) {
-      for (ConfigStanza stanza : judged.sections("network", listener)) {
+      for (ConfigStanza stanza : context.sections("network", listener)) {
         Optional<BigInteger> port = stanza.number("port");
         String other = port.map(one -> taken.putIfAbsent(one, listener)).orElse("");
         if (!other.isEmpty()) {
-          told(CrossFieldRules.PORT_TAKEN, stanza.path() + ".port", port.orElseThrow(), other);
+          report(CrossFieldRules.PORT_TAKEN, stanza.path() + ".port", port.orElseThrow(), other);
         }
       }
     }
@@ -110,7 +114,7 @@ final class ServiceNetworkRules {
         .number(name)
         .or(
             () ->
-                judged
+                context
                     .table()
                     .parameter(stanza.context(), name)
                     .flatMap(parameter -> parameter.fallback().literal())
@@ -118,7 +122,7 @@ final class ServiceNetworkRules {
         .orElse(BigInteger.ZERO);
   }
 
-  private void told(RuleMessage rule, String path, Object... words) {
-    judged.findings().add(rule.finding(path, words));
+  private void report(RuleMessage rule, String path, Object... words) {
+    context.findings().add(rule.finding(path, words));
   }
 }

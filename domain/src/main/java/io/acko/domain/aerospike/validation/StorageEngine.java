@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.validation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 
-/** How a namespace's storage engine is told in a spec, as the peer reads it. */
+/** Reads the storage engine of a namespace in the same way as ACKO. */
 final class StorageEngine {
   static final String SECTION = "storage-engine";
   static final String MEMORY = "memory";
@@ -11,12 +11,14 @@ final class StorageEngine {
 
   private StorageEngine() {}
 
-  /** Whether it is a map, or the type alone. */
+  /** Returns whether the value is a map or a bare type name. */
   static boolean isReadable(JsonValue engine) {
     return engine instanceof JsonObject || engine.asText().isPresent();
   }
 
-  /** The type; a file or device without one means that it is stored there. */
+  /**
+   * Returns the type. Without one, it is device if a file or device is set, and memory otherwise.
+   */
   static String type(JsonValue engine) {
     JsonObject map = engine.asMap();
     return map.text("type")

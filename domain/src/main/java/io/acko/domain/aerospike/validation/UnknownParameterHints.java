@@ -6,9 +6,11 @@ import io.acko.domain.failure.Finding;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Says of a name that no server knows what may have been meant. */
+/** Reports an unknown parameter name with a suggestion for the fix. */
 final class UnknownParameterHints {
-  /** What fields of the cluster are called like. */
+  private static final String DID_YOU_MEAN = "did you mean ";
+
+  /** The naming style of the fields of the cluster spec. */
   private static final Pattern CAMEL_CASE = Pattern.compile("[a-z][A-Za-z]+");
 
   private final ParameterTable table;
@@ -19,33 +21,45 @@ final class UnknownParameterHints {
     this.findings = findings;
   }
 
-  void tell(ConfigLocation place, String name, List<String> similar, List<String> elsewhere) {
+  void tell(ConfigLocation location, String name, List<String> similar, List<String> elsewhere) {
     String key = ConfigValueReader.printable(name);
     String fix = "remove it";
-    if (isLoggingContext(place, key)) {
-      fix = "write context: " + key + " LEVEL, such as context: any info";
+    if (isLoggingContext(location, key)) {
+      fix = "use context: " + key + " <level>, such as context: any info";
     } else if (!elsewhere.isEmpty()) {
-      fix =
-          "move it to "
-              + String.join(" or ", elsewhere.stream().map(UnknownParameterHints::words).toList());
+      fix = misplaced(location, elsewhere);
     } else if (!similar.isEmpty()) {
-      fix = "did you mean " + String.join(" or ", similar) + "?";
-    } else if (place.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
-      fix = "remove it, or move it beside aerospikeConfig if it is a field of the cluster";
+      fix = DID_YOU_MEAN + String.join(" or ", similar) + "?";
+    } else if (location.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
+      fix = "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
     }
-    findings.add(ConfigSyntaxRules.UNKNOWN_NAME.finding(place.path(key), key, place.words(), fix));
+    findings.add(
+        ConfigSyntaxRules.UNKNOWN_NAME.finding(location.path(key), key, location.words(), fix));
   }
 
-  private boolean isLoggingContext(ConfigLocation place, String key) {
+  /** Returns whether a finding reports a misspelled name. */
+  static boolean isMisspelling(Finding finding) {
+    return finding.fix().startsWith(DID_YOU_MEAN);
+  }
+
+  private boolean isLoggingContext(ConfigLocation location, String key) {
     return table
-        .parameter(place.context(), "context")
+        .parameter(location.context(), "context")
         .filter(
             parameter ->
                 parameter.form() instanceof LogLevelValueType(_, var all) && all.contains(key))
         .isPresent();
   }
 
-  private static String words(String context) {
-    return context.isEmpty() ? "the top" : context.replace("/", " > ");
+  /** A parameter of another engine or sink type is already in the right section of the spec. */
+  private static String misplaced(ConfigLocation location, List<String> contexts) {
+    List<String> sections = contexts.stream().map(ConfigLocation::describe).distinct().toList();
+    if (!sections.contains(location.words())) {
+      return "move it to " + String.join(" or ", sections);
+    }
+    String type = location.context().replaceFirst(".*[/-]", "");
+    return "remove it: it does not apply to type "
+        + type
+        + (type.equals(StorageEngine.MEMORY) ? " (which data-in-memory: true also selects)" : "");
   }
 }

@@ -1,8 +1,8 @@
 /**
- * From a spec's configuration to the tree of a file, with everything that a server would refuse.
+ * Parses and validates {@code aerospikeConfig}.
  *
- * <p>Why one place: admission, the reconcile pass and the command line judge by the same list, and
- * what it accepts is what is rendered, because both come of one reading.
+ * <p>One parse produces both the findings and the syntax tree of {@code aerospike.conf}, so what is
+ * validated is exactly what is rendered.
  */
 @NullMarked
 package io.acko.domain.aerospike.validation;

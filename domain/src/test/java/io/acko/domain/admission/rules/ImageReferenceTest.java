@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ImageReferenceTest {
 
-  /** Neither the port nor the name of a registry says anything of the server. */
+  /** The registry's name and port must not affect the edition. */
   @ParameterizedTest
   @CsvSource({
     "aerospike:ce-8.1.1.1, false",
@@ -19,7 +19,7 @@ class ImageReferenceTest {
     "aerospike@sha256:0123456789abcdef, false"
   })
   @Tag("B058")
-  void theEditionIsThatOfTheLastPart(String image, boolean enterprise) {
+  void detectsEditionFromImageNameAndTag(String image, boolean enterprise) {
     assertThat(ImageReference.of(image).isEnterprise()).isEqualTo(enterprise);
   }
 }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written can be read back, and nothing can be written that would not. */
+/** Every syntax tree survives writing and parsing. */
 class ConfRoundTripTest {
   private static final long SEED = Long.getLong("conf.seed", System.nanoTime());
   private static final String WORD = "abcxyz0129-_./:,;=~%$\"'<>()[]é";
 
   @Test
-  void whatIsWrittenIsReadBackAsTheSameTree() {
+  void randomTreesRoundTrip() {
     System.out.println("conf.seed=" + SEED);
     Random random = new Random(SEED);
     for (int i = 0; i < 2000; i++) {
@@ -29,7 +29,7 @@ class ConfRoundTripTest {
   }
 
   @Test
-  void blanksCommentsAndLineEndsMakeNoDifference() {
+  void ignoresWhiteSpaceCommentsAndLineEndings() {
     Random random = new Random(SEED);
     for (int i = 0; i < 200; i++) {
       ConfFile conf = new ConfFile(items(random, 0));
@@ -68,7 +68,7 @@ class ConfRoundTripTest {
     return word.toString();
   }
 
-  // No tree can hold a value that would become a second line, a block or a comment.
+  // These would inject a line, a block or a comment.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -88,7 +88,7 @@ class ConfRoundTripTest {
         "a\ud800"
       })
   @Tag("B168")
-  void noTreeHoldsAWordThatWouldLeaveItsLine(String word) {
+  void rejectsInvalidTokens(String word) {
     assertThatThrownBy(() -> new ConfSetting("name", word))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new ConfSetting(word, List.of()))
@@ -109,7 +109,7 @@ class ConfRoundTripTest {
   }
 
   @Test
-  void theFirstWrongLineIsToldByItsNumber() {
+  void reportsLineNumberOfFirstError() {
     assertThat(ConfParser.parse("# one\n\nservice {\n\tx 1\n"))
         .isEqualTo(new ConfParseResult.Unreadable(5, "parsing - final context missing '}'?"));
     assertThat(ConfParser.parse("service {\n}\n}\n"))

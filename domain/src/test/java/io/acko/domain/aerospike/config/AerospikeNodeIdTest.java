@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Every pod has an id of its own that outlives it. */
+/** Every pod has a unique node id that survives its recreation. */
 class AerospikeNodeIdTest {
 
   @Test
-  void idsAreHexNotZeroAndDifferentForEveryPod() {
+  void idsAreUniqueNonZeroHex() {
     Set<String> seen = new HashSet<>();
     for (int rack : new int[] {0, 1, 2, 10, 16, 255, 1_000_000, Integer.MAX_VALUE}) {
       for (int ordinal = 0; ordinal < 8; ordinal++) {
@@ -28,14 +28,14 @@ class AerospikeNodeIdTest {
   }
 
   @Test
-  void anIdNeverMeetsOneThatAServerMadeFromItsPort() {
+  void idsNeverCollideWithGeneratedIds() {
     // A server puts its fabric port, which is at least 1024, into the top 16 bits.
     assertThat(Long.parseUnsignedLong(new AerospikeNodeId(Integer.MAX_VALUE, 7).text(), 16) >>> 48)
         .isLessThan(1024);
   }
 
   @Test
-  void whoChoosesAnIdKeepsIt() {
+  void keepsUserConfiguredNodeId() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     for (String own : new String[] {"node-id: a1", "node-id-interface: eth0"}) {
       ClusterSpec spec =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Resources as people have them for the peer apply unchanged, and become files a server reads. */
+/** ACKO's sample resources are valid and render to files that the server accepts. */
 class CompatibilityTest {
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
   private static final String SERVICE = "service: {cluster-name: demo, proto-fd-max: 15000}";
@@ -45,7 +45,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void aSingleNodeInMemory() {
+  void rendersSingleInMemoryNode() {
     ClusterSpec spec =
         spec(
             """
@@ -93,7 +93,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void threeNodesOnDiskWithASecuritySectionThatIsLeftOut() {
+  void rendersDiskClusterAndOmitsSecurity() {
     ClusterSpec spec =
         spec(
             """
@@ -121,7 +121,7 @@ class CompatibilityTest {
 
   @Test
   @Tag("B105")
-  void racksListEveryPodOfEveryRackAsSeed() {
+  void listsPodsOfAllRacksAsSeeds() {
     ClusterSpec spec =
         spec(
             """
@@ -141,7 +141,7 @@ class CompatibilityTest {
             "\t\tmesh-seed-address-port demo-3-1.demo.data.svc 3002");
   }
 
-  /** Templates supply the rest, and what is missing of network and service is filled in. */
+  /** Missing network and service settings get defaults. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -152,7 +152,7 @@ class CompatibilityTest {
         "{size: 3, image: \"aerospike:ce-8.1.1.1\", aerospikeConfig: {namespaces: [{name: data, data-size: 2147483648, storage-engine: {type: device, file: /opt/aerospike/data/data.dat, filesize: 2147483648}}], network: {heartbeat: {mode: mesh, interval: 150, timeout: 10}}, service: {proto-fd-max: 1024}}}",
         "{size: 3, image: \"aerospike:ce-8.1.1.1\", aerospikeConfig: {namespaces: [{name: data, storage-engine: {devices: [/dev/a, /dev/b], type: device, data-in-memory: true}}]}}",
       })
-  void whatSamplesLeaveOutOrPutElsewhere(String text) {
+  void acceptsIncompleteAndLegacySamples(String text) {
     ClusterSpec spec = spec(text);
     assertThat(Finding.errors(findings(spec))).isEmpty();
     assertThat(ConfParser.parse(conf(spec))).isInstanceOf(ConfParseResult.Read.class);

@@ -15,9 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whose fault it is: the cluster's configuration or a rack's, judged as they lie over each other.
- */
+/** Findings are attributed to the cluster's or the rack's configuration. */
 class ConfigValidatorTest {
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
 
@@ -39,7 +37,7 @@ class ConfigValidatorTest {
   }
 
   @Test
-  void aFaultOfTheClusterIsToldOnceForAllRacks() {
+  void reportsClusterErrorOnceForAllRacks() {
     assertThat(
             paths(
                 Placed.BASE.overlaidBy(Doc.of("{service: {proto-fd-max: 1}}")),
@@ -48,10 +46,9 @@ class ConfigValidatorTest {
         .containsExactly("spec.aerospikeConfig.service.proto-fd-max");
   }
 
-  // Racks are judged, too.
   @Test
   @Tag("F017")
-  void aFaultOfARackIsToldAtTheRack() {
+  void reportsRackErrorAtRackPath() {
     assertThat(
             paths(
                 Placed.BASE,
@@ -63,7 +60,7 @@ class ConfigValidatorTest {
   }
 
   @Test
-  void aRackThatReplacesTheNamespacesIsBlamedForThem() {
+  void attributesReplacedNamespacesToRack() {
     assertThat(
             paths(
                 Placed.BASE,
@@ -72,19 +69,19 @@ class ConfigValidatorTest {
   }
 
   @Test
-  void whatOnlyBothTogetherGetWrongIsFound() {
+  void reportsConflictBetweenClusterAndRack() {
     assertThat(paths(Placed.BASE, "{id: 1, aerospikeConfig: {network: {heartbeat: {port: 3000}}}}"))
         .containsExactly("spec.rackConfig.racks[0].aerospikeConfig.network.heartbeat.port");
   }
 
   @Test
-  void whatIsMissingInBothIsTheClusters() {
+  void attributesMissingSettingToCluster() {
     assertThat(paths(Placed.BASE.without("namespaces"), "{id: 1}"))
         .containsExactly("spec.aerospikeConfig.namespaces");
   }
 
   @Test
-  void racksBeyondWhatAClusterCanHaveAreNotRead() {
+  void skipsRacksAboveTheLimit() {
     ConfigValidator rules = ConfigValidator.of(faulty(5000), NAMES);
     assertThat(rules.reviews()).hasSize(ConfigValidator.MOST_RACKS);
     assertThat(Finding.errors(rules.findings())).hasSize(ConfigValidator.MOST_RACKS);

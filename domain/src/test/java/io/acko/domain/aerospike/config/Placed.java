@@ -7,10 +7,12 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A complete configuration with one parameter put where its context says, and the path to it. */
+/**
+ * A complete configuration with one parameter set in its context, and the path of that parameter.
+ */
 public record Placed(JsonObject config, String path) {
 
-  /** A configuration that servers start with. */
+  /** A minimal valid configuration. */
   public static final JsonObject BASE =
       Doc.of(
           """
@@ -71,7 +73,7 @@ public record Placed(JsonObject config, String path) {
     return JsonObject.build().put(name, inside).build();
   }
 
-  /** Lists are joined, so that namespaces pile up what was put into them. */
+  /** Merges two configurations, including the settings of their namespaces. */
   public static JsonObject joined(JsonObject config, JsonObject more) {
     JsonObject merged = config;
     for (var entry : more.entries().entrySet()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is completed, translated or left out on the way from the spec to the file. */
+/** Settings that are defaulted, translated or omitted during rendering. */
 class TranslationTest {
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
 
@@ -38,7 +38,7 @@ class TranslationTest {
   }
 
   @Test
-  void aSizeBesideTheEngineIsTakenForTheEngines() {
+  void movesNamespaceDataSizeToStorageEngine() {
     ClusterSpec spec =
         spec(
             "{size: 3, aerospikeConfig: {namespaces: [{name: a, data-size: 1073741824, storage-engine: {type: memory}}]}}");
@@ -49,18 +49,18 @@ class TranslationTest {
   }
 
   @Test
-  void memoryWithoutASizeGetsTheSmallestOfTheServersTable() {
+  void defaultsDataSizeToMinimumOfServerVersion() {
     String text =
         "{size: 3, image: \"%s\", aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory}}]}}";
     assertThat(conf(spec(text.formatted("aerospike:ce-8.1.1.1")))).contains("data-size 536870912");
     assertThat(conf(spec(text.formatted("aerospike:ce-8.0.0.1")))).contains("data-size 268435456");
     assertThat(Finding.warnings(findings(spec(text.formatted("aerospike:ce-8.1.1.1")))))
         .singleElement()
-        .satisfies(warning -> assertThat(warning.message()).contains("smallest"));
+        .satisfies(warning -> assertThat(warning.message()).contains("minimum"));
   }
 
   @Test
-  void dataInMemoryBecomesTheMemoryEngineWithTheSameBacking() {
+  void translatesDataInMemoryToMemoryEngine() {
     String engine = "storage-engine: {type: device, file: /d/a, filesize: 1G, data-in-memory: %s}";
     String text = "{size: 3, aerospikeConfig: {namespaces: [{name: a, " + engine + "}]}}";
     assertThat(conf(spec(text.formatted(true))))
@@ -70,10 +70,10 @@ class TranslationTest {
     assertThat(Finding.errors(findings(spec(text.formatted(true))))).isEmpty();
   }
 
-  // What has no plain translation is refused, with the replacement.
+  // memory-size has no direct translation.
   @Test
   @Tag("B037")
-  void memorySizeIsRefusedWithItsReplacement() {
+  void rejectsMemorySizeWithReplacementHint() {
     ClusterSpec spec =
         spec(
             """
@@ -89,10 +89,10 @@ class TranslationTest {
             });
   }
 
-  // B041 and the floor of proto-fd-max: both told before any pod exists, each with its fix.
+  // B041, and the minimum of proto-fd-max.
   @Test
   @Tag("B041")
-  void theTwoMistakesThatPeopleMake() {
+  void reportsCommonMistakesWithFixes() {
     ClusterSpec spec =
         spec(
             """
@@ -102,16 +102,17 @@ class TranslationTest {
     assertThat(Finding.errors(findings(spec)))
         .extracting(Finding::text)
         .containsExactly(
-            "spec.aerospikeConfig.logging[0].any: unknown config parameter name 'any' in logging > console;"
-                + " write context: any LEVEL, such as context: any info [config-unknown-name]",
-            "spec.aerospikeConfig.service.proto-fd-max: proto-fd-max must be >= 1024 and <= 2147483647,"
-                + " not 1000; write a whole number from 1024 to 2147483647 [config-value-refused]");
+            "spec.aerospikeConfig.logging[0].any: unknown config parameter name 'any' in "
+                + "logging[*]; use context: any <level>, such as context: any info "
+                + "[config-unknown-name]",
+            "spec.aerospikeConfig.service.proto-fd-max: proto-fd-max must be >= 1024 and "
+                + "<= 2147483647, not 1000; use an integer from 1024 to 2147483647 "
+                + "[config-value-refused]");
   }
 
-  // The cluster's own pods are the seeds; the user is told that others are left out.
   @Test
   @Tag("F126")
-  void foreignSeedsAreLeftOutWithAWarning() {
+  void omitsUserSeedsWithWarning() {
     JsonObject config =
         Placed.BASE.overlaidBy(
             Doc.of(
@@ -126,12 +127,11 @@ class TranslationTest {
             "spec.aerospikeConfig.network.heartbeat.mesh-seed-address-port");
   }
 
-  /** The seeds name the port that the servers listen on, however it is written. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {"3K | 3072", "[4000] | 4000", "4e3 | 4000", "\"4000\" | 4000", "\" 4000 \" | 4000"})
-  void seedsHaveThePortThatTheFileSays(String written, int port) {
+  void seedsUseConfiguredHeartbeatPort(String written, int port) {
     ClusterSpec spec =
         spec(
             """
@@ -146,12 +146,12 @@ class TranslationTest {
     assertThat(conf(spec)).contains("demo-0-1.demo.data.svc " + port + "\n");
   }
 
-  // Completion, translation, addresses, seeds and ids leave no trace in the hash.
+  // Defaults, translations, addresses, seeds and node ids do not affect the hash.
   @Test
   @Tag("B043")
   @Tag("B044")
   @Tag("F023")
-  void theHashIsOverWhatTheUserWrote() {
+  void hashCoversOnlyUserConfiguration() {
     JsonObject written = Doc.of("{namespaces: [{name: a, storage-engine: {type: memory}}]}");
     ServerConfig config = new ServerConfig(Optional.of(written));
     String text =
@@ -164,7 +164,7 @@ class TranslationTest {
   }
 
   @Test
-  void advertisedAddressesArePlacesForThePodUnlessTheUserGivesThem() {
+  void rendersPlaceholdersForAccessAddresses() {
     String text =
         "{size: 1, aerospikeNetworkPolicy: {accessType: %s, alternateAccessType: %s}, aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory}}]}}";
     assertThat(conf(spec(text.formatted("pod", "hostInternal"))))
@@ -176,7 +176,7 @@ class TranslationTest {
   }
 
   @Test
-  void withoutAConfigurationOnlyTheNamespaceIsMissing() {
+  void emptyConfigurationLacksOnlyNamespace() {
     ClusterSpec spec = spec("{size: 1, image: \"aerospike:ce-8.1.1.1\"}");
     assertThat(Finding.errors(findings(spec)))
         .extracting(Finding::path)
@@ -184,7 +184,7 @@ class TranslationTest {
   }
 
   @Test
-  void whatEveryServerRequiresIsCompleted() {
+  void defaultsAllRequiredParameters() {
     ParameterTable table = ParameterTable.of(ServerVersion.NEWEST);
     JsonObject completed =
         EffectiveConfig.of(Optional.of(JsonObject.EMPTY), "demo", table).document();

@@ -9,7 +9,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/** Changes of the base configuration, for tests. */
+/** Builds and compares variants of the base configuration. */
 final class Changes {
   static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
 
@@ -19,7 +19,7 @@ final class Changes {
     return ConfigDiff.between(Reviews.of(before).conf(), Reviews.of(after).conf(), TABLE);
   }
 
-  /** The base with one namespace, which is the base's with a change laid over it. */
+  /** Returns the base configuration with a change applied to its namespace. */
   static JsonObject namespace(String change) {
     JsonObject namespace = Placed.BASE.list("namespaces").maps().getFirst();
     return Placed.BASE.with("namespaces", JsonArray.of(namespace.overlaidBy(Doc.of(change))));

@@ -24,19 +24,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What differs, of which class it is, and what is to be sent. */
+/** The differences between configurations, their impact and their commands. */
 class ConfigDiffTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        // No exponent, and units as plain numbers.
+        // Exponents and units become plain numbers.
         "{nsup-period: 1e6} | set-config:context=namespace;namespace=test;nsup-period=1000000",
         "{nsup-period: 30d} | set-config:context=namespace;namespace=test;nsup-period=2592000",
         "{migrate-order: 2} | set-config:context=namespace;namespace=test;migrate-order=2",
         "{inline-short-queries: True} | set-config:context=namespace;namespace=test;inline-short-queries=true",
-        // Storage-engine parameters go by their bare name.
+        // Storage engine parameters have no prefix.
         "{storage-engine: {stop-writes-used-pct: 80}} | set-config:context=namespace;namespace=test;stop-writes-used-pct=80",
         "{storage-engine: {max-write-cache: 128M}} | set-config:context=namespace;namespace=test;max-write-cache=134217728",
         "{sets: [{name: demo, disable-eviction: true}]} | set-config:context=namespace;namespace=test;set=demo;disable-eviction=true",
@@ -44,7 +44,7 @@ class ConfigDiffTest {
       })
   @Tag("F018")
   @Tag("F020")
-  void commandsOfANamespace(String change, String command) {
+  void buildsNamespaceCommands(String change, String command) {
     ConfigChangeSet found = between(Placed.BASE, namespace(change));
     assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
     assertThat(commands(found)).containsExactly(command);
@@ -57,12 +57,12 @@ class ConfigDiffTest {
       value = {
         "{service: {proto-fd-max: 2e6}} | set-config:context=service;proto-fd-max=2000000",
         "{service: {transaction-max-ms: 5K}} | set-config:context=service;transaction-max-ms=5120",
-        // Network parameters keep their section.
+        // Network parameters are prefixed with their section.
         "{network: {heartbeat: {interval: 200}}} | set-config:context=network;heartbeat.interval=200",
         "{network: {fabric: {recv-rearm-threshold: 2K}}} | set-config:context=network;fabric.recv-rearm-threshold=2048",
       })
   @Tag("F019")
-  void commandsOfServiceAndNetwork(String change, String command) {
+  void buildsServiceAndNetworkCommands(String change, String command) {
     ConfigChangeSet found = between(Placed.BASE, file(change));
     assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
     assertThat(commands(found)).containsExactly(command);
@@ -72,7 +72,7 @@ class ConfigDiffTest {
   @Tag("F018")
   @Tag("F019")
   @Tag("F020")
-  void eachParameterHasACommandOfItsOwn() {
+  void buildsOneCommandPerParameter() {
     JsonObject two =
         namespace("{migrate-order: 2, migrate-sleep: 3}")
             .overlaidBy(Doc.of("{service: {info-threads: 8}}"));
@@ -82,7 +82,7 @@ class ConfigDiffTest {
   }
 
   @Test
-  void unitsAndDefaultsMakeNoDifference() {
+  void ignoresUnitsAndExplicitDefaults() {
     JsonObject plain = namespace("{nsup-period: 86400, default-ttl: 0, replication-factor: 2}");
     JsonObject units =
         namespace("{nsup-period: 1d, migrate-order: 5, storage-engine: {data-size: 1024M}}");
@@ -90,7 +90,7 @@ class ConfigDiffTest {
   }
 
   @Test
-  void theStrongestChangeWins() {
+  void reportsHighestImpact() {
     JsonObject live = namespace("{migrate-order: 2}");
     JsonObject restart = live.overlaidBy(Doc.of("{service: {log-millis: true}}"));
     JsonObject forbidden = restart.overlaidBy(Doc.of("{network: {heartbeat: {port: 4002}}}"));
@@ -104,7 +104,7 @@ class ConfigDiffTest {
   }
 
   @Test
-  void aReplicationFactorGoesToAllNodesBeforeAnyFile() {
+  void replicationFactorChangesOnAllNodesFirst() {
     ConfigChangeSet found = between(Placed.BASE, namespace("{replication-factor: 3}"));
     assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
     assertThat(found.together()).isTrue();
@@ -115,7 +115,7 @@ class ConfigDiffTest {
   }
 
   @Test
-  void aWordThatDoesNotFitACommandNeedsARestart() {
+  void nameWithSeparatorNeedsRestart() {
     assertThat(
             between(Placed.BASE, namespace("{sets: [{name: \"a;b\", disable-eviction: true}]}"))
                 .kind())
@@ -123,7 +123,7 @@ class ConfigDiffTest {
   }
 
   @Test
-  void aValueThatOnlyTheFileMayHaveNeedsARestart() {
+  void valueRejectedBySetConfigNeedsRestart() {
     String retry = "{service: {transaction-retry-ms: %s}}";
     assertThat(between(Placed.BASE, file(retry.formatted("0"))).kind())
         .isEqualTo(ChangeImpact.RESTART);
@@ -137,18 +137,18 @@ class ConfigDiffTest {
             .changes()
             .getFirst();
     assertThat(histograms.kind()).isEqualTo(ChangeImpact.RESTART);
-    assertThat(histograms.why()).contains("while a benchmark is on");
+    assertThat(histograms.why()).contains("while a benchmark is enabled");
     assertThat(histograms.commands()).isEmpty();
   }
 
   @Test
-  void aDefaultThatTheServerComputesNeedsARestart() {
+  void resetToComputedDefaultNeedsRestart() {
     assertThat(between(file("{service: {service-threads: 8}}"), Placed.BASE).kind())
         .isEqualTo(ChangeImpact.RESTART);
   }
 
   @Test
-  void anAdminPortThatIsTakenAwayNeedsARestart() {
+  void removingAdminPortNeedsRestart() {
     String admin = "{network: {admin: {address: localhost%s}}}";
     ConfigChangeSet found =
         between(file(admin.formatted(", port: 3003")), file(admin.formatted("")));
@@ -156,10 +156,9 @@ class ConfigDiffTest {
     assertThat(found.commands()).isEmpty();
   }
 
-  // Racks are compared by what they really have.
   @Test
   @Tag("F017")
-  void aChangeOfARackIsAChange() {
+  void detectsChangeInRackConfiguration() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     ClusterSpec spec = Clusters.spec(3);
     ServerConfig before = new ServerConfig(Optional.of(Placed.BASE));
@@ -168,10 +167,9 @@ class ConfigDiffTest {
     assertThat(before.changeTo(before, names, spec).kind()).isEqualTo(ChangeImpact.NONE);
   }
 
-  // Seeds and ids that the operator adds are no difference; a file can be read back.
   @Test
   @Tag("F023")
-  void theFileOfARunningPodComparesWithTheOneOfALargerCluster() {
+  void ignoresSeedsAndNodeIdsInRenderedFiles() {
     ObjectNames names = new ObjectNames(Clusters.KEY);
     assertThat(
             ConfigDiff.between(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The class of a change of each row of the table, as its row says it. */
+/** The impact of changing each parameter matches its row in the parameter table. */
 class EveryRowChangeTest {
   private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
 
@@ -31,7 +31,7 @@ class EveryRowChangeTest {
 
   @ParameterizedTest
   @MethodSource("community")
-  void anotherValueIsOfTheClassOfItsRow(RawRow row) {
+  void impactMatchesRow(RawRow row) {
     String one = row.accepted().get(0);
     String other = row.accepted().get(1);
     ConfigChangeSet change = between(conf(row, one), conf(row, other));
@@ -48,11 +48,10 @@ class EveryRowChangeTest {
         .isEqualTo(new ConfigChangeSet(List.of(), List.of()));
   }
 
-  // A removed key goes back to the default of the table, and needs no old value for it.
   @ParameterizedTest
   @MethodSource("community")
   @Tag("F022")
-  void aRemovedValueIsTheDefaultOfTheTable(RawRow row) {
+  void removedValueResetsToDefault(RawRow row) {
     if (row.fallback().equals("-") || row.fallback().startsWith("~") || !row.fallbackFits()) {
       return;
     }
@@ -78,7 +77,7 @@ class EveryRowChangeTest {
 
   @ParameterizedTest
   @MethodSource("required")
-  void whatEveryNodeMustHaveAlikeIsNotChangedOneByOne(RawRow row) {
+  void clusterWideParameterIsNotRolledOutPerNode(RawRow row) {
     ConfigChangeSet change =
         between(conf(row, row.accepted().get(0)), conf(row, row.accepted().get(1)));
     assertThat(change.kind())

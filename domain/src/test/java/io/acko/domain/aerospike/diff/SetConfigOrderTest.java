@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands in an order in which a server takes each, and those of logging. */
+/** The order of dependent commands, and the commands for logging. */
 class SetConfigOrderTest {
   @ParameterizedTest
   @CsvSource(
@@ -26,7 +26,7 @@ class SetConfigOrderTest {
         "{} | {allow-ttl-without-nsup: true, default-ttl: 5} | allow-ttl-without-nsup=true,default-ttl=5",
         "{allow-ttl-without-nsup: true, default-ttl: 5} | {nsup-period: 9, default-ttl: 6} | nsup-period=9,default-ttl=6,allow-ttl-without-nsup=false",
       })
-  void commandsComeInAnOrderInWhichEachIsTaken(String before, String after, String order) {
+  void ordersTtlAndNsupCommands(String before, String after, String order) {
     String prefix = "set-config:context=namespace;namespace=test;";
     assertThat(commands(between(namespace(before), namespace(after))))
         .extracting(text -> text.substring(prefix.length()))
@@ -42,7 +42,7 @@ class SetConfigOrderTest {
         "true | false | enable-benchmarks-read=false,microsecond-histograms=true",
         "true | null | enable-benchmarks-read=false,microsecond-histograms=true",
       })
-  void theUnitOfHistogramsChangesWhileNoBenchmarkIsOn(String before, String after, String order) {
+  void changesHistogramUnitWhileBenchmarksAreDisabled(String before, String after, String order) {
     JsonObject old = namespace("{enable-benchmarks-read: " + before + "}");
     JsonObject now =
         namespace("{enable-benchmarks-read: " + after + "}")
@@ -59,7 +59,7 @@ class SetConfigOrderTest {
     "300,10,1000,150,10,500,connect interval",
     "150,10,500,100,30,500,timeout interval",
   })
-  void aHeartbeatIsNeverTooShortForItsConnections(
+  void keepsConnectTimeoutValidAfterEachCommand(
       int interval, int timeout, int connect, int newInterval, int newTimeout, int newConnect) {
     String heartbeat =
         "{network: {heartbeat: {interval: %d, timeout: %d, connect-timeout-ms: %d}}}";
@@ -89,7 +89,7 @@ class SetConfigOrderTest {
         "misc debug | rw detail | log-set:id=1;misc=critical,log-set:id=1;rw=detail",
         "any info | any INFO | -",
       })
-  void levelsOfASinkAreSetByItsNumber(String before, String after, String commands) {
+  void setsLogLevelsBySinkId(String before, String after, String commands) {
     String logging = "{logging: [{name: /v/a.log}, {name: console, context: %s}]}";
     ConfigChangeSet found =
         between(file(logging.formatted(before)), file(logging.formatted(after)));
@@ -99,7 +99,7 @@ class SetConfigOrderTest {
   }
 
   @Test
-  void anotherSinkNeedsARestart() {
+  void addingLogSinkNeedsRestart() {
     JsonObject one = file("{logging: [{name: console, context: any info}]}");
     JsonObject two = file("{logging: [{name: /v/a.log}, {name: console, context: any info}]}");
     assertThat(between(one, two).kind()).isEqualTo(ChangeImpact.RESTART);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes that touch where data lies. */
+/** The impact of changes to where data is stored. */
 class StorageChangeTest {
   @ParameterizedTest
   @CsvSource(
@@ -27,7 +27,7 @@ class StorageChangeTest {
         "{type: device, file: /d/a, filesize: 1G} | {type: device, file: /d/a, filesize: 1G, read-page-cache: true} | LIVE",
         "{type: device, file: /d/a, filesize: 1G} | {type: device, file: /d/a, filesize: 1G, cold-start-empty: true} | RESTART",
       })
-  void changesOfAStorageEngine(String before, String after, ChangeImpact kind) {
+  void classifiesStorageEngineChanges(String before, String after, ChangeImpact kind) {
     String namespaces = "{namespaces: [{name: test, storage-engine: %s}]}";
     assertThat(
             between(file(namespaces.formatted(before)), file(namespaces.formatted(after))).kind())
@@ -35,7 +35,7 @@ class StorageChangeTest {
   }
 
   @Test
-  void namespacesComeWithARestartAndGoWithTheirData() {
+  void addingNamespaceRestartsAndRemovingLosesData() {
     String second = "{name: b, storage-engine: {type: %s}}";
     JsonObject one = file("{namespaces: [{name: a, storage-engine: {type: memory}}]}");
     String two = "{namespaces: [{name: a, storage-engine: {type: memory}}, " + second + "]}";

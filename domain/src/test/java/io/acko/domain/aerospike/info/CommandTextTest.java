@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commands with parameters are written as servers take them. */
+/** The syntax of info commands with parameters. */
 class CommandTextTest {
 
   static Stream<Arguments> commands() {
@@ -49,7 +49,7 @@ class CommandTextTest {
   @ParameterizedTest
   @MethodSource("commands")
   @Tag("B106")
-  void isWrittenAsServersTakeIt(InfoCommand<?> command, String text) {
+  void formatsCommand(InfoCommand<?> command, String text) {
     assertThat(command.text()).isEqualTo(text);
   }
 }

@@ -6,7 +6,7 @@ import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;
 
-/** The command that reads answers to a text; one that takes any text where there is no other. */
+/** Finds the typed command for a command text, or else one that accepts any response. */
 final class CommandsByText {
   private CommandsByText() {}
 
@@ -14,7 +14,7 @@ final class CommandsByText {
     return own(text).orElseGet(() -> new InfoCommand<>(text, Reading.Known::new));
   }
 
-  /** Whether the operator has a command of this text, and so reads something from its answer. */
+  /** Returns whether the operator has a typed command with this text. */
   static boolean isTyped(String text) {
     return own(text).isPresent();
   }

@@ -29,7 +29,7 @@ class InfoRequestTest {
   }
 
   @Test
-  void everyCommandEndsWithALineEnd() {
+  void terminatesEveryCommandWithNewline() {
     assertThat(REQUEST.body())
         .isEqualTo("node\npartition-generation\nrebalance-generation\nbuild\n");
     assertThat(InfoRequest.of(NODE, NODE).body()).isEqualTo("node\n");
@@ -37,14 +37,14 @@ class InfoRequestTest {
   }
 
   @Test
-  void everyCommandHasItsOwnAnswer() {
+  void mapsEachResponseToItsCommand() {
     InfoResponses answers = REQUEST.read(body(LINES));
     assertThat(answers.to(NODE)).isEqualTo(new Value<>("A1"));
     assertThat(answers.to(PARTITION_GENERATION)).isEqualTo(new Value<>(7L));
     assertThat(answers.to(REBALANCE_GENERATION)).isEqualTo(new Value<>(8L));
     assertThat(answers.to(BUILD)).isEqualTo(new Value<>("8.1.2.0"));
     assertThat(answers.to(ClusterInfoCommands.STATISTICS))
-        .isEqualTo(new Unparsable<>("", "not asked"));
+        .isEqualTo(new Unparsable<>("", "was not requested"));
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ class InfoRequestTest {
         "node\tA1\npartition-generation-x\t7\nrebalance-generation\t8\nbuild\t8.1.2.0\n",
         "HTTP/1.1 400 Bad Request\r\n\r\n"
       })
-  void nothingIsBelievedOfAResponseThatIsNotOneAnswerForEachCommandInOrder(String body) {
+  void discardsResponseThatDoesNotMatchRequest(String body) {
     InfoResponses answers = REQUEST.read(body);
     for (InfoCommand<?> command : REQUEST.commands()) {
       assertThat(answers.to(command)).isInstanceOf(Unparsable.class);
@@ -69,9 +69,9 @@ class InfoRequestTest {
     }
   }
 
-  /** Whatever is dropped, doubled, moved or cut, an answer is the right one or there is none. */
+  /** Drops, duplicates, reorders and truncates lines at random. */
   @Test
-  void noDamageMakesTheAnswerOfOneCommandThatOfAnother() {
+  void corruptResponseIsNeverAttributedToWrongCommand() {
     for (int seed = 0; seed < 20_000; seed++) {
       Random chance = new Random(seed);
       String damaged = damaged(chance);
@@ -105,7 +105,7 @@ class InfoRequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a\nrecluster:", "a\r", "a\tb", "a\u0000"})
-  void whatServersWouldNotTakeForOneCommandIsNotSent(String text) {
+  void doesNotSendMalformedCommand(String text) {
     InfoCommand<OkResponse> odd = ConfigInfoCommands.change(new SetConfigCommand(text));
     assertThat(InfoRequest.of(odd).body()).isEmpty();
     InfoRequest both = InfoRequest.of(odd, NODE);
@@ -116,15 +116,15 @@ class InfoRequestTest {
   }
 
   @Test
-  void aServerWithoutAWireIsReadAlike() {
+  void parsesInProcessResponses() {
     InfoResponses answers =
         REQUEST.answeredBy(command -> command.equals("node") ? "A1" : "ERROR:9:timeout");
     assertThat(answers.to(NODE)).isEqualTo(new Value<>("A1"));
-    assertThat(answers.reading(BUILD).unknown()).contains("build answered ERROR:9:timeout");
+    assertThat(answers.reading(BUILD).unknown()).contains("build returned ERROR:9:timeout");
   }
 
   @Test
-  void ofALongAnswerNobodyCanReadOnlyTheBeginningIsKept() {
+  void truncatesLongUnparsableResponse() {
     assertThat(NODE.read("?".repeat(100_000)))
         .isInstanceOfSatisfying(
             Unparsable.class,

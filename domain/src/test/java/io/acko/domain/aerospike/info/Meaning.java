@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Answers as the table writes them; the kind of value stands in front of it. */
+/** Formats a parsed response in the notation of {@code measured-answers.tsv}. */
 final class Meaning {
   private Meaning() {}
 
@@ -34,7 +34,7 @@ final class Meaning {
     };
   }
 
-  /** A text of which nobody reads anything, else one of the kind that the row names. */
+  /** Formats a string as plain text, or with the kind that the row names. */
   private static String word(String text, MeasuredAnswer row) {
     boolean isOwn = CommandsByText.isTyped(row.command());
     return isOwn ? row.meaning().split(" ", 2)[0] + " " + text : "text";
@@ -54,7 +54,7 @@ final class Meaning {
     };
   }
 
-  /** The keys that the row names, with what they are in the answer. */
+  /** Formats the keys that the row names, with their values in the response. */
   private static String chosen(InfoFields fields, MeasuredAnswer row) {
     String named = row.meaning().replaceFirst("fields \\d+: ?", "");
     return named.isEmpty()

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A row of the table of answers: what was sent, what came back, and what it means.
+ * A response recorded from a real server, with its command and expected meaning.
  *
- * @param whyText why nothing is read from it, if it means no more than a text
+ * @param whyText why the response is not parsed, if its meaning is plain text
  */
 record MeasuredAnswer(String command, String raw, String meaning, String whyText) {
 

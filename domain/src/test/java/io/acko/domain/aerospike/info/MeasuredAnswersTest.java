@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every answer that was measured means what the table says. */
+/** Parses responses recorded from a real server. */
 class MeasuredAnswersTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  /** A command, and not the other parameters that it may have instead. */
+  /** Matches a command, but not the alternative parameters listed with it. */
   private static final Pattern COMMAND = Pattern.compile("(?!network)[a-z-]+(?:[:/;].*)?");
 
   static Stream<MeasuredAnswer> answers() {
@@ -30,14 +30,14 @@ class MeasuredAnswersTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void meansWhatTheTableSays(MeasuredAnswer row) {
+  void parsesRecordedResponse(MeasuredAnswer row) {
     assertThat(Meaning.of(CommandsByText.of(row.command()).read(row.raw()), row))
         .isEqualTo(row.meaning());
   }
 
   @ParameterizedTest
   @MethodSource("answers")
-  void noErrorIsAValueOfAnyCommand(MeasuredAnswer row) {
+  void errorIsNeverParsedAsValue(MeasuredAnswer row) {
     if (row.meaning().startsWith("refused")) {
       for (MeasuredAnswer other : MeasuredAnswer.all()) {
         assertThat(CommandsByText.of(other.command()).read(row.raw()))
@@ -48,7 +48,7 @@ class MeasuredAnswersTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void onlyWhatNobodyReadsMeansATextAndItsRowSaysWhy(MeasuredAnswer row) {
+  void onlyUnusedResponsesAreUnparsedWithReason(MeasuredAnswer row) {
     boolean isText = row.meaning().equals("text");
     assertThat(isText && CommandsByText.isTyped(row.command())).isFalse();
     assertThat(row.whyText().isBlank()).isEqualTo(!isText);
@@ -56,7 +56,7 @@ class MeasuredAnswersTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void aWordOfAnotherKindIsNoAnswer(MeasuredAnswer row) {
+  void rejectsResponseOfWrongType(MeasuredAnswer row) {
     List<String> others =
         switch (row.meaning().split(" ", 2)[0]) {
           case "version" -> List.of("", "8", "eight", "8.", "v8.1");
@@ -72,7 +72,7 @@ class MeasuredAnswersTest {
   }
 
   @Test
-  void everyCommandThatTheOperatorSendsIsInTheTable() {
+  void everyOperatorCommandHasRecordedResponse() {
     Set<InfoCommand<?>> read =
         answers().map(row -> CommandsByText.of(row.command())).collect(Collectors.toSet());
     assertThat(read)
@@ -91,28 +91,27 @@ class MeasuredAnswersTest {
             ClusterInfoCommands.RECLUSTER);
   }
 
-  /** Where the measurements lie beside the checkout, none of them may be missing in the table. */
   @Test
-  void nothingThatWasMeasuredIsMissing() throws IOException {
+  void tableCoversAllMeasurements() throws IOException {
     Optional<Path> measurements = measurements();
-    assumeTrue(measurements.isPresent(), "the measurements are not beside this checkout");
+    assumeTrue(measurements.isPresent(), "the measurements are not available");
     String text = Files.readString(measurements.orElseThrow());
     String commands = text.substring(text.indexOf("## 2. "), text.indexOf("## 4. "));
     Stream<String> refusedAlways = codes(commands.substring(commands.indexOf("### 3.8 ")));
-    Set<String> told =
+    Set<String> commandsInReference =
         names(
             Stream.concat(column(commands, 1), refusedAlways)
                 .filter(code -> COMMAND.matcher(code).matches()));
-    assertThat(told).hasSizeGreaterThan(100);
-    told.removeAll(names(answers().map(MeasuredAnswer::command)));
-    assertThat(told).as("commands without an answer in the table").isEmpty();
+    assertThat(commandsInReference).hasSizeGreaterThan(100);
+    commandsInReference.removeAll(names(answers().map(MeasuredAnswer::command)));
+    assertThat(commandsInReference).as("commands without a recorded response").isEmpty();
 
     List<String> raw = answers().map(MeasuredAnswer::raw).toList();
-    assertThat(codes(commands).filter(MeasuredAnswersTest::isRefusal))
-        .as("refusals that are not in the table")
+    assertThat(codes(commands).filter(MeasuredAnswersTest::isError))
+        .as("errors missing from the table")
         .allMatch(raw::contains);
-    assertThat(column(commands, 2).filter(MeasuredAnswersTest::isWhole))
-        .as("answers that are not in the table")
+    assertThat(column(commands, 2).filter(MeasuredAnswersTest::isVerbatim))
+        .as("responses missing from the table")
         .allMatch(code -> raw.stream().anyMatch(answer -> answer.contains(code)));
 
     Set<String> rows =
@@ -120,16 +119,16 @@ class MeasuredAnswersTest {
             .map(row -> "| `" + row.command() + "` | `" + row.raw() + "` |")
             .collect(Collectors.toSet());
     assertThat(commands.lines().filter(line -> line.startsWith("| `set-config:")))
-        .as("tried settings that are not in the table")
+        .as("set-config commands missing from the table")
         .allMatch(line -> rows.contains(line) || line.matches(".*(X=V|…).*"));
   }
 
-  private static boolean isRefusal(String code) {
+  private static boolean isError(String code) {
     return code.matches("ERROR:\\d*:[^…]+") && !code.contains("CODE") && !code.endsWith(":text");
   }
 
-  /** Neither shortened nor a form whose words stand for others. */
-  private static boolean isWhole(String code) {
+  /** Excludes abbreviated responses and those with placeholders. */
+  private static boolean isVerbatim(String code) {
     return Stream.of("…", "GENERATION", "NAME:UNIT", "/NS").noneMatch(code::contains);
   }
 

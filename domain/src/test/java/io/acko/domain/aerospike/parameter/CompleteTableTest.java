@@ -19,22 +19,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** No row is missing in the data file, and each says what was measured. */
+/** The parameter table is complete and matches the measured reference. */
 class CompleteTableTest {
-  /** Members of a section that no Community server reads, told by the reference in one sentence. */
+  /** An Enterprise-only section, whose parameters the reference does not tabulate. */
   private static final String NOT_IN_A_TABLE = "network/tls";
 
   private static final String FROZEN = "names-of-8-1.txt";
 
-  /** The names of each section as they were when the file was last held against the reference. */
+  /** Uses a snapshot of the names, so it also runs without the reference. */
   @Test
-  void everySectionHasTheNamesItHadWhenTheReferenceWasRead() {
+  void sectionNamesMatchSnapshot() {
     assertThat(names(RawRow.parameters())).isEqualTo(frozen("parameters"));
     assertThat(names(RawRow.obsolete())).isEqualTo(frozen("removed"));
   }
 
   @Test
-  void theReferenceNamesTheParametersOfTheFileAndNoOther() {
+  void parameterNamesMatchReference() {
     List<String> reference =
         ReferenceRow.all(reference()).stream().map(ReferenceRow::toString).toList();
     assertThat(reference).hasSizeGreaterThan(240).doesNotHaveDuplicates();
@@ -46,25 +46,26 @@ class CompleteTableTest {
   }
 
   @Test
-  void everyRowSaysWhatTheReferenceSays() {
+  void rowsMatchReference() {
     Map<String, RawRow> rows =
         RawRow.parameters().stream()
             .collect(Collectors.toMap(RawRow::toString, Function.identity()));
     List<ReferenceRow> reference = ReferenceRow.all(reference());
     assertThat(reference).isNotEmpty();
-    for (ReferenceRow told : reference) {
-      RawRow row = Objects.requireNonNull(rows.get(told.toString()), told.toString());
-      assertThat(told.hasDefault(row.fallback())).as("default of %s", told).isTrue();
-      assertThat(row.setConfig()).as("set-config of %s", told).isEqualTo(told.setConfig());
-      assertThat(row.cells().get(4)).as("edition of %s", told).isEqualTo(told.edition());
+    for (ReferenceRow expected : reference) {
+      RawRow row = Objects.requireNonNull(rows.get(expected.toString()), expected.toString());
+      assertThat(expected.hasDefault(row.fallback())).as("default of %s", expected).isTrue();
+      assertThat(row.setConfig()).as("set-config of %s", expected).isEqualTo(expected.setConfig());
+      assertThat(row.cells().get(4)).as("edition of %s", expected).isEqualTo(expected.edition());
       if (!row.isEnterprise()) {
-        assertThat(row.form()).as("form of %s", told).isEqualTo(told.form());
-        assertThat(row.cells().get(5)).as("traits of %s", told).contains(told.repeated());
-        told.range()
-            .ifPresent(range -> assertThat(range(row)).as("range of %s", told).contains(range));
+        assertThat(row.form()).as("form of %s", expected).isEqualTo(expected.form());
+        assertThat(row.cells().get(5)).as("traits of %s", expected).contains(expected.repeated());
+        expected
+            .range()
+            .ifPresent(range -> assertThat(range(row)).as("range of %s", expected).contains(range));
       }
       if (row.form().equals("enum")) {
-        assertThat(row.accepted()).as("values of %s", told).isEqualTo(told.values());
+        assertThat(row.accepted()).as("values of %s", expected).isEqualTo(expected.values());
       }
     }
   }
@@ -76,18 +77,18 @@ class CompleteTableTest {
   }
 
   @Test
-  void everyRemovedNameOfTheReferenceHasItsHint() {
+  void removedParametersMatchReference() {
     assertThat(RawRow.obsolete().stream().map(row -> row + ": " + row.cells().get(1)))
         .containsExactlyInAnyOrderElementsOf(ReferenceRow.obsolete(reference()));
   }
 
   @Test
-  void aVersionKnowsWhatTheReferenceSaysItKnows() {
-    Map<String, Map<String, Boolean>> told = ReferenceRow.sinceWhen(reference());
-    // The same table tells of commands.
-    told.keySet().retainAll(RawRow.parameters().stream().map(RawRow::name).toList());
-    assertThat(told.keySet()).contains("tomb-raider-unmark-threads", "apply-ttl-reductions");
-    told.forEach(
+  void versionSupportMatchesReference() {
+    Map<String, Map<String, Boolean>> expected = ReferenceRow.sinceWhen(reference());
+    // The reference table also lists commands.
+    expected.keySet().retainAll(RawRow.parameters().stream().map(RawRow::name).toList());
+    assertThat(expected.keySet()).contains("tomb-raider-unmark-threads", "apply-ttl-reductions");
+    expected.forEach(
         (name, versions) ->
             versions.forEach(
                 (version, known) ->
@@ -102,7 +103,7 @@ class CompleteTableTest {
 
   private static Path reference() {
     Optional<Path> file = ReferenceRow.file();
-    assumeTrue(file.isPresent(), "the reference is not beside this checkout");
+    assumeTrue(file.isPresent(), "the reference is not available");
     return file.orElseThrow();
   }
 

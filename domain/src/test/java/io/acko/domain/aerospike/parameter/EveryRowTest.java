@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the data file says is what the table answers, row by row. */
+/** The loaded table matches every row of the data file. */
 class EveryRowTest {
   private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
 
@@ -24,7 +24,7 @@ class EveryRowTest {
 
   @ParameterizedTest
   @MethodSource("parameters")
-  void aParameterTakesWhatItsRowSaysAndNothingElse(RawRow row) {
+  void acceptsExactlyTheValuesOfItsRow(RawRow row) {
     ConfigParameter parameter = TABLE.parameter(row.context(), row.name()).orElseThrow();
     for (String value : row.accepted()) {
       assertThat(parameter.form().fault(words(value))).as(value).isEmpty();
@@ -32,22 +32,22 @@ class EveryRowTest {
     for (String value : row.refused()) {
       assertThat(parameter.form().fault(words(value))).as(value).isPresent();
     }
-    assertThat(parameter.form().advice()).startsWith("write ");
+    assertThat(parameter.form().advice()).startsWith("use ");
   }
 
   @Test
-  void aSizeInTheUnitsOfKubernetesIsToldHowServersWriteIt() {
+  void suggestsAerospikeUnitForKubernetesQuantity() {
     ValueType size =
         TABLE.parameter("namespace/storage-engine-memory", "data-size").orElseThrow().form();
     assertThat(size.fault(List.of("4Gi"))).isPresent();
-    assertThat(size.advice(List.of("4Gi"))).startsWith("write 4G,");
+    assertThat(size.advice(List.of("4Gi"))).startsWith("use 4G,");
     assertThat(size.advice(List.of("4GB"))).isEqualTo(size.advice());
     assertThat(size.advice(List.of())).isEqualTo(size.advice());
   }
 
   @ParameterizedTest
   @MethodSource("parameters")
-  void aParameterIsOfTheClassAndEditionOfItsRow(RawRow row) {
+  void mutabilityAndEditionMatchRow(RawRow row) {
     ConfigParameter parameter = TABLE.parameter(row.context(), row.name()).orElseThrow();
     assertThat(parameter.setConfig().text()).isEqualTo(row.setConfig());
     assertThat(parameter.isLive(false)).isEqualTo(row.setConfig().matches("live|live-unchecked"));
@@ -61,20 +61,20 @@ class EveryRowTest {
 
   @ParameterizedTest
   @MethodSource("parameters")
-  void aDefaultThatCanBeWrittenDownIsAValueUnlessItSwitchesOff(RawRow row) {
+  void literalDefaultIsValidUnlessParameterIsStatic(RawRow row) {
     ConfigParameter parameter = TABLE.parameter(row.context(), row.name()).orElseThrow();
     Optional<String> literal = parameter.fallback().literal();
     assertThat(literal.isPresent())
         .isEqualTo(!row.fallback().equals("-") && !row.fallback().startsWith("~"));
     if (!row.isEnterprise()) {
       assertThat(row.fallbackFits() || row.setConfig().equals("static"))
-          .as("a default that no file has is never sent to a server: %s", literal)
+          .as("an out-of-range default is never sent with set-config: %s", literal)
           .isTrue();
     }
   }
 
   @Test
-  void onlyTheAdminPortIsByDefaultWhatNoFileHas() {
+  void onlyAdminPortHasOutOfRangeDefault() {
     assertThat(parameters().stream().filter(row -> !row.isEnterprise() && !row.fallbackFits()))
         .extracting(RawRow::toString)
         .containsExactly("network/admin/port");
@@ -84,7 +84,7 @@ class EveryRowTest {
 
   @ParameterizedTest
   @MethodSource("obsolete")
-  void anObsoleteNameIsAnsweredWithTheHintOfTheServer(RawRow row) {
+  void obsoleteNameReturnsServerHint(RawRow row) {
     assertThat(TABLE.lookup(row.context(), row.name()))
         .isEqualTo(
             new ParameterLookup.Removed(
@@ -92,9 +92,9 @@ class EveryRowTest {
   }
 
   @Test
-  void theFileIsAsLongAsTheReference() {
+  void rowCountMatchesReference() {
     List<RawRow> rows = RawRow.parameters();
-    // The reference has console and file as one table, the file has a row for each.
+    // The reference combines console and file; the data file has a row for each.
     assertThat(rows).hasSize(255 + 1);
     assertThat(rows.stream().filter(row -> row.setConfig().matches("live|live-unchecked")))
         .hasSize(104);
@@ -104,7 +104,7 @@ class EveryRowTest {
   }
 
   @Test
-  void noRowIsThereTwiceAndNoneIsLost() {
+  void loadsEveryRowExactlyOnce() {
     Set<String> keys = new HashSet<>();
     RawRow.all().forEach(row -> assertThat(keys.add(row.toString())).as("%s", row).isTrue());
     assertThat(TABLE.parameters().size() + TABLE.sections().size() + TABLE.obsolete().size())

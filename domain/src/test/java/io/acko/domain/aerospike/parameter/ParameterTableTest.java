@@ -28,8 +28,7 @@ class ParameterTableTest {
     "'',servce,service",
     "'',loging,logging",
   })
-  void aMistypedNameIsAnsweredWithTheNearestOfItsSection(
-      String context, String typed, String meant) {
+  void suggestsClosestNameInSection(String context, String typed, String meant) {
     ParameterLookup found = TABLE.lookup(context, typed);
     if (found instanceof ParameterLookup.Unknown(var similar, _)) {
       assertThat(similar).first().isEqualTo(meant);
@@ -39,7 +38,7 @@ class ParameterTableTest {
   }
 
   @Test
-  void aRightNameInTheWrongSectionIsAnsweredWithItsSections() {
+  void suggestsSectionsForMisplacedName() {
     assertThat(TABLE.lookup("namespace", "stop-writes-used-pct"))
         .isInstanceOfSatisfying(
             ParameterLookup.Unknown.class,
@@ -52,7 +51,7 @@ class ParameterTableTest {
   }
 
   @Test
-  void aNameThatResemblesNothingIsAnsweredWithNothing() {
+  void suggestsNothingForUnrelatedName() {
     assertThat(TABLE.lookup("service", "entirely-made-up-thing"))
         .isEqualTo(new ParameterLookup.Unknown(List.of(), List.of()));
   }
@@ -64,7 +63,7 @@ class ParameterTableTest {
   }
 
   @Test
-  void aServerIsJudgedByTheNewestTableThatIsNotNewerThanItself() {
+  void selectsNewestTableNotNewerThanServer() {
     assertThat(dataSize("8.0.0.1")).contains("268435456");
     assertThat(dataSize("7.2.0")).contains("268435456");
     assertThat(dataSize("8.1.1.1")).contains("536870912");
@@ -87,7 +86,7 @@ class ParameterTableTest {
 
   @ParameterizedTest
   @CsvSource({"8.1.1.1,false", "8.1.2.0,true", "8.1,true", "8.0.0.1,false", "9.0.0,true"})
-  void whatCameWithAPatchIsKnownToThatPatch(String version, boolean known) {
+  void supportsParameterFromItsPatchVersion(String version, boolean known) {
     ParameterTable table = ParameterTable.of(ServerVersion.parse(version).orElseThrow());
     for (ConfigParameter one :
         List.of(
@@ -98,7 +97,7 @@ class ParameterTableTest {
   }
 
   @Test
-  void anotherVersionIsAChangeOfData() {
+  void tableOverridesRowsOfItsBase() {
     Map<String, String> rows =
         ParameterTableLoader.over(
             Map.of(
@@ -123,7 +122,7 @@ class ParameterTableTest {
     "'int 1..2 | 1'",
     "'section odd | ce |'",
   })
-  void aRowThatCannotBeReadEndsTheLoading(String row) {
+  void malformedRowFailsLoading(String row) {
     assertThatThrownBy(() -> ParameterTable.parse(ServerVersion.NEWEST, Map.of("service/a", row)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("service/a");
@@ -141,9 +140,9 @@ class ParameterTableTest {
     "aerospike:8.1,8.1",
     "aerospike,newest",
   })
-  // A registry's port is no tag, a digest is none either.
+  // Neither a registry port nor a digest is a tag.
   @Tag("B058")
-  void theVersionIsThatOfTheTag(String image, String version) {
+  void readsVersionFromImageTag(String image, String version) {
     assertThat(ServerVersion.ofImage(image).text()).isEqualTo(version);
   }
 
@@ -166,9 +165,9 @@ class ParameterTableTest {
     assertThat(ConfNumberParser.seconds(text).map(Object::toString)).contains(number);
   }
 
-  /** The sign of the kelvin has k as its lower case, and the long s has S as its upper case. */
+  /** The Kelvin sign lowercases to k, and the long s uppercases to S. */
   @Test
-  void aLetterThatOnlyLooksLikeOneOfTheFilesIsNone() {
+  void rejectsNonAsciiLookalikeLetters() {
     assertThat(ConfNumberParser.size("1\u212a")).isEmpty();
     assertThat(ConfNumberParser.seconds("1\u017f")).isEmpty();
     ValueType flag = TABLE.parameter("service", "advertise-ipv6").orElseThrow().form();
@@ -177,7 +176,7 @@ class ParameterTableTest {
   }
 
   @Test
-  void numbersWithSignFractionExponentOrLongUnitAreNone() {
+  void rejectsSignFractionExponentAndLongUnit() {
     for (String bad : List.of("", "-1", "+1", "1.5", "1e6", "1GiB", "1KB", "G", "1 G", "٣")) {
       assertThat(ConfNumberParser.size(bad)).as(bad).isEqualTo(Optional.empty());
       assertThat(ConfNumberParser.seconds(bad)).as(bad).isEqualTo(Optional.empty());

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A row of the data file as text, and what it says of values, read without the loader. */
+/** A row of the parameter table file, parsed independently of the production loader. */
 public record RawRow(String context, String name, List<String> cells) {
   private static final String FILE = "parameters-8-1.properties";
 
-  /** All rows of the file, of every kind. */
+  /** Returns all rows. */
   static List<RawRow> all() {
     try (InputStream in = ParameterTable.class.getResourceAsStream(FILE)) {
       String text =
@@ -37,12 +37,12 @@ public record RawRow(String context, String name, List<String> cells) {
         Stream.of(sides[1].split("\\|", -1)).map(String::strip).toList());
   }
 
-  /** The rows of parameters. */
+  /** Returns the parameter rows. */
   public static List<RawRow> parameters() {
     return all().stream().filter(row -> row.cells.size() == 6).toList();
   }
 
-  /** The rows of removed names. */
+  /** Returns the rows of removed parameters. */
   public static List<RawRow> obsolete() {
     return all().stream().filter(row -> row.form().equals("obsolete")).toList();
   }
@@ -59,7 +59,7 @@ public record RawRow(String context, String name, List<String> cells) {
     return cells.get(2);
   }
 
-  /** Whether a file may say the default; true if there is none that can be written down. */
+  /** Returns whether the default is a valid value; true if there is no literal default. */
   public boolean fallbackFits() {
     ConfigParameter parameter =
         ParameterTable.of(ServerVersion.NEWEST).parameter(context, name).orElseThrow();
@@ -82,7 +82,7 @@ public record RawRow(String context, String name, List<String> cells) {
     return List.of(cells.get(5).split("; ")).contains(trait);
   }
 
-  /** Values that a server takes, range edges included; at least two different ones. */
+  /** Returns at least two valid values, including the range boundaries. */
   public List<String> accepted() {
     return switch (form()) {
       case "bool" -> List.of("true", "false", "True");
@@ -99,7 +99,7 @@ public record RawRow(String context, String name, List<String> cells) {
     };
   }
 
-  /** Values that a server refuses, beside each edge included. */
+  /** Returns invalid values, including those just outside the range. */
   public List<String> refused() {
     return switch (form()) {
       case "bool" -> List.of("yes", "no", "1", "on", "", "true true");

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A row of a table of parameters in the reference that the data file was written down from.
+ * A row of the measured reference from which the parameter table was transcribed.
  *
- * @param context the data file's name of the section
+ * @param context the section name in the parameter table
  * @param cells type, default, range, dynamic, edition, notes
  */
 record ReferenceRow(String context, String name, List<String> cells) {
   private static final String HEADER = "| Parameter |";
 
-  /** Whether the reference lies beside this checkout. */
+  /** Returns the reference file, if it is available. */
   static Optional<Path> file() {
     return Stream.iterate(
             Path.of("").toAbsolutePath(), path -> path != null, path -> path.getParent())
@@ -30,7 +30,7 @@ record ReferenceRow(String context, String name, List<String> cells) {
         .findFirst();
   }
 
-  /** Every row of every table of parameters. */
+  /** Returns the rows of all parameter tables. */
   static List<ReferenceRow> all(Path reference) {
     List<ReferenceRow> rows = new ArrayList<>();
     String chapter = "";
@@ -51,7 +51,7 @@ record ReferenceRow(String context, String name, List<String> cells) {
     return rows;
   }
 
-  /** Context, name and hint of every row of the table of removed names, with slashes between. */
+  /** Returns context, name and hint of each removed parameter, separated by slashes. */
   static List<String> obsolete(Path reference) {
     List<String> rows = new ArrayList<>();
     boolean inTable = false;
@@ -66,7 +66,7 @@ record ReferenceRow(String context, String name, List<String> cells) {
     return rows;
   }
 
-  /** Of each parameter that came with one of the releases compared, which of them know it. */
+  /** Returns, for each version-dependent parameter, which releases support it. */
   static Map<String, Map<String, Boolean>> sinceWhen(Path reference) {
     Map<String, Map<String, Boolean>> known = new TreeMap<>();
     List<String> releases = List.of();
@@ -97,15 +97,15 @@ record ReferenceRow(String context, String name, List<String> cells) {
   private static List<ReferenceRow> row(String context, String line) {
     List<String> cells = Stream.of(line.split("\\|", -1)).map(String::strip).toList();
     String name = cells.get(1).replace("`", "");
-    List<String> told = cells.subList(2, 8);
+    List<String> actual = cells.subList(2, 8);
     return context.equals("logging/file-and-console")
         ? List.of(
-            new ReferenceRow("logging/file", name, told),
-            new ReferenceRow("logging/console", name, told))
-        : List.of(new ReferenceRow(context, name, told));
+            new ReferenceRow("logging/file", name, actual),
+            new ReferenceRow("logging/console", name, actual))
+        : List.of(new ReferenceRow(context, name, actual));
   }
 
-  /** The word that begins the form in the data file. */
+  /** Returns the type keyword used in the parameter table. */
   String form() {
     return switch (cells.getFirst()) {
       case "size/int" -> "size";
@@ -113,14 +113,14 @@ record ReferenceRow(String context, String name, List<String> cells) {
       case "path [shadow]" -> "path-shadow";
       case "host port" -> "host-port";
       case "context level" -> "log-level";
-      // The reference has no list of the facilities.
+      // The reference does not list the facilities.
       case "enum" -> cells.get(2).equals("syslog facility") ? "word" : "enum";
       case "string", "group name", "user name" -> "word";
       case String same -> same;
     };
   }
 
-  /** The least and the greatest number, if the range is one of numbers. */
+  /** Returns the minimum and maximum of a numeric range. */
   Optional<List<BigInteger>> range() {
     String text = cells.get(2).split(";")[0].split(" ")[0];
     String[] ends = text.split("–");
@@ -142,22 +142,20 @@ record ReferenceRow(String context, String name, List<String> cells) {
     return RawRow.number(text);
   }
 
-  /** The words of an enumeration, the deprecated ones too. */
+  /** Returns the values of an enumeration, including deprecated ones. */
   List<String> values() {
     return Stream.of(cells.get(2).replaceAll(" \\([^)]*\\)", "").split(",\\s*")).toList();
   }
 
-  /**
-   * What the cell of the default may be in the data file, for which {@code ~} stands for itself.
-   */
-  boolean hasDefault(String told) {
+  /** Returns whether a default in the parameter table matches this row. */
+  boolean hasDefault(String actual) {
     String text = cells.get(1);
-    if (told.startsWith("~")) {
+    if (actual.startsWith("~")) {
       return text.contains(" ");
     }
-    return told.equals("-")
+    return actual.equals("-")
         ? text.matches("null|–|none|none \\(must.*|\\((required|unset).*")
-        : text.replaceFirst("[ ;(].*", "").equals(told);
+        : text.replaceFirst("[ ;(].*", "").equals(actual);
   }
 
   String setConfig() {

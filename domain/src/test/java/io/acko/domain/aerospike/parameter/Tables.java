@@ -2,7 +2,7 @@ package io.acko.domain.aerospike.parameter;
 
 import java.util.Map;
 
-/** Tables for tests: that of the newest server with other rows over it. */
+/** Builds test tables by overriding rows of the newest parameter table. */
 public final class Tables {
   private Tables() {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rows written down by hand from the reference, to catch what a transcription got wrong. */
+/** Spot checks, written by hand from the reference, that catch transcription errors. */
 class TranscribedRowsTest {
   private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
 
@@ -105,7 +105,7 @@ class TranscribedRowsTest {
               HostPortValueType _,
               LogLevelValueType _,
               DevicePathValueType _ ->
-              throw new AssertionError(name + " is no number");
+              throw new AssertionError(name + " is not numeric");
         };
     assertThat(bounds.least()).isEqualTo(least);
     assertThat(bounds.most()).isEqualTo(most);

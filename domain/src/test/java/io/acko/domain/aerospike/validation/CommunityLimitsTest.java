@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a Community cluster may be, and what may stand in a line. */
+/** Community Edition limits and the line syntax of {@code aerospike.conf}. */
 class CommunityLimitsTest {
   @Test
-  void twoNamespacesAreFineAThirdOrATwinIsNot() {
+  void rejectsThirdOrDuplicateNamespace() {
     assertThat(Reviews.violations(namespaces("a", "b"))).isEmpty();
     assertThat(Reviews.violations(namespaces("a", "b", "c")))
         .extracting(Finding::message)
-        .containsExactly("has 3 namespaces, Community Edition allows 2");
+        .containsExactly("has 3 namespaces, but Community Edition allows only 2");
     assertThat(Reviews.violations(namespaces("a", "a")))
         .extracting(Finding::message)
         .containsExactly("{a} duplicate namespace");
@@ -37,7 +37,7 @@ class CommunityLimitsTest {
 
   @Test
   @Tag("B055")
-  void twoNamespacesShareNoFile() {
+  void rejectsFileSharedByTwoNamespaces() {
     String engine = "storage-engine: {type: device, file: /d/a, filesize: 1G}";
     JsonObject config =
         Placed.BASE.overlaidBy(
@@ -58,8 +58,7 @@ class CommunityLimitsTest {
     "3,1,3840G,true",
     "3,1,3841G,false"
   })
-  void communityHolds640GibOfUniqueDataANode(
-      int factor, int namespaces, String size, boolean fits) {
+  void limitsUniqueDataTo640GibPerNode(int factor, int namespaces, String size, boolean fits) {
     String engine = "storage-engine: {type: memory, data-size: " + size + "}";
     String one = "{name: n%d, replication-factor: " + factor + ", " + engine + "}";
     String all = one.formatted(0) + (namespaces == 2 ? ", " + one.formatted(1) : "");
@@ -79,27 +78,27 @@ class CommunityLimitsTest {
   }
 
   @Test
-  void aSizeThatIsNotKnownContradictsNothing() {
+  void skipsSizeChecksWhenSizeIsUnknown() {
     JsonObject config = Placed.BASE.overlaidBy(Doc.of("{service: {min-cluster-size: 4}}"));
     assertThat(Finding.errors(Reviews.of(config, 0, ServerVersion.NEWEST).findings())).isEmpty();
   }
 
   @Test
-  void whatCameWithALaterPatchIsRefusedForAnOlderServer() {
+  void rejectsParameterOfNewerServerVersion() {
     JsonObject config = Placed.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-tracking: true}}"));
     ServerVersion older = ServerVersion.ofImage("aerospike:ce-8.1.1.1");
     assertThat(Finding.errors(Reviews.of(config, 3, older).findings()))
         .singleElement()
         .satisfies(
             found -> {
-              assertThat(found.message()).contains("not known to server 8.1.1");
+              assertThat(found.message()).contains("not supported by Aerospike 8.1.1");
               assertThat(found.fix()).contains("8.1.2");
             });
     assertThat(Reviews.violations(config)).isEmpty();
   }
 
   @Test
-  void aLineIsAsLongAsAServerReads() {
+  void rejectsLineAboveServerLimit() {
     String path = "/" + "d".repeat(999);
     JsonObject fits = Placed.BASE.overlaidBy(Doc.of("{service: {work-directory: " + path + "}}"));
     assertThat(Reviews.violations(fits)).isEmpty();
@@ -108,13 +107,13 @@ class CommunityLimitsTest {
             "{namespaces: [{name: a, storage-engine: {type: device, device: /a%s /b%s}}]}"
                 .formatted("x".repeat(600), "y".repeat(600)));
     assertThat(Reviews.violations(Placed.BASE.overlaidBy(shadowed)))
-        .anyMatch(found -> found.message().contains("a server reads 1023"));
+        .anyMatch(found -> found.message().contains("the limit is 1023"));
   }
 
   @ParameterizedTest
   @CsvSource({"'x\\n}\\nnetwork {'", "'x # y'", "'x {'", "'}'", "'a\\tb'"})
   @Tag("B168")
-  void aValueOrNameThatWouldLeaveItsLineIsRefusedAndNotWritten(String hostile) {
+  void rejectsAndOmitsInjectedLines(String hostile) {
     JsonObject value = Doc.of("{service: {cluster-name: \"" + hostile + "\"}}");
     ConfigValidationResult review = Reviews.of(Placed.BASE.overlaidBy(value));
     assertThat(Finding.errors(review.findings()))
@@ -122,12 +121,14 @@ class CommunityLimitsTest {
         .satisfies(
             found -> {
               assertThat(found.path()).isEqualTo("service.cluster-name");
-              assertThat(found.message()).contains("break out of its line").doesNotContain("\n");
+              assertThat(found.message())
+                  .contains("aerospike.conf does not allow")
+                  .doesNotContain("\n");
             });
     assertThat(review.conf().text()).doesNotContain("cluster-name");
     JsonObject name = Doc.of("{service: {\"" + hostile + "\": 1}}");
     assertThat(Reviews.violations(Placed.BASE.overlaidBy(name)))
         .singleElement()
-        .satisfies(found -> assertThat(found.message()).contains("break out of its line"));
+        .satisfies(found -> assertThat(found.message()).contains("aerospike.conf does not allow"));
   }
 }

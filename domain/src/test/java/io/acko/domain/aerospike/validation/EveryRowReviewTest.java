@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every row of the table, put into a configuration and judged there. */
+/** Validates a configuration for every row of the parameter table. */
 class EveryRowReviewTest {
 
   static List<RawRow> community() {
@@ -28,14 +28,14 @@ class EveryRowReviewTest {
         .toList();
   }
 
-  /** Without what is translated, since existing resources have it. */
+  /** Excludes data-in-memory, which is translated for compatibility. */
   static List<RawRow> obsolete() {
     return RawRow.obsolete().stream().filter(row -> !row.name().equals("data-in-memory")).toList();
   }
 
   @ParameterizedTest
   @MethodSource("community")
-  void acceptedValuesAreWrittenAndReadBack(RawRow row) {
+  void rendersAndParsesValidValues(RawRow row) {
     for (String value : row.accepted()) {
       Placed placed = Placed.of(row.context(), row.name(), JsonValue.of(value));
       ConfigValidationResult review = Reviews.of(placed.config());
@@ -50,21 +50,21 @@ class EveryRowReviewTest {
 
   @ParameterizedTest
   @MethodSource("community")
-  void refusedValuesAreToldWithValueAndFix(RawRow row) {
+  void reportsInvalidValuesWithValueAndFix(RawRow row) {
     for (String value : row.refused()) {
       Placed placed = Placed.of(row.context(), row.name(), JsonValue.of(value));
       List<Finding> violations = Reviews.violations(placed.config());
       assertThat(violations).as(value).anyMatch(found -> isOfTheValue(found, placed, row));
       assertThat(violations)
           .filteredOn(found -> isOfTheValue(found, placed, row))
-          .allMatch(found -> found.fix().startsWith("write "))
+          .allMatch(found -> found.fix().startsWith("use "))
           .allMatch(found -> value.isBlank() || mentions(found.message(), value));
     }
   }
 
   @ParameterizedTest
   @MethodSource("enterprise")
-  void enterpriseNamesAreRefusedWhateverTheValue(RawRow row) {
+  void rejectsEnterpriseParameterWithAnyValue(RawRow row) {
     for (String value : List.of("0", "false", "anything")) {
       Placed placed = Placed.of(row.context(), row.name(), JsonValue.of(value));
       assertThat(Reviews.violations(placed.config()))
@@ -76,13 +76,12 @@ class EveryRowReviewTest {
     }
   }
 
-  // Names that servers had once, with the replacement the server itself gives.
   @ParameterizedTest
   @MethodSource("obsolete")
   @Tag("B037")
   @Tag("B038")
   @Tag("F020")
-  void obsoleteNamesAreRefusedWithTheirReplacement(RawRow row) {
+  void rejectsObsoleteParameterWithServerHint(RawRow row) {
     Placed placed = Placed.of(row.context(), row.name(), JsonValue.of("1"));
     assertThat(Reviews.violations(placed.config()))
         .anyMatch(

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How each form of a spec stands in the file. */
+/** How each form of {@code aerospikeConfig} is rendered. */
 class GrammarTest {
   private static final long SEED = Long.getLong("config.seed", System.nanoTime());
 
-  // Everything the peer's renderer cannot express, and what it can.
+  // Includes forms that ACKO's renderer does not support.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -45,7 +45,7 @@ class GrammarTest {
         "{indexes-memory-budget: 1e15} | \\tindexes-memory-budget 1000000000000000\\n",
       })
   @Tag("F125")
-  void ofANamespace(String change, String lines) {
+  void rendersNamespaceSettings(String change, String lines) {
     JsonObject namespace = Doc.of("{name: test, storage-engine: {type: memory, data-size: 1G}}");
     JsonObject changed = namespace;
     for (var entry : Doc.of(change).entries().entrySet()) {
@@ -70,7 +70,7 @@ class GrammarTest {
         "{service: {proto-fd-max: 2e6, advertise-ipv6: true}} | service {\\n\\tadvertise-ipv6 true\\n\\tcluster-name demo\\n\\tproto-fd-max 2000000\\n}\\n",
         "{namespace second: {storage-engine: {type: memory, data-size: 1G}}} | namespace second {\\n\\tstorage-engine memory {\\n\\t\\tdata-size 1G\\n\\t}\\n}\\n",
       })
-  void ofTheWholeFile(String change, String lines) {
+  void rendersTopLevelSections(String change, String lines) {
     contains(Placed.BASE.overlaidBy(Doc.of(change)), lines);
   }
 
@@ -80,10 +80,10 @@ class GrammarTest {
     assertThat(review.conf().text()).contains(lines.replace("\\n", "\n").replace("\\t", "\t"));
   }
 
-  // Only the table says that a Community server has none of these.
+  // Uses a custom table, because Community Edition has no index-type.
   @Test
   @Tag("F125")
-  void anIndexTypeHasItsWordBehindTheName() {
+  void rendersTypeAfterSectionName() {
     ParameterTable table =
         Tables.newestWith(
             Map.of(
@@ -100,9 +100,9 @@ class GrammarTest {
         .contains("\tindex-type flash {\n\t\tmount /m\n\t\tmount /n\n\t}\n");
   }
 
-  /** The whole text, letter by letter: names in ascending order, lists in their own. */
+  /** Keys are sorted; lists keep their order. */
   @Test
-  void equalConfigurationsGiveThisFileWhateverTheirOrder() {
+  void rendersSameFileForAnyKeyOrder() {
     String text =
         """
         logging {
@@ -162,7 +162,7 @@ class GrammarTest {
   }
 
   @Test
-  void whatIsReadOfAGeneratedConfigurationIsReadBackFromItsFile() {
+  void randomConfigurationsRoundTrip() {
     System.out.println("config.seed=" + SEED);
     Random random = new Random(SEED);
     List<RawRow> rows =

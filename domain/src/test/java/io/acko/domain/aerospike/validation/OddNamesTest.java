@@ -13,20 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Names that are nearly those of the table, and would end a server or get past a rule. */
+/** Nearly valid names, which would stop the server or bypass a rule. */
 class OddNamesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        // Names of the table's own making stand in no file.
+        // Keys of the parameter table are not valid names.
         "{service/proto-fd-max: 20000} | service/proto-fd-max | remove it",
         "{network/heartbeat: {interval: 200}} | network/heartbeat | remove it",
         "{network: {heartbeat/interval: 200}} | network.heartbeat/interval | remove it",
-        // A field of the cluster that is indented too far.
-        "{podSpec: {}} | podSpec | remove it, or move it beside aerospikeConfig if it is a field of the cluster",
-        // A second one would be a second block: seeds twice, a node id twice, rules passed by.
+        // A field of the cluster spec that is indented too far.
+        "{podSpec: {}} | podSpec | remove it, or move it out of aerospikeConfig if it is a field of the cluster spec",
+        // These would render a second block, with duplicate seeds or node ids, and bypass the
+        // rules.
         "{network: {heartbeat x: {interval: 200}}} | network.heartbeat x | did you mean heartbeat?",
         "{service x: {proto-fd-max: 20000}} | service x | did you mean service?",
         "{logging x: [{name: console}]} | logging x | did you mean logging?",
@@ -34,7 +35,7 @@ class OddNamesTest {
         "{service: {\"proto-fd-max \": 20000}} | service.proto-fd-max  | did you mean proto-fd-max?",
         "{\"namespace  b\": {}} | namespace  b | did you mean namespace b?",
       })
-  void aNameThatIsNotExactlyOneOfTheFileIsRefused(String change, String path, String fix) {
+  void rejectsNearlyValidNames(String change, String path, String fix) {
     JsonObject config = Placed.BASE.overlaidBy(Doc.of(change));
     assertThat(Reviews.violations(config))
         .singleElement()
@@ -54,7 +55,7 @@ class OddNamesTest {
         "{storage-engine memory: {data-size: 1G}} | storage-engine memory | did you mean storage-engine?",
         "{set/default-ttl: 0} | set/default-ttl | remove it",
       })
-  void aNamespaceHasOneStorageEngineUnderItsOwnName(String change, String path, String fix) {
+  void rejectsSecondStorageEngineKey(String change, String path, String fix) {
     List<Finding> found = Reviews.violations(namespace(change));
     assertThat(found)
         .singleElement()
@@ -62,9 +63,9 @@ class OddNamesTest {
         .satisfies(one -> assertThat(one.fix()).isEqualTo(fix));
   }
 
-  /** As the peer, which writes the key as it is. */
+  /** ACKO allows this, because it renders keys verbatim. */
   @Test
-  void theTypeOfAStorageEngineMayStandBehindItsName() {
+  void acceptsEngineTypeInTheKey() {
     JsonObject config =
         Placed.BASE.with(
             "namespaces",
@@ -84,20 +85,20 @@ class OddNamesTest {
       quoteCharacter = '^',
       value = {
         "{heartbeat: {interval: 200}} | move it to network",
-        "{storage-engine: memory} | move it to namespace",
-        "{sets: [{name: a}]} | move it to namespace",
-        "{service: {namespaces: []}} | move it to the top",
+        "{storage-engine: memory} | move it to namespaces[*]",
+        "{sets: [{name: a}]} | move it to namespaces[*]",
+        "{service: {namespaces: []}} | move it to the top level of aerospikeConfig",
         "{service: {PROTO-FD-MAX: 20000}} | did you mean proto-fd-max?",
         "{Service: {}} | did you mean service?",
       })
-  void theFixFindsSectionsElsewhereAndNamesInCapitals(String change, String fix) {
+  void suggestsOtherSectionOrLowercaseName(String change, String fix) {
     assertThat(Reviews.violations(Placed.BASE.overlaidBy(Doc.of(change))))
         .singleElement()
         .satisfies(found -> assertThat(found.fix()).isEqualTo(fix));
   }
 
   @Test
-  void whatAServerDoesNotKnowYetIsNotSuggestedToIt() {
+  void doesNotSuggestParameterOfNewerVersion() {
     JsonObject config = Placed.BASE.overlaidBy(Doc.of("{service: {cgroup-mem-trackin: true}}"));
     assertThat(fixes(config, "8.1.2.0")).containsExactly("did you mean cgroup-mem-tracking?");
     assertThat(fixes(config, "8.1.1.1")).containsExactly("remove it");
@@ -112,7 +113,7 @@ class OddNamesTest {
   }
 
   @Test
-  void aMessageHoldsNoCharacterThatBreaksALineOfALog() {
+  void messagesContainNoControlCharacters() {
     for (String odd : List.of("a\u2028b", "a\u0085b", "a\u202eb", "a\u001bb", "a\ud800b")) {
       JsonObject value = JsonObject.build().put("cluster-name", odd).put(odd, "x").build();
       assertThat(Reviews.violations(Placed.BASE.with("service", value)))

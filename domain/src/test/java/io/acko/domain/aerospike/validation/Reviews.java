@@ -7,7 +7,7 @@ import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** Reviews for tests, of clusters of three. */
+/** Validates configurations for a cluster of three pods. */
 public final class Reviews {
   private Reviews() {}
 
