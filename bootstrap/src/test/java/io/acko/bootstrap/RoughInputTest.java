@@ -124,11 +124,11 @@ class RoughInputTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        "-1   | '-1' is no number of pods",
-        "0    | is 0, which is no cluster",
-        "9    | is 9",
-        "12   | is 12",
-        "many | 'many' is no number of pods",
+        "-1   | '-1' is not a valid number of pods",
+        "0    | 0 is not a valid cluster size",
+        "9    | 9 exceeds",
+        "12   | 12 exceeds",
+        "many | 'many' is not a valid number of pods",
         "null | is not set"
       })
   void aWrongSizeIsToldOnceAndAsItIs(String size, String told) throws IOException {

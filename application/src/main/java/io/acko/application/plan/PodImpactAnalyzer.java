@@ -126,7 +126,7 @@ public final class PodImpactAnalyzer {
   private boolean needsNoRestart(ChangeImpact kind) {
     return switch (kind) {
       case NONE -> true;
-      case LIVE -> isDynamic(wanted);
+      case DYNAMIC -> isDynamic(wanted);
       case RESTART, NEW_VOLUME_OR_WIPE, FORBIDDEN -> false;
     };
   }
@@ -138,7 +138,7 @@ public final class PodImpactAnalyzer {
     }
     return switch (kind.get()) {
       case NONE -> "its configuration is written otherwise and means the same";
-      case LIVE ->
+      case DYNAMIC ->
           isDynamic(wanted)
               ? "its server takes the new configuration while it runs"
               : "its configuration could change live, but spec.enableDynamicConfigUpdate is not true";

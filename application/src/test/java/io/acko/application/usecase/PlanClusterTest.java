@@ -170,7 +170,7 @@ class PlanClusterTest {
         .satisfies(
             rack -> {
               assertThat(rack.pods()).hasSize(3);
-              assertThat(rack.change().orElseThrow().kind()).isEqualTo(ChangeImpact.LIVE);
+              assertThat(rack.change().orElseThrow().kind()).isEqualTo(ChangeImpact.DYNAMIC);
               assertThat(rack.change().orElseThrow().commands())
                   .containsExactly(
                       new SetConfigCommand("set-config:context=service;proto-fd-max=20000"));

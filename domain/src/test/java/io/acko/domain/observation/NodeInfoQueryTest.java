@@ -129,7 +129,7 @@ class NodeInfoQueryTest {
   @Test
   void anErrorInThePlaceOfStatisticsLeavesNoneKnown() {
     server.put("statistics", "ERROR:9:timeout");
-    assertThat(observe().membership().unknown()).contains("statistics answered ERROR:9:timeout");
+    assertThat(observe().membership().unknown()).contains("statistics returned ERROR:9:timeout");
     assertThat(unknown(observe())).hasSize(11);
   }
 
@@ -140,7 +140,7 @@ class NodeInfoQueryTest {
     SortedMap<String, ObservedNamespace> told = observe().namespaces().known().orElseThrow();
     assertThat(told).containsOnlyKeys("test", "other");
     assertThat(told.get("other").stopWrites().unknown())
-        .contains("namespace/other answered ERROR:20:type=unknown");
+        .contains("namespace/other returned ERROR:20:type=unknown");
     assertThat(told.get("test").stopWrites().is(false)).isTrue();
   }
 
@@ -175,7 +175,7 @@ class NodeInfoQueryTest {
       case Reading.Unknown<?>(String why) -> found.put(path, why);
       case Reading.Known<?>(Map<?, ?> map) ->
           map.forEach((key, inner) -> collect(key.toString(), inner, found));
-      case Record record when record.getClass().getSimpleName().startsWith("Observed") ->
+      case Record record when !(record instanceof Reading) ->
           Arrays.stream(record.getClass().getRecordComponents())
               .forEach(
                   component ->

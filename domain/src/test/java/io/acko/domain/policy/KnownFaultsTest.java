@@ -69,7 +69,7 @@ class KnownFaultsTest {
     JsonObject access = JsonObject.build().put("accessType", "hostInternal").build();
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeNetworkPolicy", access));
-    assertThat(change(spec, TestCluster.changed(spec)).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(change(spec, TestCluster.changed(spec)).kind()).isEqualTo(ChangeImpact.DYNAMIC);
   }
 
   @Test

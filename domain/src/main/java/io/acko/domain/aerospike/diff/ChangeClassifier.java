@@ -44,7 +44,7 @@ final class ChangeClassifier {
                   key,
                   ChangeImpact.NEW_VOLUME_OR_WIPE,
                   "the data in the previous location is no longer read"));
-      case LIVE, RESTART ->
+      case DYNAMIC, RESTART ->
           Optional.of(
               shrinksFile(key)
                   ? change(
@@ -78,7 +78,7 @@ final class ChangeClassifier {
         key.words(),
         before.value(key),
         after.value(key),
-        ChangeImpact.LIVE,
+        ChangeImpact.DYNAMIC,
         parameter.is(ParameterFlag.TOGETHER)
             ? "the parameter is dynamic, and must change on all Aerospike nodes together"
             : "the parameter is dynamic",

@@ -11,7 +11,7 @@ public enum ChangeImpact {
    * Applied to running servers with {@code set-config}, and to {@code aerospike.conf} for the next
    * start.
    */
-  LIVE,
+  DYNAMIC,
   /** Requires a rolling restart. */
   RESTART,
   /** The servers restart without some of their data, because it is on other volumes or is wiped. */
@@ -34,7 +34,7 @@ public enum ChangeImpact {
     if (parameter.is(ParameterFlag.WIPES)) {
       return NEW_VOLUME_OR_WIPE;
     }
-    return parameter.isLive(backed) ? LIVE : RESTART;
+    return parameter.isLive(backed) ? DYNAMIC : RESTART;
   }
 
   /** Returns the more disruptive of the two. */

@@ -6,7 +6,7 @@ import java.util.List;
  * All differences between two configurations.
  *
  * @param commands the commands for all dynamic changes, in an order that the server accepts; they
- *     apply the whole set only if its impact is {@link ChangeImpact#LIVE}
+ *     apply the whole set only if its impact is {@link ChangeImpact#DYNAMIC}
  */
 public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigCommand> commands) {
   private static final SetConfigCommand RECLUSTER = new SetConfigCommand("recluster:");

@@ -117,7 +117,7 @@ final class LogConfigDiff {
         "logging > sink " + id + " > " + context,
         Optional.of(level(before, context)),
         Optional.of(level),
-        ChangeImpact.LIVE,
+        ChangeImpact.DYNAMIC,
         "log levels are dynamic",
         List.of(new SetConfigCommand("log-set:id=" + id + ";" + context + "=" + level)),
         false);

@@ -113,7 +113,7 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
           settings(
               change.commandsOf(
                   change.changes().stream().filter(ParameterChange::together).toList()));
-      boolean live = allowed && change.kind() == ChangeImpact.LIVE && all.isPresent();
+      boolean live = allowed && change.kind() == ChangeImpact.DYNAMIC && all.isPresent();
       SortedMap<String, Target> targets = new TreeMap<>();
       for (ObservedPod pod : pods(observed, set)) {
         boolean whole =

@@ -46,7 +46,7 @@ class ConfigDiffTest {
   @Tag("F020")
   void buildsNamespaceCommands(String change, String command) {
     ConfigChangeSet found = between(Placed.BASE, namespace(change));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(found)).containsExactly(command);
   }
 
@@ -64,7 +64,7 @@ class ConfigDiffTest {
   @Tag("F019")
   void buildsServiceAndNetworkCommands(String change, String command) {
     ConfigChangeSet found = between(Placed.BASE, file(change));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(found)).containsExactly(command);
   }
 
@@ -94,7 +94,7 @@ class ConfigDiffTest {
     JsonObject live = namespace("{migrate-order: 2}");
     JsonObject restart = live.overlaidBy(Doc.of("{service: {log-millis: true}}"));
     JsonObject forbidden = restart.overlaidBy(Doc.of("{network: {heartbeat: {port: 4002}}}"));
-    assertThat(between(Placed.BASE, live).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(between(Placed.BASE, live).kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(between(Placed.BASE, restart).kind()).isEqualTo(ChangeImpact.RESTART);
     assertThat(between(Placed.BASE, forbidden).kind()).isEqualTo(ChangeImpact.FORBIDDEN);
     assertThat(between(Placed.BASE, forbidden).changes())
@@ -106,7 +106,7 @@ class ConfigDiffTest {
   @Test
   void replicationFactorChangesOnAllNodesFirst() {
     ConfigChangeSet found = between(Placed.BASE, namespace("{replication-factor: 3}"));
-    assertThat(found.kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(found.kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(found.together()).isTrue();
     assertThat(found.afterwards()).containsExactly(new SetConfigCommand("recluster:"));
     assertThat(commands(found))
@@ -128,7 +128,7 @@ class ConfigDiffTest {
     assertThat(between(Placed.BASE, file(retry.formatted("0"))).kind())
         .isEqualTo(ChangeImpact.RESTART);
     assertThat(between(file(retry.formatted("0")), file(retry.formatted("9"))).kind())
-        .isEqualTo(ChangeImpact.LIVE);
+        .isEqualTo(ChangeImpact.DYNAMIC);
     JsonObject benchmarks = namespace("{enable-benchmarks-read: true}");
     ParameterChange histograms =
         between(
@@ -163,7 +163,7 @@ class ConfigDiffTest {
     ClusterSpec spec = Clusters.spec(3);
     ServerConfig before = new ServerConfig(Optional.of(Placed.BASE));
     ServerConfig after = new ServerConfig(Optional.of(namespace("{migrate-order: 2}")));
-    assertThat(before.changeTo(after, names, spec).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(before.changeTo(after, names, spec).kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(before.changeTo(before, names, spec).kind()).isEqualTo(ChangeImpact.NONE);
   }
 
@@ -177,9 +177,11 @@ class ConfigDiffTest {
                 read(rendered(names, Clusters.spec(5))),
                 TABLE))
         .isEqualTo(new ConfigChangeSet(List.of(), List.of()));
-    ConfFile ofThePeer =
+    ConfFile renderedByAcko =
         read(rendered(names, Clusters.spec(3)).replace("\tnode-id MY_NODE_ID\n", ""));
-    assertThat(ConfigDiff.between(ofThePeer, read(rendered(names, Clusters.spec(3))), TABLE).kind())
+    assertThat(
+            ConfigDiff.between(renderedByAcko, read(rendered(names, Clusters.spec(3))), TABLE)
+                .kind())
         .isEqualTo(ChangeImpact.NONE);
   }
 

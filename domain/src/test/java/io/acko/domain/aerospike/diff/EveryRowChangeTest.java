@@ -36,7 +36,7 @@ class EveryRowChangeTest {
     String other = row.accepted().get(1);
     ConfigChangeSet change = between(conf(row, one), conf(row, other));
     assertThat(change.kind()).isEqualTo(expected(row));
-    if (change.kind() == ChangeImpact.LIVE && !row.form().equals("log-level")) {
+    if (change.kind() == ChangeImpact.DYNAMIC && !row.form().equals("log-level")) {
       assertThat(change.commands())
           .singleElement()
           .extracting(SetConfigCommand::text)
@@ -66,7 +66,7 @@ class EveryRowChangeTest {
     assertThat(between(without, conf(row, fallback)).kind()).isEqualTo(ChangeImpact.NONE);
     ConfigChangeSet change = between(conf(row, other), without);
     assertThat(change.kind()).isEqualTo(expected(row));
-    if (change.kind() == ChangeImpact.LIVE) {
+    if (change.kind() == ChangeImpact.DYNAMIC) {
       assertThat(change.commands())
           .singleElement()
           .extracting(SetConfigCommand::text)
@@ -96,7 +96,7 @@ class EveryRowChangeTest {
       return ChangeImpact.NEW_VOLUME_OR_WIPE;
     }
     boolean live = row.setConfig().startsWith("live") && !row.setConfig().endsWith("backing");
-    return live || row.form().equals("log-level") ? ChangeImpact.LIVE : ChangeImpact.RESTART;
+    return live || row.form().equals("log-level") ? ChangeImpact.DYNAMIC : ChangeImpact.RESTART;
   }
 
   private static String canonical(RawRow row, String value) {

@@ -47,7 +47,7 @@ class SetConfigOrderTest {
     JsonObject now =
         namespace("{enable-benchmarks-read: " + after + "}")
             .overlaidBy(Doc.of("{service: {microsecond-histograms: true}}"));
-    assertThat(between(old, now).kind()).isEqualTo(ChangeImpact.LIVE);
+    assertThat(between(old, now).kind()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(commands(between(old, now)))
         .extracting(text -> text.substring(text.lastIndexOf(';') + 1))
         .containsExactly(order.split(","));
@@ -93,7 +93,7 @@ class SetConfigOrderTest {
     String logging = "{logging: [{name: /v/a.log}, {name: console, context: %s}]}";
     ConfigChangeSet found =
         between(file(logging.formatted(before)), file(logging.formatted(after)));
-    assertThat(found.kind()).isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.LIVE);
+    assertThat(found.kind()).isEqualTo(commands == null ? ChangeImpact.NONE : ChangeImpact.DYNAMIC);
     assertThat(commands(found))
         .isEqualTo(commands == null ? List.of() : List.of(commands.split(",")));
   }

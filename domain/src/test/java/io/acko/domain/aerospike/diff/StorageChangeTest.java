@@ -23,8 +23,8 @@ class StorageChangeTest {
         "{type: memory, data-size: 1G} | {type: memory, data-size: 2G} | RESTART",
         "{type: memory, data-size: 1G} | {type: device, file: /d/a, filesize: 1G} | NEW_VOLUME_OR_WIPE",
         "{type: device, file: /d/a, filesize: 1G} | {type: memory, file: /d/a, filesize: 1G} | NEW_VOLUME_OR_WIPE",
-        "{type: memory, file: /d/a, filesize: 1G} | {type: memory, file: /d/a, filesize: 1G, flush-size: 2M} | LIVE",
-        "{type: device, file: /d/a, filesize: 1G} | {type: device, file: /d/a, filesize: 1G, read-page-cache: true} | LIVE",
+        "{type: memory, file: /d/a, filesize: 1G} | {type: memory, file: /d/a, filesize: 1G, flush-size: 2M} | DYNAMIC",
+        "{type: device, file: /d/a, filesize: 1G} | {type: device, file: /d/a, filesize: 1G, read-page-cache: true} | DYNAMIC",
         "{type: device, file: /d/a, filesize: 1G} | {type: device, file: /d/a, filesize: 1G, cold-start-empty: true} | RESTART",
       })
   void classifiesStorageEngineChanges(String before, String after, ChangeImpact kind) {

@@ -115,7 +115,7 @@ class SpecValidationPolicyTest {
     PolicyResult verdict = examine(named("a".repeat(51)));
     assertThat(((PolicyResult.Fail) verdict).failure().message())
         .contains("metadata.name")
-        .contains("shorter by 1");
+        .contains("by at least 1 character");
   }
 
   /** What works until the data has grown is no reason to leave a running cluster alone. */

@@ -104,7 +104,7 @@ class AllConditionsTest {
         whenTrue(
             ConditionType.SPEC_WARNINGS,
             "ValidationWarning",
-            "spec.maxUnavailable: is 2 and has no effect, because disablePDB is true",
+            "spec.maxUnavailable: 2 has no effect because spec.disablePDB is true",
             AllConditionsTest::warned),
         whenFalse(
             ConditionType.ACL_SYNCED,

@@ -59,7 +59,7 @@ class StatusCalculatorTest {
     assertThat(compose(withStatistics("cluster_size=3", "cluster_size=many")).conditionList())
         .extracting(Condition::message)
         .anyMatch(
-            message -> message.contains("demo-0-1: statistics cluster_size is no number: many"));
+            message -> message.contains("demo-0-1: statistics cluster_size is not a number: many"));
   }
 
   @Test

@@ -130,9 +130,9 @@ class InfoProtocolReaderTest {
   void anErrorAnswerIsNotANumber() throws IOException {
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:9:timeout"));
     AerospikeNodeInfo node = ask().get("pod-A1").known().orElseThrow();
-    assertThat(node.membership().size().unknown()).contains("statistics answered ERROR:9:timeout");
-    assertThat(node.nodeId().unknown()).contains("node answered ERROR:9:timeout");
-    assertThat(node.namespaces().unknown()).contains("namespaces answered ERROR:9:timeout");
+    assertThat(node.membership().size().unknown()).contains("statistics returned ERROR:9:timeout");
+    assertThat(node.nodeId().unknown()).contains("node returned ERROR:9:timeout");
+    assertThat(node.namespaces().unknown()).contains("namespaces returned ERROR:9:timeout");
   }
 
   @Test

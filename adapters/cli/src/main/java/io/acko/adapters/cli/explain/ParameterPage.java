@@ -99,7 +99,7 @@ final class ParameterPage {
   static String change(ConfigParameter parameter) {
     return switch (ChangeImpact.of(parameter, true)) {
       case NONE -> "no effect on a running server";
-      case LIVE -> live(parameter);
+      case DYNAMIC -> live(parameter);
       case RESTART -> "static: requires a rolling restart";
       case NEW_VOLUME_OR_WIPE -> "data loss: servers restart without their existing data";
       case FORBIDDEN -> "forbidden: nodes with different values form separate clusters";

@@ -65,12 +65,12 @@ final class PlanPods {
     if (change.changes().isEmpty()) {
       writer.line("  no effective change");
     }
-    boolean sent = change.kind() == ChangeImpact.LIVE && preview.isDynamic();
+    boolean sent = change.kind() == ChangeImpact.DYNAMIC && preview.isDynamic();
     if (!change.commands().isEmpty()) {
       writer.line(
           sent
               ? "  commands sent to each running Aerospike node, in order"
-              : change.kind() == ChangeImpact.LIVE
+              : change.kind() == ChangeImpact.DYNAMIC
                   ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace "
                       + "the restart"
                   : "  these changes are dynamic, but the others are not");
@@ -93,7 +93,7 @@ final class PlanPods {
   private static String label(ChangeImpact kind) {
     return switch (kind) {
       case NONE -> "no effect";
-      case LIVE -> "dynamic";
+      case DYNAMIC -> "dynamic";
       case RESTART -> "restart";
       case NEW_VOLUME_OR_WIPE -> "LOSES DATA";
       case FORBIDDEN -> "FORBIDDEN";

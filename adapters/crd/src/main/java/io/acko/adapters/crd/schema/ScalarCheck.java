@@ -30,7 +30,12 @@ final class ScalarCheck {
   }
 
   /** Returns the suggested fix. */
-  static String advice(Schema schema) {
+  static String advice(Schema schema, JsonValue value) {
+    if (value instanceof JsonString
+        && schema.type().equals("integer")
+        && value.asInteger().isPresent()) {
+      return "remove the quotes";
+    }
     List<String> choices = schema.choices();
     if (!choices.isEmpty()) {
       return "use one of " + String.join(", ", choices);

@@ -51,7 +51,7 @@ public final class SchemaCheck {
     }
     Optional<String> fault = ScalarCheck.fault(schema, value);
     if (fault.isPresent()) {
-      add(path, value, fault.get(), ScalarCheck.advice(schema));
+      add(path, value, fault.get(), ScalarCheck.advice(schema, value));
       return;
     }
     switch (value) {

@@ -63,6 +63,7 @@ class SchemaCheckTest {
         .contains("blkdiscard");
     assertThat(violations("spec: {size: 9}").getFirst())
         .isEqualTo(new SchemaViolation("spec.size", "9", "is 9", "use an integer, 0 to 8"));
+    assertThat(violations("spec: {size: '3'}").getFirst().fix()).isEqualTo("remove the quotes");
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ status:
     state: Open
     cause: PermanentError
     reason: InvalidSpec
-    message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only: a Community Edition server refuses to start with it; remove it"
+    message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only, and a Community Edition server fails to start with it; remove it"
     lastTransitionTime: "2026-06-01T11:48:00Z"
     nextTrialTime: "2026-06-01T12:18:00Z"
     consecutiveFailures: 10

@@ -53,7 +53,7 @@ class LiveChangesAreTakenTest {
           ConfigDiff.between(before.conf(), after.conf(), ParameterTable.of(ServerVersion.NEWEST));
       boolean isGood =
           Finding.errors(before.findings()).isEmpty() && Finding.errors(after.findings()).isEmpty();
-      if (isGood && change.kind() == ChangeImpact.LIVE) {
+      if (isGood && change.kind() == ChangeImpact.DYNAMIC) {
         live++;
         taken(before, after, change, "-Dlive.seed=%d, change %d".formatted(SEED, i));
       }
