@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
 
-/** The command as a person types it, within this process. */
+/** Runs the CLI in this process. */
 public final class Acko {
   private final Map<String, String> environment = new TreeMap<>(Map.of("COLUMNS", "100"));
   private TimeSource time = () -> Instant.parse("2026-06-01T12:00:00Z");
   private String input = "";
 
-  /** What came of it. */
+  /** The exit code and the output of a command. */
   public record Result(int code, String out, String err) {}
 
   public Acko with(String variable, String value) {
@@ -45,7 +45,7 @@ public final class Acko {
     return new Result(code, out.toString(), err.toString());
   }
 
-  /** Throws if the words are not understood; nothing is run. */
+  /** Parses arguments without running the command, and throws if they are invalid. */
   void parse(String... words) {
     Main.commandLine(module()).parseArgs(words);
   }

@@ -28,22 +28,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The command line finds in files just what admission finds in requests, for every example of every
- * rule; that a reconcile pass finds it too is shown beside the rules.
+ * Checks that {@code acko validate} and the webhook report the same findings for every rule
+ * example.
  *
- * <p>Every example can be given to it: its template as a document of the same file, what it is an
- * update of with {@code --from}. One thing only no file can tell: that a template does not exist.
- * Such a template is unknown to the command line, and must be judged as an unknown one.
+ * <p>Files cannot express that a template does not exist, so such a template counts as unknown.
  */
 @Tag("slow")
 class CommandLineAgreesTest {
   private static final ReadResult<JsonObject> NOT_GIVEN =
-      new ReadResult.Unknown<>("it is not among the given files (add it with -f)");
+      new ReadResult.Unknown<>("it is not in the input files (add it with -f)");
 
   @TempDir private Path folder = Path.of("");
 
-  /** What a finding comes to. */
-  private record Said(
+  private record Reported(
       String severity, String rule, String path, String value, String message, String fix) {}
 
   private static List<Example> examples() {
@@ -52,11 +49,12 @@ class CommandLineAgreesTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void withTheSameFindings(Example example) throws IOException, UnreadableTextException {
+  void cliAndWebhookReportSameFindings(Example example)
+      throws IOException, UnreadableTextException {
     AdmissionRequest request = withTemplatesOfFiles(example.request());
     Acko.Result result = new Acko().run(words(request));
 
-    List<Said> expected = byAdmission(SpecValidator.judge(request));
+    List<Reported> expected = byAdmission(SpecValidator.judge(request));
     assertThat(byCommandLine(result)).containsExactlyInAnyOrderElementsOf(expected);
     boolean refused = expected.stream().anyMatch(one -> one.severity().equals("error"));
     if (refused) {
@@ -114,7 +112,7 @@ class CommandLineAgreesTest {
             .with("kind", JsonValue.of(kind.text())));
   }
 
-  private static List<Said> byAdmission(AdmissionResult admission) {
+  private static List<Reported> byAdmission(AdmissionResult admission) {
     List<Finding> findings =
         switch (admission) {
           case AdmissionResult.Allowed(var warnings) -> warnings;
@@ -124,7 +122,7 @@ class CommandLineAgreesTest {
     return findings.stream()
         .map(
             one ->
-                new Said(
+                new Reported(
                     one.severity().refuses() ? "error" : "warning",
                     one.rule(),
                     one.path(),
@@ -134,13 +132,13 @@ class CommandLineAgreesTest {
         .toList();
   }
 
-  /** Of the first object, without what the API server says before it asks the webhook. */
-  private static List<Said> byCommandLine(Acko.Result result) throws UnreadableTextException {
+  /** Returns the findings of the first object, without schema errors. */
+  private static List<Reported> byCommandLine(Acko.Result result) throws UnreadableTextException {
     JsonObject page = YamlCodec.read("output", result.out()).getFirst().object();
     return page.list("objects").maps().getFirst().list("findings").maps().stream()
         .map(
             finding ->
-                new Said(
+                new Reported(
                     text(finding, "severity"),
                     text(finding, "rule"),
                     text(finding, "path"),

@@ -16,7 +16,7 @@ class CommandLineTest {
   private final StringWriter err = new StringWriter();
 
   @Test
-  void printsBothDefinitions() {
+  void printsBothCrds() {
     assertThat(run("crds")).isZero();
     assertThat(out.toString())
         .contains("aerospikeclusters.acko.io")
@@ -24,7 +24,7 @@ class CommandLineTest {
   }
 
   @Test
-  void printsWhatTheOperatorMayDo() {
+  void printsRbacManifests() {
     assertThat(run("rbac", "--lease-namespace", "ops")).isZero();
     assertThat(out.toString())
         .contains(
@@ -35,7 +35,7 @@ class CommandLineTest {
   }
 
   @Test
-  void printsWhatMakesTheApiServerAskTheWebhook() {
+  void printsWebhookManifests() {
     assertThat(run("webhook", "--lease-namespace", "ops", "--namespace", "a,b")).isZero();
     assertThat(out.toString())
         .contains("kind: Service\n")
@@ -56,7 +56,7 @@ class CommandLineTest {
   }
 
   @Test
-  void printsNoServiceForAWebhookThatIsReachedWithoutOne() {
+  void omitsServiceWhenWebhookUrlIsSet() {
     assertThat(run("webhook", "--webhook-url", "https://10.1.2.3:9443")).isZero();
     assertThat(out.toString())
         .contains("{url: \"https://10.1.2.3:9443/validate-acko-io-v1alpha1-aerospikecluster\"}")
@@ -64,25 +64,25 @@ class CommandLineTest {
   }
 
   @Test
-  void suggestsTheNearestOptionAndExitsWithTwo() {
+  void suggestsSimilarCommandAndExitsWithTwo() {
     assertThat(run("crdz")).isEqualTo(2);
     assertThat(err.toString()).contains("crds");
   }
 
   @Test
-  void explainsItselfWithItsExitCodes() {
+  void helpListsCommandsAndExitCodes() {
     assertThat(run("--help")).isZero();
     assertThat(out.toString()).contains("simulate").contains("Exit codes");
   }
 
   @Test
-  void saysInOneLineThatAKubeconfigIsNotThere() {
+  void reportsMissingKubeconfigInOneLine() {
     assertThat(run("run", "--kubeconfig", "no/such/file")).isEqualTo(2);
     assertThat(err.toString()).hasLineCount(1).contains("--kubeconfig").contains("no/such/file");
   }
 
   @Test
-  void saysInOneLineThatAKubeconfigIsNone(@TempDir Path folder) throws IOException {
+  void reportsInvalidKubeconfigInOneLine(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("config"), "not: [a kubeconfig");
 
     assertThat(run("force-reconcile", "demo", "--kubeconfig", file.toString())).isEqualTo(1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompletionTest {
 
   @Test
-  void aShellCompletesCommandsAndOptions(@TempDir Path folder)
+  void bashCompletesCommandsAndOptions(@TempDir Path folder)
       throws IOException, InterruptedException {
     Acko.Result script = new Acko().run("completion", "bash");
     assertThat(script.code()).isZero();
@@ -27,18 +27,20 @@ class CompletionTest {
   }
 
   @Test
-  void zshIsServedAndNoOtherShell() {
+  void supportsZshAndRejectsOtherShells() {
     assertThat(new Acko().run("completion", "zsh").out()).startsWith("autoload").contains("acko");
     assertThat(new Acko().run("completion", "fish").code()).isEqualTo(2);
   }
 
   @Test
-  void kubectlIsOfferedCommandsAndOptionsInItsForm() {
+  void completesInKubectlFormat() {
     assertThat(offered("va")).isEqualTo("validate\n:4\n");
     assertThat(offered("")).contains("status\n", "plan\n").doesNotContain("__complete");
     assertThat(offered("validate", "--st")).isEqualTo("--strict\n:4\n");
     assertThat(offered("completion", "")).isEqualTo("BASH\nZSH\n:4\n");
-    assertThat(offered("validate", "-f", "")).as("files are the shell's").isEqualTo(":0\n");
+    assertThat(offered("validate", "-f", ""))
+        .as("the shell completes file names")
+        .isEqualTo(":0\n");
     assertThat(offered("zz")).isEqualTo(":0\n");
     assertThat(offered()).contains("validate\n");
   }

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which API server and namespace a command means. */
 class ConnectionTest {
   private static final String KUBECONFIG =
       """
@@ -33,7 +32,7 @@ class ConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"status", "pause", "resume", "restart", "force-reconcile"})
-  void everyCommandTakesTheOperatorsOwnVariableAndTheContextsNamespace(String command) {
+  void usesAckoKubeconfigAndContextNamespace(String command) {
     Acko.Result result =
         new Acko()
             .with("ACKO_KUBECONFIG", kubeconfig)
@@ -46,7 +45,7 @@ class ConnectionTest {
   }
 
   @Test
-  void anOptionWinsOverTheVariableAndTheContext() {
+  void optionsOverrideEnvironmentAndContext() {
     Acko.Result result =
         new Acko()
             .with("ACKO_KUBECONFIG", "no/such/file")
@@ -58,7 +57,7 @@ class ConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"status", "pause", "force-reconcile"})
-  void aMistypedVariableIsToldBeforeAnotherClusterIsMeant(String command) {
+  void rejectsMisspelledVariableBeforeConnecting(String command) {
     Acko.Result result = new Acko().with("ACKO_KUBECONFG", kubeconfig).run(command, "demo");
 
     assertThat(result.code()).isEqualTo(2);

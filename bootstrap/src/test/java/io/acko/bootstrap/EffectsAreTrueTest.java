@@ -32,8 +32,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is told of a change is what the operator does: each field is given two values, and what is
- * made of a pod must differ only where that is told.
+ * Checks the documented change effect of each field, by comparing the pod hashes for two values.
  */
 class EffectsAreTrueTest {
   private static final Set<ChangeEffect> RESTARTS =
@@ -47,8 +46,7 @@ class EffectsAreTrueTest {
   private final Reconciler reconciliation = new Reconciler("tested", CircuitBreakerConfig.DEFAULT);
 
   @Test
-  void aFieldThatIsToldToRestartNothingRestartsNothing()
-      throws IOException, UnreadableTextException {
+  void fieldsDocumentedAsRestartFreeKeepPodHashes() throws IOException, UnreadableTextException {
     JsonObject spec =
         YamlCodec.read("f", Files.readString(Path.of("samples/file-3.yaml")))
             .getFirst()
@@ -65,13 +63,14 @@ class EffectsAreTrueTest {
         if (one.isPresent() && other.isPresent()) {
           judged++;
           if (!one.equals(other) && !RESTARTS.contains(field.effect())) {
-            wrong.add(field.path() + " is told to be " + field.effect() + " and makes other pods");
+            wrong.add(
+                field.path() + " is documented as " + field.effect() + " but changes the pods");
           }
         }
       }
     }
     assertThat(wrong).isEmpty();
-    assertThat(judged).as("fields that could be judged").isGreaterThan(80);
+    assertThat(judged).as("fields checked").isGreaterThan(80);
   }
 
   private static JsonObject racks() {
@@ -79,7 +78,7 @@ class EffectsAreTrueTest {
     return JsonObject.EMPTY.with("racks", JsonArray.of(rack));
   }
 
-  /** What decides of which kind the pods are; nothing if the spec is refused. */
+  /** Returns the values that determine the pod revision, or empty if the spec is invalid. */
   private Optional<List<String>> pods(JsonObject spec) {
     RenderedManifests blueprint =
         RenderedManifests.of(
@@ -129,7 +128,7 @@ class EffectsAreTrueTest {
         : List.of(JsonValue.of("a1"), JsonValue.of("b1"));
   }
 
-  /** The document with a value at a path; where the path goes through a list, in its first item. */
+  /** Sets a value at a path, using the first item of each list. */
   private static JsonObject at(JsonObject spec, String path, JsonValue value) {
     return put(spec, List.of(path.substring("spec.".length()).split("\\.")), value).asMap();
   }

@@ -24,12 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What reading files, rendering and rehearsing come to, beside their wording. */
+/**
+ * Tests the behavior of {@code validate}, {@code render} and {@code plan}. Golden files cover their
+ * wording.
+ */
 class FilesAndRehearsalsTest {
   private static final String GIVEN = "src/test/resources/io/acko/bootstrap/given/";
 
   @Test
-  void theStandardInputIsAFileToo() throws IOException {
+  void readsStandardInput() throws IOException {
     Acko.Result result =
         new Acko()
             .typing(Files.readString(Path.of(GIVEN + "broken.yaml")))
@@ -40,7 +43,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void strictMakesWarningsCount() {
+  void strictTreatsWarningsAsErrors() {
     assertThat(new Acko().run("validate", "-f", GIVEN + "warned.yaml").code()).isZero();
     assertThat(new Acko().run("validate", "--strict", "-f", GIVEN + "warned.yaml").code())
         .isEqualTo(1);
@@ -48,7 +51,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void whatCannotBeReadIsToldByNameAndExitsWithTwo(@TempDir Path folder) throws IOException {
+  void namesUnreadableFileAndExitsWithTwo(@TempDir Path folder) throws IOException {
     Path broken = Files.writeString(folder.resolve("broken"), "kind: [");
     Path other = Files.writeString(folder.resolve("other"), "kind: Pod\n");
     Path bytes = Files.write(folder.resolve("bytes"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
@@ -61,8 +64,7 @@ class FilesAndRehearsalsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"samples/memory-3.yaml", "samples/file-3.yaml"})
-  void whatIsRenderedIsWhatAReconcileApplies(String sample)
-      throws IOException, UnreadableTextException {
+  void renderMatchesFirstReconcile(String sample) throws IOException, UnreadableTextException {
     ParsedResource given = YamlCodec.read(sample, Files.readString(Path.of(sample))).getFirst();
     PlanSimulation rehearsal = new PlanSimulation(new ClusterKey("data", given.name()), 1);
     rehearsal.create(given.object().map("spec"));
@@ -74,7 +76,7 @@ class FilesAndRehearsalsTest {
             .observe(new ClusterKey("data", given.name()))
             .found()
             .orElseThrow();
-    // What is rendered belongs to a cluster that has no UID yet.
+    // A rendered cluster has no UID yet.
     String rendered =
         new Acko()
             .run("render", "-n", "data", "-f", sample)
@@ -98,7 +100,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void aClusterIsRenderedWithTheTemplateOfItsFile() throws IOException {
+  void renderUsesTemplateFromSameFile() throws IOException {
     Acko.Result result = new Acko().typing(templated()).run("render", "-f", "-");
 
     assertThat(result.code()).as(result.err()).isZero();
@@ -106,7 +108,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void aClusterThatWaitsForItsTemplateIsRenderedAsNothingAndSaysSo() throws IOException {
+  void renderReportsMissingTemplate() throws IOException {
     String alone = templated().split("---\n", -1)[1];
 
     Acko.Result result = new Acko().typing(alone).run("render", "-f", "-");
@@ -117,7 +119,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void aClusterIsRehearsedWithTheTemplateOfItsFile() {
+  void planUsesTemplateFromSameFile() {
     Acko.Result result = new Acko().run("plan", "--simulate", "-f", "samples/templated.yaml");
 
     assertThat(result.code()).as(result.err()).isZero();
@@ -130,7 +132,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void aRehearsalTellsWhatHappensAfterwards() {
+  void planPrintsSimulatedRollout() {
     Acko.Result grown =
         new Acko()
             .run("plan", "--from", "samples/memory-3.yaml", "-f", GIVEN + "memory-3-grown.yaml");
@@ -138,14 +140,14 @@ class FilesAndRehearsalsTest {
     assertThat(grown.code()).isZero();
     assertThat(grown.out())
         .containsSubsequence(
-            "rehearsed on a simulated copy",
+            "simulated rollout",
             "wrote ConfigMap/memory-3-0-config",
             "wrote StatefulSet/memory-3-0",
             "pod memory-3-0-3 is ready");
   }
 
   @Test
-  void aPlanIsTheSameEachTime() {
+  void planIsDeterministic() {
     String[] words = {
       "plan", "--from", "samples/memory-3.yaml", "-f", GIVEN + "memory-3-live.yaml"
     };
@@ -154,7 +156,7 @@ class FilesAndRehearsalsTest {
   }
 
   @Test
-  void aSpecThatAnUpdateMayNotHaveIsRefusedAsAnUpdate() throws IOException {
+  void planRejectsForbiddenUpdate() throws IOException {
     String other =
         Files.readString(Path.of("samples/memory-3.yaml"))
             .replace("cluster-name: memory-3", "cluster-name: other");
@@ -163,11 +165,11 @@ class FilesAndRehearsalsTest {
     Acko.Result update =
         new Acko().typing(other).run("plan", "--from", "samples/memory-3.yaml", "-f", "-");
     assertThat(update.code()).isEqualTo(1);
-    assertThat(update.err()).contains("would be refused").contains("cluster-name");
+    assertThat(update.err()).contains("would be rejected").contains("cluster-name");
   }
 
   @Test
-  void aKubeconfigThatLeadsNowhereIsNoReasonToSimulate(@TempDir Path folder) {
+  void planDoesNotSimulateWhenKubeconfigIsBroken(@TempDir Path folder) {
     Acko.Result result =
         new Acko()
             .with("ACKO_KUBECONFIG", folder.resolve("missing").toString())
@@ -185,7 +187,7 @@ class FilesAndRehearsalsTest {
         .orElseThrow();
   }
 
-  /** The UID of the owner is not known before it exists, and the digest is taken over it. */
+  /** Removes the owner reference and the digest, which both depend on the owner's UID. */
   private static JsonObject withoutOwner(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     JsonObject annotations = metadata.map("annotations").without(Manifest.DIGEST);

@@ -9,9 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What the commands print, word for word, so that a change of the wording is seen and read.
- *
- * <p>Run with {@code -Dpages.write=true} to write it anew, and read it before it is kept.
+ * Compares command output with golden files. Regenerate them with {@code -Dpages.write=true} and
+ * review the diff.
  */
 class GoldenTest {
   private static final String RESOURCES = "src/test/resources/io/acko/bootstrap/";
@@ -45,7 +44,7 @@ class GoldenTest {
           help               | 0 | --help
           help-simulate      | 0 | simulate --help
           """)
-  void theWordsAre(String name, int code, String words) throws IOException {
+  void outputMatchesGoldenFile(String name, int code, String words) throws IOException {
     String given = words.replace("GIVEN", RESOURCES + "given");
 
     Acko.Result result = new Acko().run(given.split(" +"));

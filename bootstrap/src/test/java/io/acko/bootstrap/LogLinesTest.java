@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The lines of a running operator, as a program reads them. */
+/** Tests the operator's JSON log format. */
 class LogLinesTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.acko.reconcile");
@@ -81,7 +81,7 @@ class LogLinesTest {
   }
 
   @BeforeEach
-  void listen() {
+  void captureLog() {
     LoggerContext context = logger.getLoggerContext();
     appender.setContext(context);
     appender.setEncoder(LogSetup.encoder(LogFormat.JSON, context));
@@ -92,14 +92,14 @@ class LogLinesTest {
   }
 
   @AfterEach
-  void listenNoMore() {
+  void stopCapturing() {
     logger.detachAppender(appender);
     logger.setLevel(null);
     appender.stop();
   }
 
   @Test
-  void aLineIsOneObjectThatNamesTheClusterThePassAndEachStep() throws Exception {
+  void logsClusterReconcileIdAndStepsAsOneObject() throws Exception {
     JsonObject first = line(spec());
     JsonObject second = line(spec());
     assertThat(value(first, "namespace")).isEqualTo("data");
@@ -114,7 +114,7 @@ class LogLinesTest {
   }
 
   @Test
-  void whatIsWrittenIntoObjectsIsNotWrittenIntoTheLog() throws Exception {
+  void doesNotLogObjectContents() throws Exception {
     JsonObject env =
         JsonObject.build().put("name", "PASSWORD").put("value", "hunter2-of-a-variable").build();
     JsonObject secret =
@@ -133,7 +133,7 @@ class LogLinesTest {
   }
 
   @Test
-  void aLineBreakInAMessageBreaksNoLine() throws Exception {
+  void escapesLineBreaks() throws Exception {
     line(spec());
     assertThat(written.toString(StandardCharsets.UTF_8).lines()).hasSize(1);
   }
@@ -142,7 +142,7 @@ class LogLinesTest {
     return Clusters.specDocument(3);
   }
 
-  /** A pass that makes a new cluster and is refused everything, with a message of two lines. */
+  /** Logs a reconcile of a new cluster whose writes all fail with a two-line message. */
   private JsonObject line(JsonObject spec) throws Exception {
     Reconciler reconciliation = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision =

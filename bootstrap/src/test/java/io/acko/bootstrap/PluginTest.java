@@ -20,12 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher under the name by which kubectl finds a plugin. */
+/** Tests the launcher as a kubectl plugin. */
 class PluginTest {
   @TempDir private Path root = Path.of("");
   private Path plugin = Path.of("");
 
-  /** A checkout that is built: the launcher, and a jar that leads to this test's class path. */
+  /** Creates a built checkout: the launcher and a jar that points to the test class path. */
   @BeforeEach
   void link() throws IOException {
     Path launcher = root.resolve("bootstrap/bin/acko");
@@ -46,27 +46,27 @@ class PluginTest {
   }
 
   @Test
-  void worksThroughALinkFromAnywhereAndSaysWhatToType() throws IOException, InterruptedException {
-    assertThat(run(0, "explain", "spec.size")).contains("spec.size").contains("a change");
+  void runsThroughSymlinkAndShowsPluginNameInHelp() throws IOException, InterruptedException {
+    assertThat(run(0, "explain", "spec.size")).contains("spec.size").contains("on change");
     assertThat(run(0, "--help")).contains("Usage: kubectl acko");
     assertThat(run(0, "status", "--help")).contains("Usage: kubectl acko status");
   }
 
   @Test
-  void itsExitCodeIsTheCommands() throws IOException, InterruptedException {
+  void propagatesExitCode() throws IOException, InterruptedException {
     run(2, "explain", "no-such-field");
     run(2, "validate", "-f", "no-such-file");
   }
 
   @Test
-  void completesWordsForKubectlUnderTheNameThatItCalls() throws IOException, InterruptedException {
+  void completesWhenCalledByKubectl() throws IOException, InterruptedException {
     Path completion = root.resolve("kubectl_complete-acko");
     Files.createSymbolicLink(completion, Path.of("bootstrap/bin/acko"));
     assertThat(run(completion, 0, "val")).isEqualTo("validate\n:4\n");
     assertThat(run(completion, 0, "status", "--na")).startsWith("--namespace\n");
 
     Files.delete(root.resolve("bootstrap/target/launcher/lib/.built"));
-    assertThat(run(completion, 1, "val")).as("it builds nothing on a key press").isEmpty();
+    assertThat(run(completion, 1, "val")).as("completion does not start a build").isEmpty();
   }
 
   private String run(int code, String... words) throws IOException, InterruptedException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rehearsals of one's own: the samples go well, and every mistake in a file is told. */
+/** Tests {@code acko simulate} with scenario files, both valid and invalid. */
 @Tag("slow")
 class RehearsalFileTest {
   private static final String CLUSTER = "cluster: samples/memory-3.yaml\n";
@@ -29,7 +29,7 @@ class RehearsalFileTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void aSampleGoesWellAndIsTheSameEveryTime(Path sample) throws IOException {
+  void sampleSucceedsDeterministically(Path sample) throws IOException {
     Path one = folder.resolve("one.html");
     Path other = folder.resolve("other.html");
 
@@ -43,7 +43,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void whatIsLostIsToldWithItsTimeAndExitsWithOne() {
+  void reportsDataLossWithTimeAndExitsWithOne() {
     Acko.Result result =
         simulate(
             CLUSTER
@@ -59,7 +59,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void whereNoServerIsLeftNobodySaysThatNoRecordIsMissing() throws IOException {
+  void reportsUnknownRecordCountWhenNoNodeIsLeft() throws IOException {
     Acko.Result result =
         simulate(
             CLUSTER
@@ -78,7 +78,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void aClusterThatSleepsHasSettledAndCanBeWoken() {
+  void hibernatesAndResumes() {
     Acko.Result result =
         simulate(
             """
@@ -94,7 +94,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void manySeedsAreCountedAsTheyAreRun() {
+  void reportsProgressForMultipleSeeds() {
     Acko.Result result =
         new Acko()
             .typing(CLUSTER + "events: [{at: 10s, crash: memory-3-0-1}]")
@@ -106,7 +106,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void aChangeThatAdmissionRefusesCanBeRehearsedAsIfThereWereNone() {
+  void simulatesInvalidChangeWithWebhookDisabled() {
     String file =
         CLUSTER + "events: [{at: 10s, change: {spec: {aerospikeConfig: {xdr: {dcs: []}}}}}]\n";
 
@@ -119,7 +119,7 @@ class RehearsalFileTest {
     assertThat(applied.out()).contains("event PermanentError", "breaker opened: 1 ×");
   }
 
-  /** What is wrong on the second line, with what must be said of it. */
+  /** Each row has an invalid second line and the expected message. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -157,7 +157,7 @@ class RehearsalFileTest {
           events: [{at: 1m, apply: none.yaml}]           | <stdin>:2: events[0].apply: 'none.yaml' cannot be used; none.yaml does not exist
           events: [{at: 1m, apply: samples/file-3.yaml}] | <stdin>:2: events[0].apply: 'samples/file-3.yaml' has the cluster 'file-3'; give it the name 'memory-3'
           """)
-  void aMistakeIsToldWithItsPlaceItsValueAndWhatToWrite(String line, String told) {
+  void reportsErrorWithLocationValueAndFix(String line, String told) {
     Acko.Result result = simulate(CLUSTER + line + "\n");
 
     assertThat(result.err()).contains(told);
@@ -166,7 +166,7 @@ class RehearsalFileTest {
   }
 
   @Test
-  void everyMistakeIsToldAtOnce() {
+  void reportsAllErrorsAtOnce() {
     Acko.Result result =
         simulate(CLUSTER + "events:\n  - {at: 1m, drain: host-y}\n  - {at: x, do: pause}\n");
 
@@ -190,7 +190,7 @@ class RehearsalFileTest {
           cluster: samples/rehearse-drain.yaml | <stdin>:1: cluster: 'samples/rehearse-drain.yaml' cannot be used; samples/rehearse-drain.yaml:
           cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: a rehearsal reads no template
           """)
-  void aClusterThatCannotBeUsedIsToldToo(String text, String told) {
+  void reportsInvalidCluster(String text, String told) {
     Acko.Result result = simulate(text);
 
     assertThat(result.err()).contains(told);

@@ -15,33 +15,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files as users really give them: told in one line what is wrong, or judged as they are meant. */
+/** Tests malformed and unusual input files. */
 class RoughInputTest {
   @TempDir private Path folder = Path.of("");
 
   private static final Path SAMPLE = Path.of("samples/memory-3.yaml");
   private static final String OURS = "{apiVersion: acko.io/v1alpha1, metadata: {name: x}, ";
 
-  /** What cannot be used, with what must be said of it: its place or name, and what to do. */
+  /** Each row has an invalid input and the expected message. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        "^^                                    | nothing is in it",
-        "# only a remark                       | nothing is in it",
-        "---                                   | nothing is in it",
-        "{apiVersion: v1, kind: Pod, metadata: {name: p}} | there is Pod/p",
-        "{kind: AerospikeCluster, spec: {}}    | <stdin>:1: apiVersion is missing; ours have apiVersion: acko.io/v1alpha1",
+        "^^                                    | found no objects",
+        "# only a comment                      | found no objects",
+        "---                                   | found no objects",
+        "{apiVersion: v1, kind: Pod, metadata: {name: p}} | found Pod/p",
+        "{kind: AerospikeCluster, spec: {}}    | <stdin>:1: apiVersion is missing; expected apiVersion: acko.io/v1alpha1",
         "{apiVersion: acko.io/v1alpha1}        | <stdin>:1: kind is missing",
         OURS
-            + "kind: AerospikeClutser}        | 'AerospikeClutser' is no kind of acko.io; write AerospikeCluster or",
+            + "kind: AerospikeClutser}        | 'AerospikeClutser' is not a kind in acko.io; use AerospikeCluster or",
         "{apiVersion: v1, kind: List, items: [5]} | <stdin>:1: ",
         "- a                                   | <stdin>:1: the document is not an object but a list",
         "{kind: A, kind: B}                    | found duplicate key kind",
         "&a {x: *a}                            | nested too deeply or contains a recursive alias",
       })
-  void whatCannotBeUsedIsToldInOneLine(String text, String told) {
+  void reportsInvalidInputInOneLine(String text, String told) {
     Acko.Result result = new Acko().typing(text).run("validate", "-f", "-");
 
     assertThat(result.code()).isEqualTo(2);
@@ -50,14 +50,14 @@ class RoughInputTest {
   }
 
   @Test
-  void aSlipInTheKindIsNotPassedOverBesideAGoodObject() throws IOException {
+  void reportsMisspelledKindNextToValidObject() throws IOException {
     String both = Files.readString(SAMPLE) + "\n---\n" + OURS + "kind: AerospikeClusters}\n";
 
     assertThat(new Acko().typing(both).run("validate", "-f", "-").code()).isEqualTo(2);
   }
 
   @Test
-  void whatIsNestedWithoutEndIsToldWithoutATrace() {
+  void reportsExcessiveNestingWithoutStackTrace() {
     String deep = "[".repeat(50_000) + "]".repeat(50_000);
 
     Acko.Result result = new Acko().typing(deep).run("validate", "-f", "-");
@@ -67,15 +67,15 @@ class RoughInputTest {
   }
 
   @Test
-  void aFileWithoutANameIsNoDirectory() {
+  void reportsEmptyFileName() {
     Acko.Result result = new Acko().run("validate", "-f", "");
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).contains("the name of a file is empty");
+    assertThat(result.err()).hasLineCount(1).contains("the file name is empty");
   }
 
   @Test
-  void lineEndsMarksAndJsonMakeNoDifference() throws IOException {
+  void acceptsCrlfByteOrderMarkAndJson() throws IOException {
     String sample = Files.readString(SAMPLE);
     for (String text : new String[] {sample.replace("\n", "\r\n"), "\uFEFF" + sample}) {
       assertThat(new Acko().typing(text).run("validate", "--strict", "-f", "-").code()).isZero();
@@ -89,7 +89,7 @@ class RoughInputTest {
   }
 
   @Test
-  void aTabIsToldWithItsLine() throws IOException {
+  void reportsTabWithLineNumber() throws IOException {
     String tab = Files.readString(SAMPLE).replaceFirst("\n  size", "\n\tsize");
 
     Acko.Result result = new Acko().typing(tab).run("validate", "-f", "-");
@@ -98,10 +98,9 @@ class RoughInputTest {
     assertThat(result.err()).startsWith("<stdin>:7:1: ").contains("found a tab", "with spaces");
   }
 
-  /** Of whatever kind its fault is, and wherever it stands among them. */
   @ParameterizedTest
   @ValueSource(strings = {"spec: [", "kind: Pod", OURS + "kind: AerospikeClutser}", "", "FOLDER"})
-  void anUnusableFileHidesNothingOfTheOthers(String text) throws IOException {
+  void validatesOtherFilesDespiteInvalidOne(String text) throws IOException {
     Path bad = folder.resolve("bad.yaml");
     if (text.equals("FOLDER")) {
       Files.createDirectory(bad);
@@ -131,7 +130,7 @@ class RoughInputTest {
         "many | 'many' is not a valid number of pods",
         "null | is not set"
       })
-  void aWrongSizeIsToldOnceAndAsItIs(String size, String told) throws IOException {
+  void reportsInvalidSizeOnce(String size, String told) throws IOException {
     Acko.Result result = new Acko().typing(sized(size)).run("validate", "-f", "-");
 
     assertThat(result.out()).contains("spec.size\n    " + told, "1 object: 1 error, 0 warnings");
@@ -142,7 +141,7 @@ class RoughInputTest {
   }
 
   @Test
-  void keysThatAreNoFieldsAreToldWithTheirLine() {
+  void reportsInvalidKeysWithLineNumber() {
     Acko.Result result =
         new Acko()
             .typing(OURS + "kind: AerospikeCluster,\n spec: {[a, b]: 1,\n <<: {size: 3}}}")
@@ -155,7 +154,7 @@ class RoughInputTest {
   }
 
   @Test
-  void thousandsOfObjectsAreJudgedOneByOne() {
+  void validatesThousandsOfObjects() {
     String many =
         IntStream.range(0, 2000)
             .mapToObj(i -> OURS + "kind: AerospikeCluster, spec: {size: 9}}\n")
@@ -168,7 +167,7 @@ class RoughInputTest {
   }
 
   @Test
-  void findingsForAProgramAreOneDocumentAndNothingElse() {
+  void jsonOutputIsSingleDocument() {
     Acko.Result result =
         new Acko()
             .typing(OURS + "kind: AerospikeCluster, spec: {size: 9}}")
@@ -181,7 +180,7 @@ class RoughInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"render", "plan"})
-  void aNamespaceThatCanBeNoneIsToldAndNotRendered(String command) {
+  void renderRejectsInvalidNamespace(String command) {
     Acko.Result result = simulated(command, "-n", "Bad Name", "-f", SAMPLE.toString());
 
     assertThat(result.code()).isEqualTo(2);
@@ -190,7 +189,7 @@ class RoughInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"render", "plan"})
-  void aClusterThatIsToBeNamedByTheServerIsToldToNeedAName(String command) throws IOException {
+  void requiresNameInsteadOfGenerateName(String command) throws IOException {
     String unnamed = Files.readString(SAMPLE).replace("  name: memory-3", "  generateName: m-");
 
     Acko.Result result = simulated(command, unnamed);
@@ -200,7 +199,7 @@ class RoughInputTest {
   }
 
   @Test
-  void aNamespaceThatCanBeNoneIsAFindingToo() throws IOException {
+  void validateReportsInvalidNamespace() throws IOException {
     String bad =
         Files.readString(SAMPLE).replace("  name: memory-3", "  name: m\n  namespace: A_b");
 
@@ -211,7 +210,7 @@ class RoughInputTest {
   }
 
   @Test
-  void anUpdateIsJudgedAsOneOnlyWithWhatIsStored() throws IOException {
+  void appliesUpdateRulesOnlyWithFromOption() throws IOException {
     String other =
         Files.readString(SAMPLE).replace("cluster-name: memory-3", "cluster-name: other");
 
@@ -227,7 +226,7 @@ class RoughInputTest {
   }
 
   @Test
-  void whatAPlanStartsFromHasToBeTheSameCluster() throws IOException {
+  void planRequiresSameClusterInFromOption() throws IOException {
     String other = Files.readString(SAMPLE).replace("name: memory-3", "name: other-3");
 
     Acko.Result result =
@@ -240,11 +239,11 @@ class RoughInputTest {
 
   @ParameterizedTest
   @CsvSource({"spec.foo", "[[[", "''", ".", "spec.storage.volumes[0"})
-  void explainHasAnAnswerToEverything(String field) {
+  void explainHandlesUnknownNames(String field) {
     Acko.Result result = new Acko().run("explain", field);
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).containsAnyOf("begin at spec", "did you mean");
+    assertThat(result.err()).hasLineCount(1).containsAnyOf("try spec", "did you mean");
   }
 
   private Acko.Result simulated(String command, String text) throws IOException {

@@ -31,42 +31,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every cluster that somebody may try first becomes ready.
+ * Checks that every sample becomes ready.
  *
- * <p>Secrets are not needed: what the peer's samples say of users is without effect here, and told.
+ * <p>ACKO's samples need no Secrets, because their access control settings are ignored.
  */
 class SamplesRunTest {
   private static final String COMPLETED = ClusterPhase.COMPLETED.text();
 
   @Test
   @Tag("F182")
-  void ourOwnBecomeReady() throws IOException, UnreadableTextException {
-    assertThat(ends(Path.of("samples")).values()).isNotEmpty().containsOnly(COMPLETED);
+  void ownSamplesBecomeReady() throws IOException, UnreadableTextException {
+    assertThat(outcomes(Path.of("samples")).values()).isNotEmpty().containsOnly(COMPLETED);
   }
 
-  // Two of its templates want volumes of the host.
+  // Two of ACKO's templates need host volumes.
   @Test
   @Tag("F093")
-  void thoseOfThePeerBecomeReadyWithTheirTemplates() throws IOException, UnreadableTextException {
+  void ackoSamplesBecomeReadyWithTheirTemplates() throws IOException, UnreadableTextException {
     Optional<Path> samples = Surroundings.find("samples");
-    Assumptions.assumeTrue(samples.isPresent(), "the samples are not here");
+    Assumptions.assumeTrue(samples.isPresent(), "ACKO's samples are not available");
 
-    assertThat(ends(samples.get()))
+    assertThat(outcomes(samples.get()))
         .hasSize(8)
         .allSatisfy((name, end) -> assertThat(end).as(name).isEqualTo(COMPLETED));
   }
 
-  /** By its name: that a cluster of a directory's files is ready, or what Ready says instead. */
-  private static Map<String, String> ends(Path directory)
+  /**
+   * Returns the outcome of each cluster in a directory: ready, or the Ready condition's message.
+   */
+  private static Map<String, String> outcomes(Path directory)
       throws IOException, UnreadableTextException {
-    Map<String, String> ends = new TreeMap<>();
+    Map<String, String> outcomes = new TreeMap<>();
     List<ParsedResource> all = read(directory);
     for (ParsedResource given : all) {
       if (given.kind().equals(ResourceKind.CLUSTER.text())) {
-        ends.put(given.name(), end(given, all));
+        outcomes.put(given.name(), end(given, all));
       }
     }
-    return ends;
+    return outcomes;
   }
 
   private static List<ParsedResource> read(Path directory)

@@ -19,7 +19,7 @@ class SimulateCommandTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void showsTheBreakerOpeningAndClosingTwiceAndWritesAReport() throws IOException {
+  void runsCircuitBreakerDemoAndWritesReport() throws IOException {
     Path report = folder.resolve("report.html");
     String text = run(0, "--html", report.toString());
     assertThat(text)
@@ -37,12 +37,12 @@ class SimulateCommandTest {
   }
 
   @Test
-  void saysWhichFileItCannotWrite() {
+  void namesUnwritableFile() {
     run(1, "--html", folder.resolve("no/such/folder/report.html").toString());
   }
 
   @Test
-  void replaysASeedOfARandomWorldAsATimeline() throws IOException {
+  void replaysSeedAsTimeline() throws IOException {
     Path report = folder.resolve("world.html");
     for (String world : new String[] {"promise", "SWARM"}) {
       String text = run(0, "--world", world, "--seed", "2", "--html", report.toString());
@@ -54,7 +54,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void tellsHowFarItHasComeWithManySeeds() {
+  void reportsProgressForMultipleSeeds() {
     Acko.Result result = new Acko().run("simulate", "--world", "swarm", "--seeds", "20");
     assertThat(result.out())
         .startsWith("20 seeds from 1: 0 not as promised\n")
@@ -66,7 +66,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void playsTheSeedsFromAnyOnOfAMixtureOfWorlds() {
+  void runsMixedProfileFromGivenSeed() {
     Acko.Result result =
         new Acko().run("simulate", "--world", "mixture", "--seeds", "3", "--from", "19");
     assertThat(result.code()).isZero();
@@ -74,14 +74,14 @@ class SimulateCommandTest {
   }
 
   @Test
-  void hasNothingToMakeSmallerInASeedThatHolds() {
+  void doesNotShrinkPassingSeed() {
     Acko.Result result = new Acko().run("simulate", "--world", "basic", "--seed", "2", "--shrink");
     assertThat(result.code()).isZero();
     assertThat(result.out()).contains("Nothing is found in this seed");
   }
 
   @Test
-  void makesOneSeedOfAWorldSmallerAndNothingElse() {
+  void shrinkRequiresSingleSeedAndProfile() {
     Acko.Result result = new Acko().run("simulate", "--shrink");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).contains("--shrink is for one --seed of a --world");
@@ -94,14 +94,14 @@ class SimulateCommandTest {
     "--from 7, --from is the first of --seeds",
     "--seeds 5 --from 9223372036854775806, beyond the last seed"
   })
-  void refusesSeedsOfWhichItWouldPlayOthersOrNone(String options, String told) {
+  void rejectsInvalidSeedRanges(String options, String told) {
     Acko.Result result = new Acko().run(("simulate " + options).split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains(told);
   }
 
   @Test
-  void doesNotPlayAFileAndAWorldAtOnce() {
+  void rejectsScenarioFileCombinedWithProfile() {
     Acko.Result result = new Acko().run("simulate", "file.yaml", "--world", "promise");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("give one of them");

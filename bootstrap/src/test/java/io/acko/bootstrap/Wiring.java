@@ -15,11 +15,10 @@ import java.io.StringWriter;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** Wires the operator as {@code acko run} does, with a clock of the test's. */
+/** Wires the operator as {@code acko run} does, with a test clock. */
 public final class Wiring {
   private Wiring() {}
 
-  /** With whatever settings. */
   public static Operator operator(Map<Setting, String> given, TimeSource clock) {
     return Injectors.wire(
         new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
@@ -33,7 +32,7 @@ public final class Wiring {
             new CommandLineModule(Map.of(), System.in, new SystemTimeSource()), Installer.class));
   }
 
-  /** What a command prints; it has to succeed. */
+  /** Runs a command, asserts that it succeeds and returns its output. */
   public static String run(String... words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

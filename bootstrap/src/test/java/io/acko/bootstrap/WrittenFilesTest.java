@@ -9,19 +9,19 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command that writes files leaves alone what somebody else wrote, and says so. */
+/** Checks that commands do not overwrite the user's files. */
 class WrittenFilesTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void whoWritesTheChartIsToldWhereItIs() {
+  void chartPrintsOutputDirectory() {
     assertThat(new Acko().run("chart", folder.toString()).out())
         .hasLineCount(1)
         .contains("wrote the chart to " + folder, "values.yaml");
   }
 
   @Test
-  void anEditedChartStaysAsItIsUnlessItMayBeWrittenOver() throws IOException {
+  void keepsEditedChartUnlessOverwriteIsSet() throws IOException {
     String chart = folder.resolve("chart").toString();
     Path values = folder.resolve("chart/values.yaml");
     assertThat(new Acko().run("chart", chart).code()).isZero();
@@ -36,14 +36,14 @@ class WrittenFilesTest {
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).hasLineCount(1).contains(chart, ": values.yaml;", "--overwrite");
     assertThat(values).hasContent(written + "# mine\n");
-    assertThat(role).as("half a chart is none").doesNotExist();
+    assertThat(role).as("no partial chart is written").doesNotExist();
     assertThat(new Acko().run("chart", "--overwrite", chart).code()).isZero();
     assertThat(values).hasContent(written);
     assertThat(role).exists();
   }
 
   @Test
-  void aReportIsWrittenOverAnEarlierOneAndOverNothingElse() throws IOException {
+  void reportOverwritesOnlyEarlierReport() throws IOException {
     Path report = folder.resolve("report.html");
     Path notes = Files.writeString(folder.resolve("notes.yaml"), "mine: true\n");
     assertThat(new Acko().run("simulate", "--html", report.toString()).code()).isZero();
@@ -52,7 +52,7 @@ class WrittenFilesTest {
     Acko.Result refused = new Acko().run("simulate", "--html", notes.toString());
 
     assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).hasLineCount(1).contains(notes.toString(), "name another file");
+    assertThat(refused.err()).hasLineCount(1).contains(notes.toString(), "choose another name");
     assertThat(notes).hasContent("mine: true\n");
   }
 }

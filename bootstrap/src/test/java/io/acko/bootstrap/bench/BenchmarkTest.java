@@ -15,19 +15,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The counts that are promised hold; times and sizes are printed and judged by nobody. */
+/** Asserts the request budgets. Times and sizes are only printed. */
 @WithControlPlane
 class BenchmarkTest {
   private static final int WRITES_TO_CREATE = 12;
 
-  /**
-   * The budget is eight, which a quiet machine keeps; a busy one has more to tell in the status.
-   */
+  /** The budget is eight. A loaded machine needs more status updates. */
   private static final int WRITES_A_POD = 10;
 
   private static final int SIZE = 3;
 
-  /** More of both measure better and take longer. */
+  /** Larger values give more accurate results and take longer. */
   private static final int IDLE_SECONDS = Integer.getInteger("bench.idle", 5);
 
   private static final List<Integer> CLUSTERS =
@@ -36,7 +34,7 @@ class BenchmarkTest {
           .toList();
 
   @Test
-  void creatingRollingAndIdlingCostNoMoreThanIsPromised(ControlPlane controlPlane) {
+  void createRestartAndIdleStayWithinBudget(ControlPlane controlPlane) {
     BenchmarkPage page =
         new Benchmark(
                 controlPlane.kubeconfig(),
@@ -65,7 +63,7 @@ class BenchmarkTest {
   }
 
   @Test
-  void anApiServerWithMachinesIsLeftAlone(ControlPlane controlPlane) {
+  void doesNotRunAgainstClusterWithRealNodes(ControlPlane controlPlane) {
     try (KubernetesClient client = controlPlane.newClient()) {
       var machine =
           client

@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** What the pure core takes for what it does most; run by {@link CoreBenchmarkTest}. */
+/** JMH benchmarks of the most frequent domain operations, run by {@link CoreBenchmarkTest}. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -42,7 +42,7 @@ public class CoreBenchmark {
   private ObservedCluster settled;
   private AdmissionRequest edit;
 
-  /** A cluster that was just applied, the same once it is in order, and a change of it. */
+  /** Prepares a new cluster, a converged cluster and a spec change. */
   @Setup
   public void prepare() {
     wanted = Clusters.bare(Clusters.resource(Clusters.spec(nodes)));
@@ -74,20 +74,20 @@ public class CoreBenchmark {
         .build();
   }
 
-  /** What makes every object of a new cluster. */
+  /** Plans all objects of a new cluster. */
   @Benchmark
   public ReconcileDecision firstPass() {
     return reconciliation.decide(wanted, Clusters.NOON);
   }
 
-  /** What an idle cluster costs once a minute. */
+  /** Plans the periodic reconcile of an idle cluster. */
   @Benchmark
   public ReconcileResult idlePass() {
     var later = Clusters.NOON.plus(Duration.ofMinutes(1));
     return reconciliation.settle(reconciliation.decide(settled, later), List.of(), later);
   }
 
-  /** The file of a server. */
+  /** Renders {@code aerospike.conf}. */
   @Benchmark
   public String configuration() {
     ClusterSpec spec = wanted.resource().spec();
@@ -95,7 +95,7 @@ public class CoreBenchmark {
         .render(wanted.resource().names(), spec, List.of(), 0);
   }
 
-  /** Every rule over an edit, as the webhook asks them. */
+  /** Validates an update, as the webhook does. */
   @Benchmark
   public AdmissionResult admission() {
     return SpecValidator.judge(edit);

@@ -14,15 +14,15 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs the benchmarks of the core: every build once, so that they keep working, and with {@code
- * -Dbenchmark=true} long enough to believe the times that it prints.
+ * Runs each benchmark once as a smoke test. With {@code -Dbenchmark=true} it runs long enough for
+ * reliable timings.
  */
 @Tag("slow")
 class CoreBenchmarkTest {
   private static final int EACH_WITH_TWO_SIZES = 8;
 
   @Test
-  void everyBenchmarkOfTheCoreRuns() throws RunnerException {
+  void everyBenchmarkRuns() throws RunnerException {
     ChainedOptionsBuilder options =
         new OptionsBuilder()
             .include(CoreBenchmark.class.getName())

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OperatorSettingsTest {
 
   @Test
-  void areTheBreakersDefaultsWhenNothingIsGiven() {
+  void usesCircuitBreakerDefaults() {
     assertThat(OperatorSettings.read(Map.of()).breaker()).isEqualTo(CircuitBreakerConfig.DEFAULT);
   }
 
@@ -38,7 +38,7 @@ class OperatorSettingsTest {
   }
 
   @Test
-  void readDurationsNumbersAndLists() {
+  void parsesDurationsNumbersAndLists() {
     OperatorSettings settings =
         OperatorSettings.read(
             Map.of(
@@ -78,14 +78,14 @@ class OperatorSettingsTest {
     "WEBHOOK_NAME,-dash",
     "WEBHOOK_NAME,a-name-with-more-letters-than-leave-room-for-a-service"
   })
-  void refuseNonsenseByTheNameOfTheSetting(Setting setting, String value) {
+  void rejectsInvalidValueAndNamesSetting(Setting setting, String value) {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(setting, value)))
         .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("--");
   }
 
   @Test
-  void haveNoWebhookUnlessItIsAskedFor() {
+  void disablesWebhookByDefault() {
     assertThat(OperatorSettings.read(Map.of()).webhook().mode()).isEqualTo(WebhookMode.OFF);
     OperatorSettings.WebhookChoice choice =
         OperatorSettings.read(
@@ -99,7 +99,7 @@ class OperatorSettingsTest {
   }
 
   @Test
-  void askForALeaseOfItsOwnWhereAnOperatorHasAPartOfTheClusters() {
+  void selectorRequiresOwnLeaseName() {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(Setting.SELECTOR, "shard=west")))
         .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("--lease-name");
@@ -112,20 +112,20 @@ class OperatorSettingsTest {
   }
 
   @Test
-  void refuseAnUnknownVariableAndNameTheNearest() {
+  void rejectsUnknownVariableWithSuggestion() {
     assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
         .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("ACKO_OPEN_DURATION");
   }
 
   @Test
-  void takeTheWebhooksAddressFromTheEnvironment() {
+  void readsWebhookAddressFromEnvironment() {
     assertThat(EnvironmentSettings.read(Map.of("ACKO_WEBHOOK_URL", "https://10.1.2.3:9443")))
         .containsEntry(Setting.WEBHOOK_URL, "https://10.1.2.3:9443");
   }
 
   @Test
-  void leaveAloneWhatKubernetesPutsThereForAServiceOfThatName() {
+  void ignoresServiceLinkVariables() {
     assertThat(
             EnvironmentSettings.read(
                 Map.of(

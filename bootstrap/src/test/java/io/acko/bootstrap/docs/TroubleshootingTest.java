@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a condition says is explained, and nothing is explained that none says. */
+/** Checks that the troubleshooting page covers exactly the conditions and reasons in the code. */
 class TroubleshootingTest {
   private static final Path CORE = Path.of("../domain/src/main/java/io/acko/domain");
 
@@ -35,34 +35,35 @@ class TroubleshootingTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** What enumerations list, and what the reporting and the waits say by themselves. */
-  private static SortedSet<String> told() throws IOException {
-    SortedSet<String> told = new TreeSet<>();
-    Stream.of(ConditionType.values()).map(ConditionType::text).forEach(told::add);
-    Stream.of(FailureReason.values()).map(FailureReason::text).forEach(told::add);
-    Stream.of(SafetyCheck.values()).map(SafetyCheck::reason).forEach(told::add);
-    told.add("EditionUnsupported");
-    Stream.of(OpenCause.values()).map(OpenCause::text).forEach(told::add);
-    Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(told::add);
+  /** Collects the terms from the enums and from string literals in the domain. */
+  private static SortedSet<String> termsInCode() throws IOException {
+    SortedSet<String> termsInCode = new TreeSet<>();
+    Stream.of(ConditionType.values()).map(ConditionType::text).forEach(termsInCode::add);
+    Stream.of(FailureReason.values()).map(FailureReason::text).forEach(termsInCode::add);
+    Stream.of(SafetyCheck.values()).map(SafetyCheck::reason).forEach(termsInCode::add);
+    termsInCode.add("EditionUnsupported");
+    Stream.of(OpenCause.values()).map(OpenCause::text).forEach(termsInCode::add);
+    Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(termsInCode::add);
     for (String file : List.of("ConditionPolicy", "NetworkReport", "Scraping", "Waiting")) {
-      told.addAll(words(Files.readString(CORE.resolve("reporting/" + file + ".java")), REASON));
+      termsInCode.addAll(
+          words(Files.readString(CORE.resolve("reporting/" + file + ".java")), REASON));
     }
     try (Stream<Path> files = Files.walk(CORE)) {
       for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
-        told.addAll(words(Files.readString(file), AWAITED));
+        termsInCode.addAll(words(Files.readString(file), AWAITED));
       }
     }
-    return told;
+    return termsInCode;
   }
 
   @Test
   void everyConditionAndReasonIsExplained() throws IOException {
-    assertThat(Pages.wordsOfTrouble()).containsAll(told());
-    assertThat(told()).hasSizeGreaterThan(90);
+    assertThat(Pages.wordsOfTrouble()).containsAll(termsInCode());
+    assertThat(termsInCode()).hasSizeGreaterThan(90);
   }
 
   @Test
-  void nothingIsExplainedThatIsNeverSaid() throws IOException {
+  void documentsNoUnusedTerm() throws IOException {
     String core;
     try (Stream<Path> files = Files.walk(CORE)) {
       core =

@@ -1,2 +1,2 @@
-/** The pages for people are held to what the code does. */
+/** Checks the documentation against the code. */
 package io.acko.bootstrap.docs;

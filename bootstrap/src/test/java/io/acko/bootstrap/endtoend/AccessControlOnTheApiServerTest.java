@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A resource of the peer with access control, on Community servers that speak the protocol. */
+/** Runs an ACKO resource with access control against simulated Community Edition servers. */
 @WithControlPlane
 class AccessControlOnTheApiServerTest {
   private static final String WISH =
@@ -34,7 +34,7 @@ class AccessControlOnTheApiServerTest {
 
   @Test
   @Tag("B108")
-  void isSaidOnceAndCostsNeitherALoginNorASecretNorAWrite(ControlPlane controlPlane)
+  void reportsUnsupportedOnceWithoutLoginSecretReadOrWrite(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.client

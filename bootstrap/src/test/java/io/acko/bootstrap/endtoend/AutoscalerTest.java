@@ -8,13 +8,13 @@ import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an autoscaler reads and writes: the scale of a cluster, and no other thing of it. */
+/** Tests the scale subresource as an autoscaler uses it. */
 @WithControlPlane
 class AutoscalerTest {
   private static final String NAME = BusyCluster.NAME;
 
   @Test
-  void theScaleTellsThePodsOfThisClusterAndAnotherScaleIsReached(ControlPlane controlPlane) {
+  void scaleSubresourceSelectsPodsAndResizesCluster(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(BusyCluster.yaml());
       rig.applyText(BusyCluster.yaml(NAME, NAME + "-1", "  size: 3\n", "  size: 2\n"));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A change that no pod comes up with costs one pod and no record, and ends with its correction. */
+/** A change that prevents pods from starting affects one pod, loses no data and can be reverted. */
 @WithControlPlane
 class BadChangeTest {
   private static final String LAST_WORDS =
@@ -18,7 +18,7 @@ class BadChangeTest {
   private static final String GOOD_IMAGE = "aerospike:ce-8.1.1.1";
   private static final String NO_IMAGE = "aerospike:ce-8.1.9.9";
 
-  /** Long enough for the gate to open twice, if it did. */
+  /** Long enough for the safety checks to approve two more restarts, if they were going to. */
   private static final long A_WHILE_MILLIS = 15_000;
 
   private static final PodHooks HOOKS =
@@ -28,7 +28,7 @@ class BadChangeTest {
           image -> !image.equals(NO_IMAGE));
 
   @Test
-  void aValueThatServersRefuseStopsAtTheFirstPodAndHealsWhenItIsTakenBack(ControlPlane controlPlane)
+  void invalidValueStopsAtFirstPodAndRecoversOnRevert(ControlPlane controlPlane)
       throws InterruptedException {
     stopsAndHeals(
         controlPlane,
@@ -37,7 +37,7 @@ class BadChangeTest {
   }
 
   @Test
-  void anImageThatIsNowhereStopsAtTheFirstPodAndHealsWhenItIsTakenBack(ControlPlane controlPlane)
+  void missingImageStopsAtFirstPodAndRecoversOnRevert(ControlPlane controlPlane)
       throws InterruptedException {
     stopsAndHeals(controlPlane, BusyCluster.yaml(GOOD_IMAGE, NO_IMAGE), NO_IMAGE);
   }
@@ -52,7 +52,7 @@ class BadChangeTest {
 
       rig.awaitStatus(
           BusyCluster.NAME,
-          "a roll that has stopped",
+          "a stopped rolling restart",
           r -> r.condition(BusyCluster.NAME, "DisruptionBlocked").equals("True/RestartFailed"));
       Thread.sleep(A_WHILE_MILLIS);
       assertThat(cluster.pods.madeAnew())
@@ -69,7 +69,7 @@ class BadChangeTest {
       cluster.awaitSettled();
 
       assertThat(cluster.pods.madeAnew())
-          .describedAs("the broken one again, and nobody else")
+          .describedAs("only the failed pod is recreated")
           .isEqualTo(Map.of("memory-3-0-0", 0, "memory-3-0-1", 0, "memory-3-0-2", 2));
       assertThat(rig.condition(BusyCluster.NAME, "DisruptionBlocked")).isEmpty();
       cluster.assertServedThroughout(written);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The node block list on a real API server with its own scheduler. */
+/** Tests the Kubernetes node block list with the real scheduler. */
 @WithControlPlane
 class BlockListOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
@@ -20,33 +20,32 @@ class BlockListOnTheApiServerTest {
     return BusyCluster.yaml("  size: 3\n", "  size: 3\n  k8sNodeBlockList: [" + nodes + "]\n");
   }
 
-  /** The node of each pod. */
-  private static Map<String, String> places(Rig rig) {
-    TreeMap<String, String> places = new TreeMap<>();
+  /** Returns the Kubernetes node of each pod. */
+  private static Map<String, String> nodesByPod(Rig rig) {
+    TreeMap<String, String> nodesByPod = new TreeMap<>();
     rig.client
         .pods()
         .inNamespace(rig.namespace.name())
         .list()
         .getItems()
-        .forEach(pod -> places.put(pod.getMetadata().getName(), pod.getSpec().getNodeName()));
-    return places;
+        .forEach(pod -> nodesByPod.put(pod.getMetadata().getName(), pod.getSpec().getNodeName()));
+    return nodesByPod;
   }
 
   @Test
   @Tag("F131")
-  void whoIsOnAListedNodeLeavesItAndNobodyElseIsTouched(ControlPlane controlPlane)
-      throws InterruptedException {
+  void movesOnlyPodsOnBlockedNodes(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = new Rig(controlPlane);
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();
-      Map<String, String> before = places(rig);
+      Map<String, String> before = nodesByPod(rig);
       String blocked = before.getOrDefault(NAME + "-0-1", "");
 
       cluster.change(blocking(blocked));
-      rig.awaitStatus(NAME, "nobody on " + blocked, _ -> !places(rig).containsValue(blocked));
+      rig.awaitStatus(NAME, "no pod on " + blocked, _ -> !nodesByPod(rig).containsValue(blocked));
       cluster.awaitSettled();
 
-      assertThat(places(rig)).hasSize(3).doesNotContainValue(blocked);
+      assertThat(nodesByPod(rig)).hasSize(3).doesNotContainValue(blocked);
       before.forEach(
           (pod, node) ->
               assertThat(cluster.pods.madeAnew().get(pod))
@@ -61,8 +60,7 @@ class BlockListOnTheApiServerTest {
   }
 
   @Test
-  void nobodyLeavesWhereThereIsNoOtherNodeAndThatIsTold(ControlPlane controlPlane)
-      throws InterruptedException {
+  void waitsWhenNoOtherNodeIsEligible(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = new Rig(controlPlane);
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       String all =
@@ -73,7 +71,7 @@ class BlockListOnTheApiServerTest {
       cluster.change(blocking(all));
       rig.awaitStatus(
           NAME,
-          "a wait",
+          "a wait reason",
           _ -> rig.condition(NAME, "DisruptionBlocked").equals("True/NoEligibleNode"));
 
       assertThat(rig.message(NAME, "DisruptionBlocked")).contains("block list", "no other node");

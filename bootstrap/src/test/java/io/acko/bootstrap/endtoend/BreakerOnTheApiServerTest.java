@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The breaker on a real API server, with a clock that is put forward. */
+/** Tests the circuit breaker with an adjustable clock. */
 @WithControlPlane
 class BreakerOnTheApiServerTest {
   private static final String NAME = "memory-3";
@@ -28,7 +28,7 @@ class BreakerOnTheApiServerTest {
   @Test
   @Tag("F001")
   @Tag("F002")
-  void opensAtOnceOnAPermanentErrorAndClosesWithTheFix(ControlPlane controlPlane)
+  void opensOnPermanentErrorAndClosesAfterFix(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       String good = Files.readString(Path.of("samples/memory-3.yaml"));
@@ -51,8 +51,7 @@ class BreakerOnTheApiServerTest {
   }
 
   @Test
-  void whatTheApiServerRefusesIsToldBeforeAnythingOfTheClusterExists(ControlPlane controlPlane)
-      throws IOException {
+  void reportsDryRunRejectionBeforeCreatingObjects(ControlPlane controlPlane) throws IOException {
     try (Rig rig = new Rig(controlPlane)) {
       String good = Files.readString(Path.of("samples/memory-3.yaml"));
       AuditLog.Mark begin = controlPlane.auditLog().mark();
@@ -95,7 +94,7 @@ class BreakerOnTheApiServerTest {
               });
       rig.awaitStatus(
           NAME,
-          "the annotation goes",
+          "removal of the annotation",
           r ->
               !r.cluster(NAME)
                   .getMetadata()
@@ -106,7 +105,7 @@ class BreakerOnTheApiServerTest {
       assertThat(rig.status(NAME, "circuitBreaker", "openCount"))
           .isEqualTo(String.valueOf(before + 1));
       assertThat(rig.writes(asked))
-          .describedAs("closed and opened again are told, the status and the annotation written")
+          .describedAs("close and reopen events, status update and annotation removal")
           .extracting(entry -> entry.resource() + "/" + entry.subresource())
           .containsExactlyInAnyOrder(
               "events/", "events/", "aerospikeclusters/status", "aerospikeclusters/");
@@ -118,10 +117,10 @@ class BreakerOnTheApiServerTest {
   @Tag("B076")
   @Tag("B082")
   @Tag("F005")
-  void backsOffOpensAfterTenSurvivesARestartAndTriesAfterHalfAnHour(ControlPlane controlPlane)
+  void opensAfterTenFailuresSurvivesRestartAndRetries(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
-      ValidatingWebhookConfiguration broken = refusingStatefulSets(rig);
+      ValidatingWebhookConfiguration broken = failingStatefulSetWebhook(rig);
       rig.client.resource(broken).create();
       try {
         AuditLog.Mark begin = controlPlane.auditLog().mark();
@@ -172,9 +171,9 @@ class BreakerOnTheApiServerTest {
   }
 
   /**
-   * What one reading of the status says; time goes on meanwhile, and so may the failures.
+   * The failure state from a single read of the status.
    *
-   * @param at in whole seconds
+   * @param at truncated to seconds
    */
   private record Failed(int count, Instant at, Instant next) {
     static Failed of(GenericKubernetesResource cluster) {
@@ -207,8 +206,8 @@ class BreakerOnTheApiServerTest {
         .toList();
   }
 
-  /** A webhook that nothing serves: the API server answers 500 to every write of a StatefulSet. */
-  private static ValidatingWebhookConfiguration refusingStatefulSets(Rig rig) {
+  /** Returns a webhook without a backend, so that every StatefulSet write fails with HTTP 500. */
+  private static ValidatingWebhookConfiguration failingStatefulSetWebhook(Rig rig) {
     return new ValidatingWebhookConfigurationBuilder()
         .withNewMetadata()
         .withName(rig.namespace.name())

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster at work: clients write to it while something is done to it. */
+/** A cluster that receives client writes throughout a test. */
 final class BusyCluster implements AutoCloseable {
   static final String NAME = "memory-3";
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -24,14 +24,14 @@ final class BusyCluster implements AutoCloseable {
     writes = new WriteStream(rig);
   }
 
-  /** Once it is complete, and with writes from then on. */
+  /** Creates the cluster, waits until it is complete and starts writing. */
   static BusyCluster start(Rig rig, String yaml) {
     rig.applyText(yaml);
     awaitSettled(rig);
     return new BusyCluster(rig);
   }
 
-  /** The sample of three servers in memory with some of its text replaced; each has to be there. */
+  /** Returns the {@code memory-3} sample with text replacements, each of which must match. */
   static String yaml(String... replacements) {
     String text;
     try {
@@ -51,7 +51,7 @@ final class BusyCluster implements AutoCloseable {
     rig.applyText(yaml);
   }
 
-  /** Whether the status tells that what is wanted now has been reached. */
+  /** Returns whether the status reports the current generation as complete. */
   boolean isSettled() {
     return isSettled(rig);
   }
@@ -60,21 +60,21 @@ final class BusyCluster implements AutoCloseable {
     return rig.isSettled(NAME);
   }
 
-  /** Until the status tells that what is wanted now has been reached. */
+  /** Waits until the status reports the current generation as complete. */
   void awaitSettled() {
     awaitSettled(rig);
   }
 
-  /** The same without clients. */
+  /** Waits for a cluster that has no client load. */
   static void awaitSettled(Rig rig) {
-    await("what is wanted of " + NAME)
+    await("the desired state of " + NAME)
         .atMost(PATIENCE)
         .pollInterval(100, TimeUnit.MILLISECONDS)
         .untilAsserted(
             () -> assertThat(isSettled(rig)).describedAs("%s", rig.cluster(NAME)).isTrue());
   }
 
-  /** Nothing that was acknowledged is missing, and clients could work meanwhile. */
+  /** Asserts that no acknowledged write was lost and that writes made progress. */
   void assertServedThroughout(long writesBefore) {
     assertThat(writes.acknowledged()).isGreaterThan(writesBefore);
     writes.assertNothingLost();

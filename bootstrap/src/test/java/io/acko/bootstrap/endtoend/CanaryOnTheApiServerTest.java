@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A roll that its user watches, while clients write. */
+/** Tests a canary rolling restart under client load. */
 @WithControlPlane
 class CanaryOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
@@ -21,14 +21,13 @@ class CanaryOnTheApiServerTest {
       Pattern.compile("kubectl annotate --overwrite -n (\\S+) asc (\\S+) (\\S+)=(\\S+)$");
 
   @Test
-  void stopsAfterItsFirstPodAndGoesOnWithTheCommandThatTheStatusNames(ControlPlane controlPlane)
-      throws InterruptedException {
+  void pausesAfterFirstPodUntilApproved(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, yaml("aerospike:ce-8.1.1.1"))) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(yaml("aerospike:ce-8.1.2.0"));
-      await("the hold after the first pod")
+      await("the pause after the first pod")
           .atMost(Rig.PATIENCE)
           .until(
               () -> rig.condition(NAME, "DisruptionBlocked").equals("True/AwaitingCanaryApproval"));

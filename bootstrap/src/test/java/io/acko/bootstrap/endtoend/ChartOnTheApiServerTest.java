@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart on a real API server: what it makes is taken, and is enough for a cluster. */
+/**
+ * Checks that the API server accepts the chart's objects and that they suffice to run a cluster.
+ */
 @WithControlPlane
 class ChartOnTheApiServerTest {
   private static final int FORBIDDEN = 403;
@@ -49,7 +51,7 @@ class ChartOnTheApiServerTest {
   @TempDir private Path folder;
 
   @Test
-  void aClusterBecomesReadyUnderTheRightsOfOneNamespace(ControlPlane controlPlane) {
+  void clusterBecomesReadyWithNamespacedRbac(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.stopOperator();
       String name = rig.namespace.name();
@@ -78,7 +80,7 @@ class ChartOnTheApiServerTest {
                 .toList();
         assertThat(asked).filteredOn(AuditEntry::isWrite).hasSizeGreaterThan(5);
         assertThat(asked).filteredOn(one -> one.responseCode() == FORBIDDEN).isEmpty();
-        thePodIsLetInto(rig, name, objects);
+        assertPodAdmitted(rig, name, objects);
       } finally {
         rig.stopOperator();
         rig.startOperator(); // it takes the cluster away at the end
@@ -89,9 +91,9 @@ class ChartOnTheApiServerTest {
     }
   }
 
-  /** Tried only: a webhook that nobody answers would be in the way of every other test. */
+  /** Uses a dry run, because a webhook without a backend would break other tests. */
   @Test
-  void theChartAsItIsWithItsWebhookIsTaken(ControlPlane controlPlane) {
+  void apiServerAcceptsDefaultChart(ControlPlane controlPlane) {
     try (KubernetesClient client = controlPlane.newClient();
         ScratchNamespace namespace = ScratchNamespace.create(client, "chart")) {
       List<HasMetadata> objects =
@@ -114,7 +116,7 @@ class ChartOnTheApiServerTest {
   }
 
   @Test
-  void kustomizeMakesOfTheBaseWhatItsFilesSay(ControlPlane controlPlane)
+  void kustomizeBaseRendersItsManifests(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     Process kustomize =
@@ -148,8 +150,8 @@ class ChartOnTheApiServerTest {
                 .build());
   }
 
-  /** A namespace that lets none but restricted pods in. */
-  private static void thePodIsLetInto(Rig rig, String namespace, List<HasMetadata> objects) {
+  /** Asserts that the operator pod meets the restricted Pod Security Standard. */
+  private static void assertPodAdmitted(Rig rig, String namespace, List<HasMetadata> objects) {
     rig.client
         .namespaces()
         .withName(namespace)

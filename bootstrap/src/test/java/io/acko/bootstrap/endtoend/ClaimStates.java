@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What claims said of their volumes, one state after the other, as a watch told it. */
+/** Watches PVCs and records the sequence of their volume initialization states. */
 final class ClaimStates implements AutoCloseable {
   static final String STATE = "acko.io/volume-state";
 
@@ -47,7 +47,7 @@ final class ClaimStates implements AutoCloseable {
     }
   }
 
-  /** The states of one claim, by its UID; the pods that it names left out. */
+  /** Returns the states of the PVC with this UID, without pod references. */
   synchronized List<String> of(String uid) {
     return said.getOrDefault(uid, List.of()).stream()
         .map(state -> state.replaceAll(" .*", ""))

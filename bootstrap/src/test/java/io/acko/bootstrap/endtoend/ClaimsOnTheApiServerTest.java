@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Claims with volumes of a real binder: how they grow, and when they go. */
+/** Tests PVC expansion and deletion with the real volume controller. */
 @WithControlPlane
 class ClaimsOnTheApiServerTest {
   private static final String NAME = "kept";
@@ -26,7 +26,7 @@ class ClaimsOnTheApiServerTest {
 
   @Test
   @Tag("F065")
-  void claimsGrowInPlaceGoWithTheirPodAndWithTheirCluster(ControlPlane controlPlane) {
+  void expandsPvcsAndDeletesThemWithPodOrCluster(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
       rig.applyText(yaml(volumes, 3, "1Gi", true));
@@ -34,14 +34,14 @@ class ClaimsOnTheApiServerTest {
       Map<String, String> pods = podUids(rig);
 
       rig.applyText(yaml(volumes, 3, "2Gi", true));
-      await("larger claims")
+      await("expanded PVCs")
           .atMost(Rig.PATIENCE)
           .until(() -> requested(rig).stream().allMatch("2Gi"::equals));
       rig.awaitPhase(NAME, "Completed");
-      assertThat(podUids(rig)).as("no pod is made anew for a larger claim").isEqualTo(pods);
+      assertThat(podUids(rig)).as("PVC expansion restarts no pod").isEqualTo(pods);
 
       rig.applyText(yaml(volumes, 2, "2Gi", true));
-      await("the claim of the pod that left is gone")
+      await("deletion of the removed pod's PVC")
           .atMost(Rig.PATIENCE)
           .until(() -> claims(rig).size() == 2);
       assertThat(claims(rig))
@@ -55,7 +55,7 @@ class ClaimsOnTheApiServerTest {
   }
 
   @Test
-  void theClaimsOfARackThatIsRemovedGoAndThoseOfTheOtherStay(ControlPlane controlPlane) {
+  void deletesOnlyPvcsOfRemovedRack(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
       rig.applyText(racks(volumes, "{id: 1}, {id: 2}"));
@@ -64,13 +64,13 @@ class ClaimsOnTheApiServerTest {
       assertThat(before).containsOnlyKeys("data-kept-1-0", "data-kept-1-1", "data-kept-2-0");
 
       rig.applyText(racks(volumes, "{id: 1}"));
-      await("the rack's claim is gone, and the pod that took its place has one")
+      await("deletion of the rack's PVC, and a PVC for the replacement pod")
           .atMost(Rig.PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(claimUids(rig))
                       .containsOnlyKeys("data-kept-1-0", "data-kept-1-1", "data-kept-1-2"));
-      rig.awaitStatus(NAME, "an end", r -> r.isSettled(NAME));
+      rig.awaitStatus(NAME, "completion", r -> r.isSettled(NAME));
 
       assertThat(claimUids(rig))
           .containsEntry("data-kept-1-0", before.get("data-kept-1-0"))
@@ -81,7 +81,7 @@ class ClaimsOnTheApiServerTest {
 
   @Test
   @Tag("F065")
-  void aClassThatCannotGrowIsToldBeforeAnythingIsTouched(ControlPlane controlPlane) {
+  void reportsNonExpandableStorageClassBeforeAnyChange(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, false)) {
       rig.applyText(yaml(volumes, 3, "1Gi", false));
@@ -92,7 +92,7 @@ class ClaimsOnTheApiServerTest {
 
       rig.awaitStatus(
           NAME,
-          "a refusal",
+          "a rejection",
           r -> r.condition(NAME, "CircuitBreakerOpen").equals("True/PermanentError"));
       assertThat(rig.message(NAME, "CircuitBreakerOpen")).contains("resize");
       assertThat(requested(rig)).containsOnly("1Gi");
@@ -101,7 +101,7 @@ class ClaimsOnTheApiServerTest {
   }
 
   @Test
-  void claimsThatAreToStayOutliveTheirClusterAndServeTheNext(ControlPlane controlPlane) {
+  void retainedPvcsAreReusedByNextCluster(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
       rig.applyText(yaml(volumes, 3, "1Gi", false));
@@ -110,13 +110,13 @@ class ClaimsOnTheApiServerTest {
 
       rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).delete();
       rig.awaitGone(NAME);
-      await("its pods are gone").atMost(Rig.PATIENCE).until(() -> rig.podNames().isEmpty());
+      await("deletion of the pods").atMost(Rig.PATIENCE).until(() -> rig.podNames().isEmpty());
       rig.applyText(yaml(volumes, 3, "1Gi", false));
       rig.awaitPhase(NAME, "Completed");
 
       assertThat(claims(rig)).extracting(one -> one.getMetadata().getUid()).isEqualTo(uids);
       String owner = rig.cluster(NAME).getMetadata().getUid();
-      await("they bear the new cluster's mark")
+      await("the new cluster's marker on the PVCs")
           .atMost(Rig.PATIENCE)
           .until(
               () ->
@@ -195,7 +195,7 @@ class ClaimsOnTheApiServerTest {
         .replace("CASCADE", String.valueOf(cascade));
   }
 
-  /** Volumes for one more than the pods, of a class of their own. */
+  /** PVs in a dedicated StorageClass, one more than there are pods. */
   private static final class Volumes implements AutoCloseable {
     private final Rig rig;
     private final String name;

@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The commands for people against a real API server with a running cluster. */
+/** Tests the CLI against a running cluster. */
 @WithControlPlane
 class CommandsOnTheApiServerTest {
   private static final String NAME = "memory-3";
@@ -30,8 +30,7 @@ class CommandsOnTheApiServerTest {
   private static final String GIVEN = "src/test/resources/io/acko/bootstrap/given/";
 
   @Test
-  void planAndStatusNeedNoMoreThanToReadAndWriteNothing(ControlPlane controlPlane)
-      throws UnreadableTextException {
+  void planAndStatusNeedOnlyReadAccess(ControlPlane controlPlane) throws UnreadableTextException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.apply(SAMPLE);
       rig.awaitPhase(NAME, "Completed");
@@ -45,16 +44,16 @@ class CommandsOnTheApiServerTest {
 
       assertThat(plan.err()).isEmpty();
       assertThat(plan.out())
-          .contains("3 pods, 3 ready; 3 of 3 servers answered")
+          .contains("3 pods, 3 ready; 3 of 3 Aerospike nodes responded")
           .contains("set-config:context=service;proto-fd-max=20000")
-          .contains("rehearsed on a simulated copy")
-          .contains("live  memory-3-0-0 memory-3-0-1 memory-3-0-2");
+          .contains("simulated rollout")
+          .contains("reconfigure  memory-3-0-0 memory-3-0-1 memory-3-0-2");
       assertThat(same.out())
-          .contains("the spec is the stored one")
+          .contains("no spec changes")
           .contains("has nothing to do")
-          .contains("could lose data: nothing found");
+          .contains("no risk of data loss found");
       assertThat(status.out()).startsWith(rig.namespace.name() + "/memory-3  Completed  3/3");
-      assertThat(status.out()).contains("breaker   Closed").contains("agree on a cluster of 3");
+      assertThat(status.out()).contains("breaker   Closed").contains("aerospike cluster size 3");
       assertThat(YamlCodec.read("json", json.out()).getFirst().object().text("status", "phase"))
           .contains("Completed");
       assertThat(List.of(plan, same, status, json)).extracting(Acko.Result::code).containsOnly(0);
@@ -64,7 +63,7 @@ class CommandsOnTheApiServerTest {
               .toList();
       assertThat(requests).isNotEmpty().noneMatch(AuditEntry::isWrite);
       assertThat(requests)
-          .as("no other kind is missing, and nothing is forbidden")
+          .as("no other kind is missing and no request is forbidden")
           .filteredOn(entry -> !entry.resource().equals("ciliumnetworkpolicies"))
           .extracting(AuditEntry::responseCode)
           .containsOnly(200);
@@ -72,24 +71,31 @@ class CommandsOnTheApiServerTest {
   }
 
   @Test
-  void aPersonPausesResumesRestartsAndForces(ControlPlane controlPlane) throws IOException {
+  void pausesResumesRestartsAndForcesReconcile(ControlPlane controlPlane) throws IOException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.apply(SAMPLE);
       rig.awaitPhase(NAME, "Completed");
 
-      told(typed(rig, controlPlane, "pause", NAME), 0, "is paused");
+      assertOutput(runAsAdmin(rig, controlPlane, "pause", NAME), 0, "is paused");
       rig.awaitPhase(NAME, "Paused");
-      told(typed(rig, controlPlane, "pause", NAME), 0, "is paused already");
-      told(typed(rig, controlPlane, "resume", NAME), 0, "is resumed");
+      assertOutput(runAsAdmin(rig, controlPlane, "pause", NAME), 0, "is paused already");
+      assertOutput(runAsAdmin(rig, controlPlane, "resume", NAME), 0, "is resumed");
       rig.awaitPhase(NAME, "Completed");
-      told(typed(rig, controlPlane, "resume", NAME), 0, "is not paused");
+      assertOutput(runAsAdmin(rig, controlPlane, "resume", NAME), 0, "is not paused");
 
-      told(typed(rig, controlPlane, "restart", NAME, "--pod", "memory-3-0-7"), 1, "memory-3-0-7");
+      assertOutput(
+          runAsAdmin(rig, controlPlane, "restart", NAME, "--pod", "memory-3-0-7"),
+          1,
+          "memory-3-0-7");
       assertThat(rig.cluster(NAME).<Object>get("spec", "operations")).isNull();
-      told(typed(rig, controlPlane, "restart", NAME, "--pod", "memory-3-0-1"), 0, "memory-3-0-1");
+      assertOutput(
+          runAsAdmin(rig, controlPlane, "restart", NAME, "--pod", "memory-3-0-1"),
+          0,
+          "memory-3-0-1");
       assertThat(String.valueOf(rig.cluster(NAME).<Object>get("spec", "operations")))
           .contains("kind=PodRestart", "id=cli-", "podList=[memory-3-0-1]");
-      told(typed(rig, controlPlane, "restart", NAME), 1, "another operation is not done");
+      assertOutput(
+          runAsAdmin(rig, controlPlane, "restart", NAME), 1, "another operation is not done");
 
       forces(rig, controlPlane);
     }
@@ -99,10 +105,10 @@ class CommandsOnTheApiServerTest {
     String good = Files.readString(SAMPLE);
     rig.applyText(good.replace("    service:\n", "    xdr: {}\n    service:\n"));
     rig.awaitPhase(NAME, "BackoffActive");
-    told(typed(rig, controlPlane, "status", NAME), 0, "breaker   OPEN");
+    assertOutput(runAsAdmin(rig, controlPlane, "status", NAME), 0, "breaker   OPEN");
     int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openCount"));
 
-    told(typed(rig, controlPlane, "force-reconcile", NAME), 0, "will be tried once now");
+    assertOutput(runAsAdmin(rig, controlPlane, "force-reconcile", NAME), 0, "reconcile requested");
 
     await()
         .atMost(Rig.PATIENCE)
@@ -112,10 +118,10 @@ class CommandsOnTheApiServerTest {
   }
 
   @Test
-  void whatIsNotThereOrForbiddenIsToldInOneLine(ControlPlane controlPlane) {
+  void reportsNotFoundAndForbiddenInOneLine(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       for (String command : List.of("status", "pause", "resume", "restart", "force-reconcile")) {
-        Acko.Result result = typed(rig, controlPlane, command, "nobody");
+        Acko.Result result = runAsAdmin(rig, controlPlane, command, "nobody");
         assertThat(result.code()).as(command).isEqualTo(1);
         assertThat(result.err()).as(command).contains(rig.namespace.name() + "/nobody");
         assertThat(result.out()).as(command).isEmpty();
@@ -128,7 +134,7 @@ class CommandsOnTheApiServerTest {
       }
       Acko.Result plan = reading(rig, stranger, "plan", "-f", SAMPLE.toString());
       assertThat(plan.code()).isEqualTo(1);
-      assertThat(plan.err()).contains("cannot be seen").contains("forbidden");
+      assertThat(plan.err()).contains("cannot be read").contains("forbidden");
     }
   }
 
@@ -146,20 +152,20 @@ class CommandsOnTheApiServerTest {
               "restart memory-3 --pod memory-3-0-1",
               "force-reconcile memory-3")) {
         String[] words = command.split(" ", -1);
-        Acko.Result result = typed(rig, controlPlane, words);
+        Acko.Result result = runAsAdmin(rig, controlPlane, words);
         assertThat(result.code()).as("%s: %s", List.of(words), result.err()).isZero();
         assertThat(result.out()).as("%s", List.of(words)).isNotEmpty();
       }
     }
   }
 
-  private static void told(Acko.Result result, int code, String words) {
+  private static void assertOutput(Acko.Result result, int code, String words) {
     assertThat(result.code()).as("%s", result).isEqualTo(code);
     assertThat(result.out() + result.err()).contains(words);
   }
 
-  /** With the credentials of an administrator, by the operator's own variable. */
-  private static Acko.Result typed(Rig rig, ControlPlane controlPlane, String... words) {
+  /** Runs a command as administrator, using {@code ACKO_KUBECONFIG}. */
+  private static Acko.Result runAsAdmin(Rig rig, ControlPlane controlPlane, String... words) {
     return new Acko()
         .at(Instant::now)
         .with("ACKO_KUBECONFIG", controlPlane.kubeconfig().toString())
@@ -180,7 +186,7 @@ class CommandsOnTheApiServerTest {
     return all;
   }
 
-  /** Credentials that may look at everything a pass looks at, and at nothing else. */
+  /** Returns a kubeconfig that may only read the objects that a reconcile reads. */
   private static Path readerOf(Rig rig, ControlPlane controlPlane) {
     rig.client
         .resource(
@@ -218,7 +224,7 @@ class CommandsOnTheApiServerTest {
                 .build())
         .create();
     Path reader = controlPlane.kubeconfigFor(READER, "planners");
-    // The authorizer learns of a new binding by a watch, so a moment later.
+    // The authorizer picks up a new binding asynchronously.
     await().atMost(Rig.PATIENCE).until(() -> reading(rig, reader, "status", NAME).code() == 0);
     return reader;
   }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The definitions of today over the first that there were. They bear another group here, so that no
- * other cluster on the API server is touched.
+ * Upgrades the first CRD version to the current one. It uses a separate API group, to leave other
+ * tests' clusters alone.
  */
 @WithControlPlane
 class DefinitionsOnTheApiServerTest {
@@ -34,18 +34,20 @@ class DefinitionsOnTheApiServerTest {
   @TempDir private Path folder;
 
   @Test
-  void aStoredClusterOutlivesTheUpgradeOfItsDefinitionAndMaySayMoreAfterIt(
-      ControlPlane controlPlane) throws IOException, InterruptedException {
+  void storedClusterSurvivesCrdUpgradeAndAcceptsNewFields(ControlPlane controlPlane)
+      throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     try (Rig rig = new Rig(controlPlane)) {
       try {
-        define(rig, Files.readString(FIRST));
+        applyCrd(rig, Files.readString(FIRST));
         Resource<GenericKubernetesResource> cluster = stored(rig);
         GenericKubernetesResource before = cluster.get();
         protect(cluster);
-        assertThat(cluster.get().<Object>get("spec", "lifecycle")).as("not known yet").isNull();
+        assertThat(cluster.get().<Object>get("spec", "lifecycle"))
+            .as("unknown field before the upgrade")
+            .isNull();
 
-        define(rig, new Acko().run("crds").out());
+        applyCrd(rig, new Acko().run("crds").out());
 
         GenericKubernetesResource after = cluster.get();
         assertThat(after.getMetadata().getUid()).isEqualTo(before.getMetadata().getUid());
@@ -66,12 +68,12 @@ class DefinitionsOnTheApiServerTest {
     }
   }
 
-  /** As the README says, and without force: nobody else has a say in these definitions. */
-  private void define(Rig rig, String text) throws IOException, InterruptedException {
+  /** Applies the CRD as documented, without forcing conflicts. */
+  private void applyCrd(Rig rig, String text) throws IOException, InterruptedException {
     Path file = Files.writeString(folder.resolve("definitions.yaml"), inGroup(text));
     FirstClusterTest.kubectl(
         rig.controlPlane, rig, "apply", "--server-side", "-f", file.toString());
-    await("a definition that is served")
+    await("an established CRD")
         .atMost(Rig.PATIENCE)
         .until(() -> Definitions.isServed(definition(rig, "aerospikeclusters").get()));
   }
@@ -91,7 +93,7 @@ class DefinitionsOnTheApiServerTest {
             .genericKubernetesResources(GROUP + "/v1alpha1", "AerospikeCluster")
             .inNamespace(rig.namespace.name())
             .resource(wanted);
-    await("room for a cluster")
+    await("the API server to accept a cluster")
         .atMost(Rig.PATIENCE)
         .ignoreExceptions()
         .until(() -> cluster.create() != null);

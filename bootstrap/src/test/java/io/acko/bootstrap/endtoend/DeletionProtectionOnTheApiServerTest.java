@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
-/** A protected cluster that was deleted where no webhook could refuse it. */
+/** Deletes a protected cluster while no webhook is installed. */
 @WithControlPlane
 class DeletionProtectionOnTheApiServerTest {
   private static final PeersCluster KEPT =
       new PeersCluster(
-          "kept", Map.of(0, 2), "lifecycle: {deletionProtection: true}\n", Set.of(Trait.CLAIM));
+          "kept", Map.of(0, 2), "lifecycle: {deletionProtection: true}\n", Set.of(Trait.PVC));
 
   @Test
-  void podsAndClaimsStayUntilTheProtectionIsTakenAway(ControlPlane controlPlane)
+  void keepsPodsAndPvcsUntilProtectionIsRemoved(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       String space = rig.namespace.name();

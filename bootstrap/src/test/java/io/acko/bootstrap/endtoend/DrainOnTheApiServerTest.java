@@ -11,21 +11,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** B001 on a real API server: its own eviction API holds a second drain back while data move. */
+/** Checks that the Eviction API blocks a second drain during migrations (B001). */
 @WithControlPlane
 class DrainOnTheApiServerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   @Test
   @Tag("B001")
-  void aSecondPodIsRefusedWhileTheFirstFillsAndLetGoOnceAllAreAtRest(ControlPlane controlPlane)
+  void blocksSecondEvictionUntilMigrationsFinish(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.slow(controlPlane);
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml());
         RestWatch rest = new RestWatch(rig, 3)) {
       long written = cluster.writes.acknowledged();
       cluster.pods.restart();
-      await("a cluster at rest can be drained")
+      await("the PDB to allow an eviction")
           .atMost(PATIENCE)
           .until(() -> evicted(rig, "memory-3-0-2"));
       Instant drained = Instant.now();
@@ -34,7 +34,7 @@ class DrainOnTheApiServerTest {
           .until(() -> cluster.pods.madeAnew().get("memory-3-0-2") == 1 && ready(rig) == 3);
 
       AtomicInteger refused = new AtomicInteger();
-      await("the second pod is let go")
+      await("eviction of the second pod")
           .atMost(PATIENCE)
           .until(
               () -> {
@@ -44,11 +44,9 @@ class DrainOnTheApiServerTest {
                 return gone;
               });
 
-      assertThat(refused)
-          .as("refused although Kubernetes counts three ready pods")
-          .hasPositiveValue();
+      assertThat(refused).as("denied although three pods are ready").hasPositiveValue();
       assertThat(rest.before(Instant.now()))
-          .as("at rest when it was let go")
+          .as("stable at the time of the eviction")
           .hasValueSatisfying(begin -> assertThat(begin).isAfter(drained));
       cluster.awaitSettled();
       cluster.assertServedThroughout(written);

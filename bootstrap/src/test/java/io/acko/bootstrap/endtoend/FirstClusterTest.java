@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first cluster on a real API server. */
+/** Tests the creation of a cluster. */
 @WithControlPlane
 class FirstClusterTest {
   private static final int WRITES_TO_CREATE = 12;
@@ -32,7 +32,7 @@ class FirstClusterTest {
   @Test
   @Tag("B074")
   @Tag("F146")
-  void becomesReadyWithFewWritesAndThenCostsNone(ControlPlane controlPlane)
+  void becomesReadyWithFewWritesAndIdlesWithoutAny(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = Rig.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
       Thread.sleep(2000); // the lists at the start are over
@@ -48,13 +48,13 @@ class FirstClusterTest {
       assertThat(writes).describedAs("%s", writes).hasSizeLessThanOrEqualTo(WRITES_TO_CREATE);
       assertThat(rig.requests(begin))
           .filteredOn(AuditEntry::dryRun)
-          .describedAs("every object is tried once, before the first is written")
+          .describedAs("one dry run per object before the first write")
           .extracting(AuditEntry::resource)
           .containsExactlyInAnyOrder(
               "services", "configmaps", "statefulsets", "poddisruptionbudgets");
       assertThat(rig.requests(begin))
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
-          .describedAs("reads besides the informers' own, whose lists are over")
+          .describedAs("reads after the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch"))
           .isEmpty();
 
@@ -93,7 +93,7 @@ class FirstClusterTest {
                 .get())
         .isNotNull();
     assertThat(rig.cluster("memory-3").getMetadata().getFinalizers())
-        .as("nothing is to be done when it goes")
+        .as("deletion needs no cleanup")
         .isEmpty();
   }
 
@@ -126,7 +126,7 @@ class FirstClusterTest {
     return output;
   }
 
-  /** A new operator lists everything anew and remembers nothing. */
+  /** A restarted operator lists all objects again and has no in-memory state. */
   @Test
   void aFullResyncCostsNoWrite(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
@@ -148,7 +148,7 @@ class FirstClusterTest {
               space,
               Setting.TELEMETRY_PORT,
               port));
-      await("its first pass").atMost(Rig.PATIENCE).until(() -> hasMadeAPass(port));
+      await("the first reconcile").atMost(Rig.PATIENCE).until(() -> hasMadeAPass(port));
       IdleMinutes.pass(rig, 1);
 
       assertThat(rig.writes(quiet)).isEmpty();
@@ -161,7 +161,7 @@ class FirstClusterTest {
   }
 
   @Test
-  void takesClaimsToo(ControlPlane controlPlane) {
+  void createsClusterWithPvcs(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.apply(Path.of("samples/file-3.yaml"));
       rig.awaitPhase("file-3", "Completed");
@@ -169,9 +169,9 @@ class FirstClusterTest {
   }
 
   @Test
-  void takesThePeersSampleWhereItIsAtHand(ControlPlane controlPlane) {
+  void createsAckoSample(ControlPlane controlPlane) {
     Optional<Path> found = Surroundings.find("samples/aerospike-cluster-3node.yaml");
-    Assumptions.assumeTrue(found.isPresent(), "the peer's samples are not here");
+    Assumptions.assumeTrue(found.isPresent(), "ACKO's samples are not available");
     Path sample = found.orElseThrow();
     try (Rig rig = new Rig(controlPlane)) {
       rig.client

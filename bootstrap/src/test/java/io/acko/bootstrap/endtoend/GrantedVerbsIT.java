@@ -18,26 +18,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * The role grants nothing that no test needs. It comes after all others, which leave behind what
- * they asked, and means something only where none of them is skipped.
+ * Compares the RBAC rules with the requests recorded by all earlier tests. The result is meaningful
+ * only if none of them was skipped.
  */
 @EnabledIfSystemProperty(named = "control-plane.required", matches = "true")
 class GrantedVerbsIT {
-  /** Never asked for by itself: the API server wants it of whoever writes owner references. */
-  private static final Set<String> UNSEEN = Set.of("update acko.io/aerospikeclusters/finalizers");
+  /** Never requested directly. The API server requires it for setting owner references. */
+  private static final Set<String> IMPLICIT = Set.of("update acko.io/aerospikeclusters/finalizers");
 
   @Test
-  void everyVerbOfTheRoleIsAskedForBySomeTest() throws IOException {
+  void everyGrantedVerbIsUsed() throws IOException {
     Set<String> granted = granted();
 
     assertThat(granted).hasSizeGreaterThan(40);
     granted.removeAll(asked());
-    assertThat(granted).isSubsetOf(UNSEEN);
+    assertThat(granted).isSubsetOf(IMPLICIT);
   }
 
-  /** Also a call whose refusal the operator would get over in silence. */
+  /** Also catches requests whose denial the operator tolerates silently. */
   @Test
-  void nothingIsAskedForThatTheRoleLacks() throws IOException {
+  void everyUsedVerbIsGranted() throws IOException {
     assertThat(asked()).isSubsetOf(granted());
   }
 

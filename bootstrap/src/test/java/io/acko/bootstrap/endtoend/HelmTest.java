@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs, upgrades and uninstalls the chart with Helm, on a control plane without definitions. No
- * pod runs here, so the operator runs in this process, with the Deployment's account and variables.
+ * Installs, upgrades and uninstalls the chart with Helm, on a control plane without CRDs. No
+ * containers run, so the operator runs in this process with the Deployment's ServiceAccount and
+ * environment.
  */
 @WithControlPlane
 class HelmTest {
@@ -39,7 +40,7 @@ class HelmTest {
   @TempDir private Path folder;
 
   @Test
-  void anUpgradeKeepsWhomTheApiServerTrustsAndAClusterOutlivesItsRelease(ControlPlane shared)
+  void upgradeKeepsCaBundleAndUninstallKeepsCluster(ControlPlane shared)
       throws IOException, InterruptedException {
     Programs.need("the chart IS NOT TESTED WITH HELM", "helm");
     Assumptions.assumeTrue(shared.kubectl().isPresent());
@@ -61,7 +62,9 @@ class HelmTest {
           .atMost(Rig.PATIENCE)
           .untilAsserted(() -> shell.paste("kubectl apply -f samples/memory-3.yaml"));
       paste(shell, INSTALL);
-      assertThat(trustedOnceTheOperatorRan(own, client)).as("the keys stay").isEqualTo(trusted);
+      assertThat(trustedOnceTheOperatorRan(own, client))
+          .as("the certificates are kept")
+          .isEqualTo(trusted);
 
       assertThat(paste(shell, "helm get manifest acko -n acko-system"))
           .contains("helm.sh/resource-policy");
@@ -73,7 +76,7 @@ class HelmTest {
     }
   }
 
-  /** With a value that changes each webhook; no operator runs that could mend one. */
+  /** Changes every webhook while no operator is running that could restore the caBundle. */
   private void upgrade(Shell shell) throws IOException, InterruptedException {
     paste(shell, "acko chart --overwrite acko-chart");
     paste(shell, "helm upgrade acko acko-chart -n acko-system --set 'namespaces={default}'");
@@ -95,7 +98,7 @@ class HelmTest {
     try (Operator operator =
         Wiring.operator(DeployedSettings.of(List.of(deployment), here), new MovableClock())) {
       operator.start(() -> {});
-      return await("an authority in each webhook")
+      return await("a caBundle in each webhook")
           .atMost(Rig.PATIENCE)
           .until(() -> trusted(client), all -> !all.isEmpty() && !all.contains(""));
     }

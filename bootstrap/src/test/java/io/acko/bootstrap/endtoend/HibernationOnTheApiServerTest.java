@@ -8,14 +8,13 @@ import io.acko.adapters.testkit.kubelet.PodHooks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that is put to sleep and woken, while clients try to write. */
+/** Hibernates and resumes a cluster under client load. */
 @WithControlPlane
 class HibernationOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
 
   @Test
-  void sleepsWithoutAPodAndWakesWithEveryAcknowledgedWrite(ControlPlane controlPlane)
-      throws InterruptedException {
+  void hibernatesAndResumesWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, yaml(false))) {
       long written = cluster.writes.acknowledged();
@@ -28,7 +27,7 @@ class HibernationOnTheApiServerTest {
       assertThat(rig.condition(NAME, "Available")).isEqualTo("False/Hibernated");
       assertThat(rig.condition(NAME, "Ready")).isEqualTo("True/Hibernated");
       IdleMinutes.costNoWrite(rig);
-      assertThat(claims(rig)).as("though they go with pods that leave").isEqualTo(claims);
+      assertThat(claims(rig)).as("PVCs are kept despite cascadeDelete").isEqualTo(claims);
 
       cluster.change(yaml(false));
       cluster.awaitSettled();
@@ -50,7 +49,7 @@ class HibernationOnTheApiServerTest {
         .toList();
   }
 
-  /** The sample of three servers with their data in claims. */
+  /** Returns the three-node sample with its data on PVCs. */
   private static String yaml(boolean hibernated) {
     return BusyCluster.yaml(
         "  size: 3\n",

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Which objects a namespace has, and whether they are still the same ones. */
+/** Snapshots the UIDs in a namespace, to detect deleted or recreated objects. */
 final class Identities {
   private Identities() {}
 
-  /** The UID of every object that would be missed. */
+  /** Returns the UID of every relevant object. */
   static SortedMap<String, String> of(Rig rig, String space) {
     SortedMap<String, String> found = new TreeMap<>();
     Stream.of(

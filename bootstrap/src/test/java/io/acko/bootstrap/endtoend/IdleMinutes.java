@@ -8,18 +8,18 @@ import io.acko.adapters.testkit.controlplane.AuditLog;
 import java.time.Duration;
 import java.util.List;
 
-/** Minutes of the operator's clock in which nothing is to be written. */
+/** Advances the operator's clock and checks that an idle cluster causes no writes. */
 final class IdleMinutes {
   private static final int MINUTES = 5;
 
-  /** The operator looks at its clock once a second. */
+  /** The operator polls its clock once a second. */
   private static final long PAUSE_MILLIS = 1_100;
 
   private IdleMinutes() {}
 
-  /** Once the last details of a status are told, nothing more is. */
+  /** Waits for debounced status updates, then asserts that no write follows. */
   static void costNoWrite(Rig rig) throws InterruptedException {
-    await("the last word of the status").atMost(Rig.PATIENCE).until(() -> written(rig).isEmpty());
+    await("the final status update").atMost(Rig.PATIENCE).until(() -> written(rig).isEmpty());
     assertThat(written(rig)).describedAs("five more minutes without a write").isEmpty();
   }
 
@@ -29,7 +29,7 @@ final class IdleMinutes {
     return rig.writes(quiet);
   }
 
-  /** Lets them go by, each with its pass. */
+  /** Advances the clock minute by minute, with one reconcile each. */
   static void pass(Rig rig, int minutes) throws InterruptedException {
     for (int minute = 0; minute < minutes; minute++) {
       rig.clock.forward(Duration.ofMinutes(1));

@@ -29,7 +29,7 @@ class InstallByHandTest {
   @TempDir private Path bin;
 
   @Test
-  void aClusterOutlivesTheOperatorAndGoesWithTheDefinitions(ControlPlane shared)
+  void clusterSurvivesUninstallAndIsDeletedWithCrds(ControlPlane shared)
       throws IOException, InterruptedException {
     Assumptions.assumeTrue(shared.kubectl().isPresent());
     try (ControlPlane own = shared.another();
@@ -94,7 +94,7 @@ class InstallByHandTest {
         });
   }
 
-  /** Until kubectl says this of a change of the sample. */
+  /** Waits until a dry-run patch of the sample prints this text. */
   private static void awaitEdit(Shell shell, String answer) {
     String edit = "kubectl patch asc memory-3 --dry-run=server --type=merge -p 'spec: {size: 4}'";
     String check = "[[ $(%s 2>&1) == *'%s'* ]]".formatted(edit, answer);

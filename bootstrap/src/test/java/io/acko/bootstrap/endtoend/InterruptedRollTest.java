@@ -16,29 +16,29 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** A roll that somebody stops in its midst goes on from where it was, and takes no pod twice. */
+/** An interrupted rolling restart continues where it stopped and restarts no pod twice. */
 @WithControlPlane
 class InterruptedRollTest {
   private static final String NAME = BusyCluster.NAME;
   private static final Map<String, Integer> ONCE_EACH =
       Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1);
 
-  /** Long enough for the gate to open twice, if it did. */
+  /** Long enough for the safety checks to approve two more restarts, if they were going to. */
   private static final long A_WHILE_MILLIS = 15_000;
 
-  /** Longer than a process needs to lead and than the status lets details wait. */
+  /** Longer than leader election plus the status debounce. */
   private static final Duration QUIET = Duration.ofSeconds(25);
 
   private static final int MOST_WRITES = 60;
 
   @Test
-  void aPauseLetsNoOtherPodGoUntilItEnds(ControlPlane controlPlane) throws InterruptedException {
+  void pauseStopsRollingRestartUntilResumed(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(rolled());
-      await("the first pod made anew")
+      await("the first recreated pod")
           .atMost(Rig.PATIENCE)
           .until(() -> cluster.pods.madeAnew().get("memory-3-0-2") == 1);
       rig.applyText(rolled().replace("  size: 3\n", "  size: 3\n  paused: true\n"));
@@ -47,7 +47,7 @@ class InterruptedRollTest {
       Thread.sleep(A_WHILE_MILLIS);
 
       assertThat(rig.writes(paused))
-          .describedAs("what is seen is still told")
+          .describedAs("status updates while paused")
           .extracting(AuditEntry::resource)
           .isSubsetOf("aerospikeclusters", "events");
       assertThat(cluster.pods.madeAnew())
@@ -64,9 +64,9 @@ class InterruptedRollTest {
     }
   }
 
-  /** Killed as it has announced a pod, as it has taken one, and as it has told of that. */
+  /** Kills the operator after it records the intent, evicts the pod, and reports the eviction. */
   @Test
-  void anOperatorThatIsKilledAtAWriteIsFollowedByOneThatGoesOn(ControlPlane controlPlane)
+  void successorContinuesAfterOperatorIsKilled(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
@@ -91,13 +91,9 @@ class InterruptedRollTest {
     }
   }
 
-  /**
-   * None of these processes lives longer than its first write, whichever that is, so each has to
-   * begin with what the last could not do any more.
-   */
+  /** Each process is killed after its first write, so that write must make progress. */
   @Test
-  void oneThatIsKilledAtEveryWriteItMakesFinishesTheRollAllTheSame(ControlPlane controlPlane)
-      throws InterruptedException {
+  void finishesWhenKilledAfterEveryWrite(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();
@@ -108,7 +104,7 @@ class InterruptedRollTest {
       Optional<AuditEntry> first = firstWrite(rig, cluster);
       while (first.isPresent()) {
         last.add(first.get());
-        assertThat(last).describedAs("writes that bring nothing on").hasSizeLessThan(MOST_WRITES);
+        assertThat(last).describedAs("writes without progress").hasSizeLessThan(MOST_WRITES);
         first = firstWrite(rig, cluster);
       }
 
@@ -122,17 +118,17 @@ class InterruptedRollTest {
     }
   }
 
-  /** The write at which a process was killed; none if it had nothing to write at the end. */
+  /** Returns the write after which the process was killed, or empty if none was needed. */
   private static Optional<AuditEntry> firstWrite(Rig rig, BusyCluster cluster)
       throws InterruptedException {
     AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
     try (OperatorProcess operator = OperatorProcess.start(rig)) {
       long quiet = System.nanoTime() + QUIET.toNanos();
-      await("a write to be killed at, or quiet at the end")
+      await("a write, or an idle operator")
           .atMost(Rig.PATIENCE)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(20))
-          .failFast("the operator ended by itself", () -> !operator.isAlive())
+          .failFast("the operator exited on its own", () -> !operator.isAlive())
           .until(
               () ->
                   !rig.writes(begin).isEmpty()
@@ -149,11 +145,11 @@ class InterruptedRollTest {
   private static void killedAt(Rig rig, AuditLog.Mark since, Predicate<AuditEntry> write)
       throws InterruptedException {
     try (OperatorProcess operator = OperatorProcess.start(rig)) {
-      await("a write to be killed at")
+      await("a write")
           .atMost(Rig.PATIENCE)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(20))
-          .failFast("the operator ended by itself", () -> !operator.isAlive())
+          .failFast("the operator exited on its own", () -> !operator.isAlive())
           .until(() -> rig.writes(since).stream().anyMatch(write));
     }
   }

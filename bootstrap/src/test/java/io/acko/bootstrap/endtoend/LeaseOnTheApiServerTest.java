@@ -15,15 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** How a process leaves the lead: by giving it up, or by losing it. */
+/** Tests releasing and losing the leader election Lease. */
 @WithControlPlane
 class LeaseOnTheApiServerTest {
-  /** After it nobody writes on the strength of an old renewal; others wait for longer. */
+  /** A leader stops writing this long after its last renewal. Other replicas wait longer. */
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(2);
 
   @Test
-  void aProcessThatIsToldToEndGivesTheLeaseUpAndAnotherNeedNotWaitForIt(ControlPlane controlPlane)
-      throws InterruptedException {
+  void releasesLeaseOnShutdown(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.stopOperator();
       try (OperatorProcess leader = OperatorProcess.start(rig)) {
@@ -38,10 +37,9 @@ class LeaseOnTheApiServerTest {
     }
   }
 
-  /** In the midst of a roll, when there is always something to write. */
+  /** Runs during a rolling restart, so that writes are always pending. */
   @Test
-  void aProcessWhoseLeaseAnotherTookWritesNothingMoreAndEnds(ControlPlane controlPlane)
-      throws InterruptedException {
+  void stopsWritingAndExitsAfterLosingLease(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none())) {
       rig.stopOperator();
       try (OperatorProcess leader = OperatorProcess.start(rig)) {
@@ -54,7 +52,7 @@ class LeaseOnTheApiServerTest {
             .leases()
             .inNamespace(rig.namespace.name())
             .withName(lease(rig).getMetadata().getName())
-            // Without a version: the leader may renew it just now.
+            // No resourceVersion, because the leader may be renewing concurrently.
             .patch(
                 PatchContext.of(PatchType.JSON_MERGE),
                 "{\"spec\":{\"holderIdentity\":\"another\"}}");

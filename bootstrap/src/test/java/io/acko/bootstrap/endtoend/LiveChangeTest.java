@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Running servers are told what they can take, and what one refuses is taken back from all. */
+/** Tests dynamic configuration changes and their rollback. */
 @WithControlPlane
 class LiveChangeTest {
   private static final String NAME = BusyCluster.NAME;
@@ -25,7 +25,7 @@ class LiveChangeTest {
   private static final String REFUSING = "memory-3-0-1";
   private static final String STUBBORN = "memory-3-0-0";
 
-  /** Open files that a node allows. */
+  /** The open file limit of each Aerospike node. */
   private final Map<String, Long> limits = new ConcurrentHashMap<>();
 
   private PodHooks hooks() {
@@ -54,7 +54,7 @@ class LiveChangeTest {
       cluster.change(files(20_000));
       cluster.awaitSettled();
 
-      assertThat(ask(rig, FILES).values()).hasSize(3).allMatch(has(20_000));
+      assertThat(info(rig, FILES).values()).hasSize(3).allMatch(has(20_000));
       nobodyWasTouched(cluster);
       assertThat(rig.condition(NAME, "ConfigApplied")).startsWith("True/");
       assertThat(rig.condition(NAME, "DynamicConfigDegraded")).isEmpty();
@@ -63,8 +63,8 @@ class LiveChangeTest {
   }
 
   @Test
-  void whatOneRefusesIsTakenBackFromAllAndUntilThenTheStatusNamesWhoHasWhat(
-      ControlPlane controlPlane) throws InterruptedException {
+  void rollsBackRejectedChangeAndReportsDrift(ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, hooks());
         BusyCluster cluster = BusyCluster.start(rig, files(16_000))) {
       long written = cluster.writes.acknowledged();
@@ -74,7 +74,7 @@ class LiveChangeTest {
       await("the value at " + STUBBORN)
           .atMost(Rig.PATIENCE)
           .pollInterval(Duration.ofMillis(20))
-          .until(() -> has(20_000).test(ask(rig, FILES).getOrDefault(STUBBORN, "")));
+          .until(() -> has(20_000).test(info(rig, FILES).getOrDefault(STUBBORN, "")));
       limits.put(node(rig, STUBBORN), 10_000L); // so that it cannot go back
 
       awaitDegraded(rig, "True/RollbackFailed");
@@ -86,7 +86,7 @@ class LiveChangeTest {
       assertThat(rig.message(NAME, "DynamicConfigDegraded"))
           .contains(REFUSING + " did not apply proto-fd-max 20000")
           .doesNotContain(STUBBORN);
-      assertThat(ask(rig, FILES).values()).hasSize(3).allMatch(has(16_000));
+      assertThat(info(rig, FILES).values()).hasSize(3).allMatch(has(16_000));
       assertThat(rig.condition(NAME, "ConfigApplied")).startsWith("False/");
 
       rig.applyText(files(16_000));
@@ -98,21 +98,21 @@ class LiveChangeTest {
     }
   }
 
-  /** Servers that start with another factor than the running ones have would freeze the cluster. */
+  /** Different replication factors within a cluster stall its migrations. */
   @Test
-  void anotherReplicationFactorReachesTheRunningServersBeforeAnyStartsWithIt(
-      ControlPlane controlPlane) throws InterruptedException {
+  void setsReplicationFactorDynamicallyBeforeAnyRestart(ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, hooks());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(BusyCluster.yaml("replication-factor: 2", "replication-factor: 3"));
-      await("the new factor at every server")
+      await("the new replication factor on every node")
           .atMost(Rig.PATIENCE)
           .pollInterval(Duration.ofMillis(50))
           .until(
               () ->
-                  ask(rig, COPIES).values().stream()
+                  info(rig, COPIES).values().stream()
                           .filter(answer -> answer.contains("replication-factor=3;"))
                           .count()
                       == 3);
@@ -121,7 +121,7 @@ class LiveChangeTest {
 
       assertThat(cluster.pods.madeAnew().values()).containsExactly(1, 1, 1);
       assertThat(cluster.pods.fewestServing()).isEqualTo(2);
-      assertThat(ask(rig, COPIES).values())
+      assertThat(info(rig, COPIES).values())
           .allMatch(answer -> answer.contains("replication-factor=3;"));
       cluster.assertServedThroughout(written);
     }
@@ -156,8 +156,8 @@ class LiveChangeTest {
         .getNodeName();
   }
 
-  /** What every server answers, by the name of its pod. */
-  private static Map<String, String> ask(Rig rig, String command) {
+  /** Returns each Aerospike node's response, by pod name. */
+  private static Map<String, String> info(Rig rig, String command) {
     Map<String, String> answers = new TreeMap<>();
     rig.machines
         .kubelet()

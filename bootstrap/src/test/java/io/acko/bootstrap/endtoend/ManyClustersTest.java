@@ -13,14 +13,16 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Forty clusters at once, one of them with servers that accept connections and say nothing. */
+/**
+ * Runs forty clusters, one of which has Aerospike nodes that accept connections but never respond.
+ */
 @WithControlPlane
 class ManyClustersTest {
   private static final int CLUSTERS = 40;
 
   @Test
   @Tag("F152")
-  void holdsNobodyUpForOneWhoseServersAreMute(ControlPlane controlPlane) throws IOException {
+  void unresponsiveClusterDoesNotDelayOthers(ControlPlane controlPlane) throws IOException {
     String sample =
         Files.readString(Path.of("samples/memory-3.yaml"))
             .replace("size: 3", "size: 1")
@@ -45,7 +47,7 @@ class ManyClustersTest {
                       >= CLUSTERS - 1);
       rig.awaitStatus(
           "many-0",
-          "servers that do not answer",
+          "unresponsive Aerospike nodes",
           r -> r.status("many-0", "phaseReason").contains("do not respond"));
       assertThat(rig.status("many-0", "phase")).isEqualTo("InProgress");
     }

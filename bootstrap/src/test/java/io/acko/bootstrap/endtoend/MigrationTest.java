@@ -66,22 +66,23 @@ class MigrationTest {
       pods.restart();
 
       Release release = new Release(rig, folder.resolve("acko-chart"));
-      Typist typist = new Typist(rig, release, peers.name(), kubectl.orElseThrow(), folder);
+      CommandRunner typist =
+          new CommandRunner(rig, release, peers.name(), kubectl.orElseThrow(), folder);
       List<String> told = new ArrayList<>();
       try (release) {
         registerWebhooks(rig, peers.name());
         for (String line : COMMANDS.lines().toList()) {
           told.add(typist.type(line));
         }
-        rig.awaitStatus("demo", "the end of the change", r -> r.isSettled("demo"));
+        rig.awaitStatus("demo", "completion of the change", r -> r.isSettled("demo"));
       } finally {
         cleanUp(rig);
       }
 
       assertThat(String.join("\n", told))
           .contains("1 object: 0 errors, 0 warnings")
-          .contains("stay  demo-0-0 demo-0-1")
-          .contains("could lose data: nothing found")
+          .contains("unchanged  demo-0-0 demo-0-1")
+          .contains("no risk of data loss found")
           .contains("condition met", "/demo patched")
           .contains("/demo  Completed  2/2");
       assertThat(pods.madeAnew().values()).containsOnly(0);
@@ -90,7 +91,9 @@ class MigrationTest {
     }
   }
 
-  /** The peer's, as kustomize names them; they refuse every change while they are there. */
+  /**
+   * Registers ACKO's webhooks under their kustomize names. They block every change until deleted.
+   */
   private static void registerWebhooks(Rig rig, String space) {
     String printed =
         Wiring.run("webhook", "--lease-namespace", space, "--namespace", rig.namespace.name());
@@ -99,7 +102,7 @@ class MigrationTest {
         .create();
   }
 
-  /** A webhook that nobody answers would be in the way of every other test. */
+  /** A webhook without a backend would break other tests. */
   private static void cleanUp(Rig rig) {
     String name = "aerospike-ce-kubernetes-operator-";
     var admission = rig.client.admissionRegistration().v1();
@@ -111,12 +114,12 @@ class MigrationTest {
         .validatingWebhookConfigurations()
         .withName(name + "validating-webhook-configuration")
         .delete();
-    // Taken back from kubectl, or whoever applies them next meets a conflict.
+    // Removes kubectl's field ownership, which would make the next apply conflict.
     CustomResourceDefinitions.all()
         .forEach(one -> rig.client.resource(one.parsed()).forceConflicts().serverSideApply());
     var demo = rig.clusters().inNamespace(rig.namespace.name()).withName("demo");
     String lifted = "{\"spec\": {\"lifecycle\": null}}";
-    await("a cluster that may go")
+    await("removal of deletion protection")
         .atMost(Rig.PATIENCE)
         .ignoreExceptions()
         .until(() -> demo.patch(PatchContext.of(PatchType.JSON_MERGE), lifted) != null);
@@ -151,14 +154,14 @@ class MigrationTest {
         .create();
   }
 
-  /** Types into two shells at once: this process is one of them. */
-  private record Typist(Rig rig, Release release, String peers, Path kubectl, Path folder) {
+  /** Runs commands in a real shell, or in this process for {@code acko} and {@code helm}. */
+  private record CommandRunner(Rig rig, Release release, String peers, Path kubectl, Path folder) {
 
     String type(String line) throws IOException, InterruptedException {
       String own = localized(line);
       if (own.startsWith("helm ")) {
         release.install("crds: {install: false}");
-        await("a status of this operator's")
+        await("a status written by this operator")
             .atMost(Rig.PATIENCE)
             .until(() -> !rig.condition("demo", "CircuitBreakerOpen").isEmpty());
         return "";

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Monitoring on a real API server, before and after it knows the Prometheus operator's kinds. */
+/** Tests monitoring before and after the Prometheus Operator CRDs are installed. */
 @WithControlPlane
 class MonitoringOnTheApiServerTest {
   private static final String NAME = "watched-3";
@@ -42,7 +42,7 @@ class MonitoringOnTheApiServerTest {
   private static void awaitSettled(Rig rig) {
     rig.awaitStatus(
         NAME,
-        "what is wanted",
+        "the desired state",
         _ ->
             rig.status(NAME, "observedGeneration")
                     .equals(String.valueOf(rig.cluster(NAME).getMetadata().getGeneration()))
@@ -50,7 +50,7 @@ class MonitoringOnTheApiServerTest {
   }
 
   @Test
-  void objectsFollowTheirDefinitionsAndGoWithTheWish(ControlPlane controlPlane)
+  void createsObjectsOnceCrdsExistAndDeletesThemWhenDisabled(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(sample());
@@ -110,7 +110,7 @@ class MonitoringOnTheApiServerTest {
 
   private static void install(Rig rig) {
     definitions().forEach(one -> rig.client.resource(one).serverSideApply());
-    await("definitions that are served")
+    await("established CRDs")
         .atMost(Rig.PATIENCE)
         .until(
             () ->
@@ -123,7 +123,7 @@ class MonitoringOnTheApiServerTest {
     return KINDS.stream().map(MonitoringOnTheApiServerTest::definition).toList();
   }
 
-  /** A kind that takes anything. */
+  /** Returns a CRD that accepts any content. */
   static CustomResourceDefinition definition(String kind) {
     String singular = kind.toLowerCase(Locale.ROOT);
     return new CustomResourceDefinitionBuilder()

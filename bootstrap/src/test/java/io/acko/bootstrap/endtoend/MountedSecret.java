@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 
-/** The kubelet's part in a Secret that a Deployment mounts. */
+/** Emulates the kubelet's mounting of a Deployment's Secret volume. */
 final class MountedSecret {
   private MountedSecret() {}
 
-  /** A new folder within the given one, with what the container would find at a path. */
+  /** Writes the files that the container would see at {@code path} to a new subdirectory. */
   static Path at(String path, Deployment deployment, KubernetesClient client, Path within) {
     String name = name(path, deployment.getSpec().getTemplate().getSpec());
     Secret secret =

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The system's clock, put forward by whoever does not want to wait. */
+/** The system clock plus an offset that tests can advance. */
 final class MovableClock implements TimeSource {
   private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
 

@@ -16,22 +16,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clusters of one name in two namespaces, and of names that begin or end as another's: {@code
- * demo-0-0} is a pod of {@code demo} and a StatefulSet of {@code demo-0}.
+ * Tests clusters with the same name in two namespaces, and with overlapping names: {@code demo-0-0}
+ * is both a pod of {@code demo} and a StatefulSet of {@code demo-0}.
  */
 @WithControlPlane
 class NeighboursOnTheApiServerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final PeersCluster DEMO =
-      PeersCluster.of("demo", 2, Trait.CLAIM, Trait.POD_SERVICES);
+      PeersCluster.of("demo", 2, Trait.PVC, Trait.POD_SERVICES);
   private static final PeersCluster BEGINS_ALIKE =
-      PeersCluster.of("demo-0", 2, Trait.CLAIM, Trait.POD_SERVICES);
-  private static final PeersCluster ENDS_ALIKE = PeersCluster.of("x-demo", 2, Trait.CLAIM);
+      PeersCluster.of("demo-0", 2, Trait.PVC, Trait.POD_SERVICES);
+  private static final PeersCluster ENDS_ALIKE = PeersCluster.of("x-demo", 2, Trait.PVC);
 
   @Test
   @Tag("B137")
   @Tag("F048")
-  void noneTouchesAnothersObjectsAlsoWhenOneIsChangedAndOneGoes(ControlPlane controlPlane) {
+  void changeAndDeletionDoNotAffectOtherClusters(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         ScratchNamespace other = ScratchNamespace.create(rig.client, "acko-other")) {
       String here = rig.namespace.name();
@@ -61,7 +61,7 @@ class NeighboursOnTheApiServerTest {
 
         rig.clusters().inNamespace(here).withName("demo").delete();
         rig.awaitGone("demo");
-        await("everything of the one that went is gone")
+        await("deletion of all objects of the deleted cluster")
             .atMost(PATIENCE)
             .until(
                 () ->
@@ -81,7 +81,7 @@ class NeighboursOnTheApiServerTest {
     }
   }
 
-  /** Objects of {@code demo} here, by the names that the operator gives; claims too. */
+  /** Whether an object or PVC belongs to {@code demo} in this namespace, by its name. */
   private static boolean isOfDemo(String here, String name) {
     return Map.of(
             "Pod", "demo-0-[0-9]",

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Services, addresses and network policies before a real API server. */
+/** Tests Services, access addresses and network policies. */
 @WithControlPlane
 class NetworkOnTheApiServerTest {
   private static final String NAME = "net";
 
   @Test
-  void podsHaveServicesOfEachTypeWhichGoWithTheirPodsAndWithTheWish(ControlPlane controlPlane) {
+  void podServicesFollowSpecAndPods(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(rig, yaml(3, "podService: {metadata: {annotations: {a: b}}}"));
       assertThat(podServices(rig))
@@ -43,12 +43,12 @@ class NetworkOnTheApiServerTest {
                 assertThat(service.getSpec().getType()).isEqualTo("ClusterIP");
                 assertThat(service.getMetadata().getAnnotations()).containsEntry("a", "b");
               });
-      staysAsItIs(rig);
+      assertIdle(rig);
 
       reach(rig, yaml(3, "podService: {serviceType: NodePort}"));
-      await("ports of hosts").atMost(Rig.PATIENCE).until(() -> nodePorts(rig).size() == 3);
+      await("node ports").atMost(Rig.PATIENCE).until(() -> nodePorts(rig).size() == 3);
       List<Integer> allotted = nodePorts(rig);
-      staysAsItIs(rig);
+      assertIdle(rig);
 
       reach(rig, yaml(3, "podService: {serviceType: NodePort, metadata: {labels: {team: data}}}"));
       await("labels")
@@ -57,26 +57,30 @@ class NetworkOnTheApiServerTest {
               () ->
                   podServices(rig).stream()
                       .allMatch(one -> "data".equals(one.getMetadata().getLabels().get("team"))));
-      assertThat(nodePorts(rig)).as("stay with the type").isEqualTo(allotted);
+      assertThat(nodePorts(rig))
+          .as("node ports are kept while the type is unchanged")
+          .isEqualTo(allotted);
 
       reach(rig, yaml(3, "podService: {serviceType: LoadBalancer}"));
       await("balancers").atMost(Rig.PATIENCE).until(() -> types(rig).equals("LoadBalancer"));
       reach(rig, yaml(3, "podService: {serviceType: ClusterIP}"));
-      await("and back").atMost(Rig.PATIENCE).until(() -> types(rig).equals("ClusterIP"));
+      await("the original type").atMost(Rig.PATIENCE).until(() -> types(rig).equals("ClusterIP"));
       assertThat(nodePorts(rig)).isEmpty();
 
       reach(rig, yaml(2, "podService: {serviceType: ClusterIP}"));
-      await("that of the pod that left is gone")
+      await("deletion of the removed pod's Service")
           .atMost(Rig.PATIENCE)
           .until(() -> podServices(rig).size() == 2);
       reach(rig, yaml(2, "disablePDB: false"));
-      await("all are gone").atMost(Rig.PATIENCE).until(() -> podServices(rig).isEmpty());
-      staysAsItIs(rig);
+      await("deletion of all pod Services")
+          .atMost(Rig.PATIENCE)
+          .until(() -> podServices(rig).isEmpty());
+      assertIdle(rig);
     }
   }
 
   @Test
-  void seedsAreFoundBehindABalancerThatGoesWithTheWish(ControlPlane controlPlane) {
+  void seedsLoadBalancerFollowsSpec(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(
           rig,
@@ -96,15 +100,15 @@ class NetworkOnTheApiServerTest {
                 assertThat(port.getTargetPort().getIntVal()).isEqualTo(3000);
               });
       assertThat(rig.status(NAME, "seedsEndpoint")).isEmpty();
-      balance(rig, made, "198.51.100.1");
+      assignAddress(rig, made, "198.51.100.1");
       rig.awaitStatus(
           NAME,
-          "where to begin",
+          "seed endpoints in the status",
           _ -> rig.status(NAME, "seedsEndpoint").equals("198.51.100.1:3100"));
-      staysAsItIs(rig);
+      assertIdle(rig);
 
       rig.applyText(yaml(2, "seedsFinderServices: {loadBalancer: {}}"));
-      await("the usual")
+      await("the default settings")
           .atMost(Rig.PATIENCE)
           .untilAsserted(
               () -> {
@@ -118,14 +122,14 @@ class NetworkOnTheApiServerTest {
 
       reach(rig, yaml(2, "disablePDB: false"));
       await("gone").atMost(Rig.PATIENCE).until(() -> service(rig, NAME + "-lb") == null);
-      rig.awaitStatus(NAME, "no such place", _ -> rig.status(NAME, "seedsEndpoint").isEmpty());
-      staysAsItIs(rig);
+      rig.awaitStatus(
+          NAME, "deletion of the LoadBalancer", _ -> rig.status(NAME, "seedsEndpoint").isEmpty());
+      assertIdle(rig);
     }
   }
 
   @Test
-  void clientsAreToldTheHostsAddressForTheOutsideAndThePortThatWasAllotted(
-      ControlPlane controlPlane) {
+  void advertisesExternalAddressAndNodePort(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(
           rig,
@@ -155,16 +159,19 @@ class NetworkOnTheApiServerTest {
               "alternate-access-address MY_ALTERNATE_ACCESS_ADDRESS",
               "alternate-access-port MY_ALTERNATE_ACCESS_PORT");
       assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Told");
-      staysAsItIs(rig);
+      assertIdle(rig);
 
       reach(rig, yaml(2, "disablePDB: false"));
-      rig.awaitStatus(NAME, "no more", r -> r.condition(NAME, "AddressesResolved").isEmpty());
+      rig.awaitStatus(
+          NAME,
+          "removal of the alternate address",
+          r -> r.condition(NAME, "AddressesResolved").isEmpty());
       assertThat(file(rig)).doesNotContain("access-address");
     }
   }
 
   @Test
-  void clientsAreToldTheHostsAddressForTheInsideAndSoIsTheStatus(ControlPlane controlPlane) {
+  void advertisesAndReportsInternalNodeAddress(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(rig, yaml(2, "aerospikeNetworkPolicy: {accessType: hostInternal}"));
 
@@ -178,12 +185,12 @@ class NetworkOnTheApiServerTest {
                 assertThat(inside).isNotEqualTo(pod.getStatus().getPodIP());
                 awaitEndpoint(rig, name, inside + ":3000");
               });
-      staysAsItIs(rig);
+      assertIdle(rig);
     }
   }
 
   @Test
-  void theStatusTellsTheHostsAddressForTheOutsideWithTheAllottedPort(ControlPlane controlPlane) {
+  void statusReportsExternalAddressAndNodePort(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(
           rig,
@@ -198,7 +205,7 @@ class NetworkOnTheApiServerTest {
   }
 
   @Test
-  void aPodOnItsHostsNetworkIsReachedAtTheHostsAddress(ControlPlane controlPlane) {
+  void hostNetworkPodUsesNodeAddress(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(rig, yaml(2, "podSpec: {hostNetwork: true}"));
 
@@ -212,12 +219,12 @@ class NetworkOnTheApiServerTest {
 
   @Test
   @Tag("B100")
-  void anAddressThatIsUnknownIsWaitedForAndTold(ControlPlane controlPlane) {
+  void waitsForUnknownAddressAndReportsIt(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(yaml(1, "aerospikeNetworkPolicy: {accessType: configuredIP}"));
       rig.awaitStatus(
           NAME,
-          "a wait",
+          "a wait reason",
           r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
       assertThat(rig.message(NAME, "AddressesResolved"))
           .contains("net-0-0 waits to start", "acko.io/access-address");
@@ -245,12 +252,12 @@ class NetworkOnTheApiServerTest {
                   .get("acko.io/advertised-addresses"))
           .isEqualTo("MY_ACCESS_ADDRESS=192.0.2.77");
       awaitEndpoint(rig, "net-0-0", "192.0.2.77:3000");
-      staysAsItIs(rig);
+      assertIdle(rig);
     }
   }
 
   @Test
-  void aPodWaitsForTheAddressOfItsBalancer(ControlPlane controlPlane) {
+  void podWaitsForLoadBalancerAddress(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(
           yaml(
@@ -259,9 +266,9 @@ class NetworkOnTheApiServerTest {
                   + "  aerospikeNetworkPolicy: {accessType: hostExternal}"));
       rig.awaitStatus(
           NAME,
-          "a wait",
+          "a wait reason",
           r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
-      balance(rig, Objects.requireNonNull(service(rig, "net-0-0-pod")), "198.51.100.9");
+      assignAddress(rig, Objects.requireNonNull(service(rig, "net-0-0-pod")), "198.51.100.9");
 
       rig.awaitPhase(NAME, "Completed");
       assertThat(
@@ -276,23 +283,23 @@ class NetworkOnTheApiServerTest {
   }
 
   @Test
-  void aPolicyOfEachKindGuardsOneClusterAndGoesWithTheWish(ControlPlane controlPlane) {
+  void networkPolicyOfEachTypeFollowsSpec(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       reach(rig, yaml(2, "networkPolicyConfig: {enabled: true}"));
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
       assertThat(policy.getSpec().getIngress()).hasSize(2);
       assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEqualTo("True/Applied");
       isMendedWhenEdited(rig, policy);
-      staysAsItIs(rig);
+      assertIdle(rig);
 
       rig.applyText(yaml(2, "networkPolicyConfig: {enabled: true, type: cilium}"));
       rig.awaitStatus(
           NAME,
-          "a kind that is missed",
+          "a report of the missing CRD",
           r -> r.condition(NAME, "NetworkPolicyApplied").equals("False/CRDNotInstalled"));
       rig.awaitPhase(NAME, "Completed");
-      assertThat(policy(rig)).as("better than none").isNotNull();
-      staysAsItIs(rig);
+      assertThat(policy(rig)).as("the old policy is kept meanwhile").isNotNull();
+      assertIdle(rig);
 
       CustomResourceDefinition cilium =
           rig.client.getKubernetesSerialization().unmarshal(CILIUM, CustomResourceDefinition.class);
@@ -300,17 +307,17 @@ class NetworkOnTheApiServerTest {
       try {
         rig.awaitStatus(
             NAME,
-            "a policy of Cilium",
+            "a Cilium policy",
             r -> r.condition(NAME, "NetworkPolicyApplied").equals("True/Applied"));
-        await("the other is gone").atMost(Rig.PATIENCE).until(() -> policy(rig) == null);
+        await("deletion of the other policy").atMost(Rig.PATIENCE).until(() -> policy(rig) == null);
         isMendedWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
-        staysAsItIs(rig);
+        assertIdle(rig);
 
         reach(rig, yaml(2, "disablePDB: false"));
         await("gone").atMost(Rig.PATIENCE).until(() -> ciliumPolicy(rig).isEmpty());
         assertThat(policy(rig)).isNull();
         assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEmpty();
-        staysAsItIs(rig);
+        assertIdle(rig);
       } finally {
         rig.client.resource(cilium).delete();
       }
@@ -329,7 +336,7 @@ class NetworkOnTheApiServerTest {
   private static void isMendedWhenEdited(Rig rig, HasMetadata policy) {
     String edit = "{\"metadata\": {\"annotations\": {\"" + Manifest.DIGEST + "\": \"edited\"}}}";
     rig.client.resource(policy).patch(PatchContext.of(PatchType.JSON_MERGE), edit);
-    await("the policy as it was")
+    await("the original policy")
         .atMost(Rig.PATIENCE)
         .until(
             () -> rig.client.resource(policy).get().getMetadata().getAnnotations(),
@@ -341,14 +348,14 @@ class NetworkOnTheApiServerTest {
     long generation = rig.cluster(NAME).getMetadata().getGeneration();
     rig.awaitStatus(
         NAME,
-        "the end of generation " + generation,
+        "completion of generation " + generation,
         r ->
             r.status(NAME, "observedGeneration").equals(String.valueOf(generation))
                 && r.status(NAME, "phase").equals("Completed"));
   }
 
-  /** An idle cluster costs no write. */
-  private static void staysAsItIs(Rig rig) {
+  /** Asserts that the idle cluster causes no writes. */
+  private static void assertIdle(Rig rig) {
     await("rest")
         .atMost(Rig.PATIENCE)
         .until(
@@ -363,7 +370,7 @@ class NetworkOnTheApiServerTest {
     return rig.client.pods().inNamespace(rig.namespace.name()).list().getItems();
   }
 
-  /** Of the host that a pod is on. */
+  /** Returns an address of the pod's Kubernetes node. */
   private static String address(Rig rig, Pod pod, String type) {
     return rig
         .client
@@ -439,8 +446,8 @@ class NetworkOnTheApiServerTest {
         .get("aerospike.conf");
   }
 
-  /** What the cloud does. */
-  private static void balance(Rig rig, Service service, String address) {
+  /** Assigns a LoadBalancer address, as a cloud controller would. */
+  private static void assignAddress(Rig rig, Service service, String address) {
     rig.client
         .services()
         .inNamespace(rig.namespace.name())

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A person asks for restarts of servers that keep everything in memory while clients write. */
+/** Tests restart operations on an in-memory cluster under client load. */
 @WithControlPlane
 class OperationOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
 
   @Test
-  void everyPodIsMadeAnewOnceAndTheEndIsToldAndCostsNothing(ControlPlane controlPlane)
+  void restartsEveryPodOnceAndReportsCompletion(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
@@ -45,14 +45,13 @@ class OperationOnTheApiServerTest {
   }
 
   @Test
-  void whatIsGivenUpInItsMidstTakesNoOtherPodAndIsForgotten(ControlPlane controlPlane)
-      throws InterruptedException {
+  void cancelledOperationRestartsNoMorePods(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();
 
       cluster.change(asking("{kind: PodRestart, id: cold}"));
-      await("the first pod made anew")
+      await("the first recreated pod")
           .atMost(Rig.PATIENCE)
           .until(() -> cluster.pods.madeAnew().get("memory-3-0-2") == 1);
       rig.applyText(asking(""));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The operator in a process of its own, which can be killed as a node kills one. */
+/** The operator in a separate process that tests can kill. */
 final class OperatorProcess implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 10;
 
@@ -17,7 +17,7 @@ final class OperatorProcess implements AutoCloseable {
     this.process = process;
   }
 
-  /** Starts one that takes over quickly from another that is silent. */
+  /** Starts an operator with short Lease timings, so that failover is fast. */
   static OperatorProcess start(Rig rig, String... jvmOptions) {
     List<String> command = new ArrayList<>(List.of(jvmOptions));
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -48,20 +48,20 @@ final class OperatorProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Tells it to end, as the kubelet does. */
+  /** Sends SIGTERM. */
   void tellToEnd() {
     process.destroy();
   }
 
-  /** With which code it ended. */
+  /** Waits for the process and returns its exit code. */
   int awaitEnd() throws InterruptedException {
     if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-      throw new AssertionError("the process goes on");
+      throw new AssertionError("the process is still running");
     }
     return process.exitValue();
   }
 
-  /** Ends it at once: nothing is finished, nothing given up. */
+  /** Sends SIGKILL, so the Lease is not released. */
   @Override
   public void close() throws InterruptedException {
     process.destroyForcibly();

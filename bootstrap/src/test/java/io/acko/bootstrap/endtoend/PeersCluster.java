@@ -26,11 +26,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A cluster as the peer leaves it: its objects with its names, labels, annotations, pod template
- * and status, written by creations and updates, never by an apply.
+ * A cluster as ACKO leaves it: the same names, labels, annotations, pod template and status,
+ * written with create and update instead of server-side apply.
  *
- * @param racks pods of each rack by its id; {@code {0=n}} where the spec names none
- * @param extra lines of the spec beside size, image and configuration
+ * @param racks the pod count by rack ID; {@code {0=n}} if the spec has no racks
+ * @param extra additional spec lines
  */
 record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<Trait> traits) {
   static final String IMAGE = "aerospike:ce-8.1.1.1";
@@ -38,19 +38,19 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
   private static final int HASH_BYTES = 8;
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-  /** What one cluster has and another has not. */
+  /** Optional features of the cluster. */
   enum Trait {
-    /** Each server keeps its data on a claim that goes with its pod. */
-    CLAIM,
-    /** Each server keeps its data on a claim that outlives its pod. */
-    KEPT_CLAIM,
-    /** Each pod has a Service of its own. */
+    /** Data is on a PVC that is deleted with its pod. */
+    PVC,
+    /** Data is on a PVC that is retained. */
+    RETAINED_PVC,
+    /** Each pod has its own Service. */
     POD_SERVICES,
-    /** Each pod has an exporter beside its server. */
+    /** Each pod has an exporter sidecar. */
     EXPORTER,
     /** Size, image and a setting come from a template. */
     TEMPLATE,
-    /** It was paused in the end. */
+    /** The cluster was paused after it became ready. */
     PAUSED
   }
 
@@ -63,7 +63,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     return new PeersCluster(name, Map.of(0, size), "", Set.of(traits));
   }
 
-  /** Two racks. */
+  /** Returns a cluster with two racks. */
   static PeersCluster racked(String name, int first, int second, Trait... traits) {
     return new PeersCluster(
         name,
@@ -82,10 +82,10 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
   }
 
   boolean hasClaims() {
-    return has(Trait.CLAIM) || has(Trait.KEPT_CLAIM);
+    return has(Trait.PVC) || has(Trait.RETAINED_PVC);
   }
 
-  /** The user's file, with a value of one setting that a change is made of. */
+  /** Returns the user's manifest. Tests vary {@code protoFdMax} to cause a change. */
   String spec(int protoFdMax) {
     return """
     apiVersion: acko.io/v1alpha1
@@ -145,7 +145,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
                   persistentVolume: {size: 1Gi}
                 aerospike: {path: /opt/aerospike/data}
           """
-              .formatted(has(Trait.CLAIM)));
+              .formatted(has(Trait.PVC)));
     }
     return lines.toString();
   }
@@ -175,12 +175,12 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     return name + "-" + rack;
   }
 
-  /** What the template adds to the file. */
+  /** Returns the lines that the template adds to {@code aerospike.conf}. */
   String extraConf() {
     return has(Trait.TEMPLATE) ? "\tmigrate-threads 2\n" : "";
   }
 
-  /** Creates everything in a namespace, as the peer does, and leaves it as soon as it is there. */
+  /** Creates all objects without waiting for the pods. */
   void make(Rig rig, String space, int protoFdMax) {
     if (has(Trait.TEMPLATE)) {
       rig.client.resource(templateObject(rig)).create();
@@ -189,21 +189,21 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     resource.getMetadata().setNamespace(space);
     resource.getMetadata().setFinalizers(List.of("acko.io/storage-finalizer"));
     String uid = rig.client.resource(resource).create().getMetadata().getUid();
-    try (KubernetesClient peer = peer(rig)) {
+    try (KubernetesClient ackoClient = ackoClient(rig)) {
       for (String text : new PeersObjects(this, space, uid).all(protoFdMax)) {
         HasMetadata object = rig.client.getKubernetesSerialization().unmarshal(text);
-        peer.resource(object).inNamespace(space).create();
+        ackoClient.resource(object).inNamespace(space).create();
       }
     }
   }
 
-  /** Creates everything, and returns once its pods are ready and it has said so. */
+  /** Creates all objects, waits for the pods and writes the status. */
   void make(Rig rig, int protoFdMax) {
     make(rig, rig.namespace.name(), protoFdMax);
     finish(rig, rig.namespace.name());
   }
 
-  /** Awaits the pods and writes what the peer writes then. */
+  /** Waits for the pods and writes ACKO's status. */
   void finish(Rig rig, String space) {
     awaitPods(rig, space);
     GenericKubernetesResource made = rig.clusters().inNamespace(space).withName(name).get();
@@ -212,23 +212,23 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
   }
 
   /**
-   * The peer is told of another value, brings it about in one pod, and is stopped: its status is
-   * the one of before.
+   * Emulates ACKO being stopped after the first pod of a rolling restart, before it updates the
+   * status.
    */
   void beginRoll(Rig rig, String space, int protoFdMax) {
     String uid = rig.clusters().inNamespace(space).withName(name).get().getMetadata().getUid();
     rig.applyText(spec(protoFdMax));
-    try (KubernetesClient peer = peer(rig)) {
+    try (KubernetesClient ackoClient = ackoClient(rig)) {
       for (String text : new PeersObjects(this, space, uid).racks(protoFdMax)) {
         HasMetadata object = rig.client.getKubernetesSerialization().unmarshal(text);
-        peer.resource(object).inNamespace(space).update();
+        ackoClient.resource(object).inNamespace(space).update();
       }
     }
     String first = pods().getLast();
     var pods = rig.client.pods().inNamespace(space);
     String old = pods.withName(first).get().getMetadata().getUid();
     pods.withName(first).delete();
-    await("the first pod of the peer's roll")
+    await("the first pod of ACKO's rolling restart")
         .atMost(Rig.PATIENCE)
         .until(
             () ->
@@ -267,8 +267,8 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     return rig.client.getKubernetesSerialization().unmarshal(text, GenericKubernetesResource.class);
   }
 
-  /** The API server calls a program that does not name itself as its binary is called. */
-  private static KubernetesClient peer(Rig rig) {
+  /** The API server derives the field manager from the user agent, which is the binary's name. */
+  private static KubernetesClient ackoClient(Rig rig) {
     return new KubernetesClientBuilder()
         .withConfig(
             new ConfigBuilder(rig.client.getConfiguration()).withUserAgent("manager/v0.1").build())
@@ -276,7 +276,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
   }
 
   private void awaitPods(Rig rig, String space) {
-    await("the peer's pods of " + name)
+    await("ACKO's pods of " + name)
         .atMost(Rig.PATIENCE)
         .until(
             () ->
@@ -287,7 +287,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
                     == size());
   }
 
-  /** Of the configuration with what the template adds. */
+  /** Returns the hash of the configuration, including the template's values. */
   String configHash(int protoFdMax) {
     GenericKubernetesResource read =
         JSON.unmarshal(spec(protoFdMax), GenericKubernetesResource.class);
@@ -303,7 +303,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     return hash(config);
   }
 
-  /** Its hash of the configuration: the first bytes over JSON with sorted keys. */
+  /** Computes ACKO's configuration hash: a digest prefix of the JSON with sorted keys. */
   static String hash(Object value) {
     try {
       byte[] digest =
@@ -327,7 +327,7 @@ record PeersCluster(String name, Map<Integer, Integer> racks, String extra, Set<
     };
   }
 
-  /** What it writes at the end of a pass that went through. */
+  /** Returns the status that ACKO writes after a successful reconcile. */
   private Map<String, Object> status(Rig rig, String space, GenericKubernetesResource made) {
     Map<String, Object> pods = new LinkedHashMap<>();
     for (var pod : rig.client.pods().inNamespace(space).list().getItems()) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The objects that the peer makes of a cluster, as texts.
+ * The manifests of the objects that ACKO creates for a cluster.
  *
  * @param space the namespace
- * @param uid of the cluster
+ * @param uid the cluster's UID
  */
 record PeersObjects(PeersCluster cluster, String space, String uid) {
 
-  /** All of them, in the order in which it makes them. */
+  /** Returns all manifests, in creation order. */
   List<String> all(int protoFdMax) {
     List<String> objects = new ArrayList<>();
     objects.add(headless());
@@ -29,7 +29,7 @@ record PeersObjects(PeersCluster cluster, String space, String uid) {
     return objects;
   }
 
-  /** Those that it updates when the configuration changes. */
+  /** Returns the manifests that a configuration change updates. */
   List<String> racks(int protoFdMax) {
     List<String> objects = new ArrayList<>();
     cluster

@@ -10,14 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Pods where the API server enforces the Pod Security Standards. */
+/** Tests the pods against the Pod Security Standards. */
 @WithControlPlane
 class PodSecurityOnTheApiServerTest {
 
   @Test
   @Tag("F086")
-  void podsAreAdmittedAsTheyAreUnderBaselineAndUnderRestrictedOnceTheyHaveAUser(
-      ControlPlane controlPlane) {
+  void podsMeetBaselineAndWithRunAsUserMeetRestricted(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       enforce(rig, "baseline");
       rig.applyText(yaml("usual", ""));

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the pods of a namespace went through, from one event of the API server to the next. */
+/** Watches the pods of a namespace and records their availability. */
 final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private final SortedMap<String, Pod> pods = new TreeMap<>();
   private final SortedMap<String, Set<String>> uids = new TreeMap<>();
@@ -25,7 +25,7 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     restart();
   }
 
-  /** Forgets what was until now. */
+  /** Resets the recorded values. */
   synchronized void restart() {
     mostServing = serving();
     fewestServing = serving();
@@ -35,8 +35,8 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   }
 
   /**
-   * The fewest pods at a time that ran, had become ready and were not on their way out. One that
-   * misses a probe on a busy machine was not taken by anybody.
+   * Returns the minimum number of running pods that had become ready and were not terminating. A
+   * probe failure on a loaded machine does not count as a disruption.
    */
   synchronized int fewestServing() {
     return fewestServing;
@@ -46,12 +46,12 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     return mostServing;
   }
 
-  /** The most pods that were on their way out at a time. */
+  /** Returns the maximum number of pods that were terminating at once. */
   synchronized int mostLeaving() {
     return mostLeaving;
   }
 
-  /** How often each pod was made anew. */
+  /** Returns how often each pod was recreated. */
   synchronized SortedMap<String, Integer> madeAnew() {
     SortedMap<String, Integer> anew = new TreeMap<>();
     for (Map.Entry<String, Set<String>> known : uids.entrySet()) {
@@ -64,7 +64,7 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   public synchronized void onAdd(Pod pod) {
     pods.put(pod.getMetadata().getName(), pod);
     uids.computeIfAbsent(pod.getMetadata().getName(), _ -> new HashSet<>()).add(uid(pod));
-    look();
+    sample();
   }
 
   @Override
@@ -75,11 +75,11 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   @Override
   public synchronized void onDelete(Pod pod, boolean deletedFinalStateUnknown) {
     pods.remove(pod.getMetadata().getName());
-    look();
+    sample();
   }
 
-  private void look() {
-    pods.values().stream().filter(PodWatch::isReady).map(PodWatch::life).forEach(begun::add);
+  private void sample() {
+    pods.values().stream().filter(PodWatch::isReady).map(PodWatch::runId).forEach(begun::add);
     fewestServing = Math.min(fewestServing, serving());
     mostServing = Math.max(mostServing, serving());
     mostLeaving =
@@ -89,7 +89,7 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
   private int serving() {
     return (int)
         pods.values().stream()
-            .filter(pod -> begun.contains(life(pod)) && runs(pod) && !leaves(pod))
+            .filter(pod -> begun.contains(runId(pod)) && runs(pod) && !leaves(pod))
             .count();
   }
 
@@ -107,8 +107,8 @@ final class PodWatch implements ResourceEventHandler<Pod>, AutoCloseable {
         .allMatch(container -> container.getState().getRunning() != null);
   }
 
-  /** Of a pod from one start of its containers to the next. */
-  private static String life(Pod pod) {
+  /** Identifies one run of a pod's containers. */
+  private static String runId(Pod pod) {
     return uid(pod)
         + pod.getStatus().getContainerStatuses().stream()
             .map(ContainerStatus::getRestartCount)

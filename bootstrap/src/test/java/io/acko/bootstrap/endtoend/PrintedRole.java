@@ -11,14 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An account that has what {@code acko rbac} prints, and nothing else. */
+/** A ServiceAccount with exactly the permissions that {@code acko rbac} prints. */
 final class PrintedRole implements AutoCloseable {
   private final KubernetesClient client;
   private final List<HasMetadata> objects;
   private final Path kubeconfig;
   private final String user;
 
-  /** Returns once the API server goes by it. */
+  /** Applies the manifests and waits until the authorizer uses them. */
   PrintedRole(ControlPlane controlPlane, KubernetesClient client, String namespace) {
     this.client = client;
     String name = namespace + "-operator";
@@ -28,7 +28,7 @@ final class PrintedRole implements AutoCloseable {
     kubeconfig = controlPlane.kubeconfigForAccount(namespace, name);
     user = "system:serviceaccount:" + namespace + ":" + name;
     try (KubernetesClient own = controlPlane.newClient(kubeconfig)) {
-      await("the rights of " + user)
+      await("the permissions of " + user)
           .atMost(Rig.PATIENCE)
           .ignoreExceptions()
           .until(() -> own.pods().inNamespace(namespace).list() != null);
@@ -39,12 +39,12 @@ final class PrintedRole implements AutoCloseable {
     return kubeconfig;
   }
 
-  /** As the audit log names it. */
+  /** Returns the user name in the audit log. */
   String user() {
     return user;
   }
 
-  /** The rest goes with its namespace. */
+  /** Deletes the cluster-scoped objects. The others are deleted with the namespace. */
   @Override
   public void close() {
     objects.stream()

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The role that {@code acko rbac} prints is enough; every {@link Rig} runs under it. */
+/** Checks that the permissions printed by {@code acko rbac} are sufficient. */
 @WithControlPlane
 class PrintedRoleTest {
   private static final int FORBIDDEN = 403;
@@ -30,10 +30,10 @@ class PrintedRoleTest {
   @Test
   @Tag("B172")
   @Tag("B173")
-  void aClusterBecomesReadyAndIsDeletedAndNothingIsForbidden(ControlPlane controlPlane) {
+  void createsAndDeletesClusterWithoutForbiddenRequests(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       List<AuditEntry> asked =
-          underThePrintedRole(
+          requestsDuring(
               rig,
               () -> {
                 reach(rig, BusyCluster.yaml());
@@ -46,17 +46,14 @@ class PrintedRoleTest {
     }
   }
 
-  /**
-   * A change that ends with a write nobody may make is made again and again. Each kind of change is
-   * made here: to running servers, to pods that serve, to one that does not come up, and to racks.
-   */
+  /** Covers a dynamic change, a rolling restart, a pod that fails to start, and a rack change. */
   @Test
   @Tag("F015")
   @Tag("F160")
-  void whateverIsDoneToARunningClusterIsGrantedToItsEnd(ControlPlane controlPlane) {
+  void everyKindOfChangeCompletesWithoutForbiddenRequests(ControlPlane controlPlane) {
     try (Rig rig = Rig.measured(controlPlane, HOOKS)) {
       List<AuditEntry> asked =
-          underThePrintedRole(
+          requestsDuring(
               rig,
               () -> {
                 reach(rig, two("", "aerospike:ce-8.1.1.1", 16_000));
@@ -65,7 +62,7 @@ class PrintedRoleTest {
                 rig.applyText(two("", NO_IMAGE, 20_000));
                 rig.awaitStatus(
                     NAME,
-                    "a roll that has stopped",
+                    "a stopped rolling restart",
                     r -> r.condition(NAME, "DisruptionBlocked").equals("True/RestartFailed"));
                 reach(rig, two("", OTHER_IMAGE, 20_000));
                 reach(rig, two("  rackConfig: {racks: [{id: 1}]}\n", OTHER_IMAGE, 20_000));
@@ -86,8 +83,8 @@ class PrintedRoleTest {
     }
   }
 
-  /** What the operator asks of the API server under the role while something is done. */
-  private static List<AuditEntry> underThePrintedRole(Rig rig, Runnable whatIsDone) {
+  /** Returns the operator's API requests during an action. */
+  private static List<AuditEntry> requestsDuring(Rig rig, Runnable whatIsDone) {
     AuditLog.Mark begin = rig.controlPlane.auditLog().mark();
     whatIsDone.run();
     return rig.controlPlane.auditLog().entriesAfter(begin).stream()
@@ -100,7 +97,7 @@ class PrintedRoleTest {
     BusyCluster.awaitSettled(rig);
   }
 
-  /** Two servers that take a changed setting while they run. */
+  /** Returns a two-node cluster with dynamic configuration enabled. */
   private static String two(String racks, String image, int files) {
     return BusyCluster.yaml(
         "  size: 3\n",

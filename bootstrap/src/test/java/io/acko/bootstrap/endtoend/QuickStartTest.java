@@ -30,7 +30,7 @@ class QuickStartTest {
     }
   }
 
-  /** The rig has applied the definitions already, and a second manager would conflict with it. */
+  /** The fixture has already applied the CRDs, and a second field manager would conflict. */
   private static String asTheRig(String block) {
     return block.replace("--server-side", "--server-side --field-manager=fabric8");
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The readiness gate on a real API server, whose kubelet waits for the operator's word. */
+/** Tests the pod readiness gate. */
 @WithControlPlane
 class ReadinessGateOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
@@ -40,7 +40,7 @@ class ReadinessGateOnTheApiServerTest {
 
   @Test
   @Tag("F116")
-  void podsBecomeReadyByTheOperatorsWordAndAnIdleClusterCostsNoWrite(ControlPlane controlPlane)
+  void setsReadinessGateAndIdlesWithoutWrites(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(gated());
@@ -50,17 +50,16 @@ class ReadinessGateOnTheApiServerTest {
       assertThat(pods(rig)).allMatch(PodWatch::isReady);
       rig.awaitStatus(
           NAME,
-          "gates in the status",
+          "readiness gates in the status",
           _ -> rig.status(NAME, "pods", NAME + "-0-0", "readinessGateSatisfied").equals("true"));
       assertThat(rig.events("ReadinessGateSatisfied")).hasSizeGreaterThanOrEqualTo(3);
       IdleMinutes.costNoWrite(rig);
     }
   }
 
-  /** Switching it on reaches every pod, one after the other, and none waits for ever. */
   @Test
   @Tag("F010")
-  void aGateThatIsSwitchedOnRollsThroughTheClusterWhileClientsWrite(ControlPlane controlPlane)
+  void enablingReadinessGateRestartsPodsWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane);
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
@@ -75,11 +74,9 @@ class ReadinessGateOnTheApiServerTest {
     }
   }
 
-  /** Whoever comes back is not to wait until somebody resumes. */
   @Test
   @Tag("F117")
-  void aPodThatComesBackIsReadyWhileTheClusterIsPausedAndWhileTheBreakerIsOpen(
-      ControlPlane controlPlane) {
+  void recreatedPodBecomesReadyWhilePausedOrBreakerOpen(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       rig.applyText(gated());
       rig.awaitPhase(NAME, "Completed");
@@ -101,7 +98,7 @@ class ReadinessGateOnTheApiServerTest {
     var pod = rig.client.pods().inNamespace(rig.namespace.name()).withName(NAME + "-0-1");
     String uid = pod.get().getMetadata().getUid();
     pod.withGracePeriod(1).delete();
-    await("another pod that is ready")
+    await("a ready replacement pod")
         .atMost(Rig.PATIENCE)
         .until(
             () -> {

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Emulates {@code helm install} in the rig's namespace. No pod runs a program here, so the operator
- * runs in this process, with the Deployment's account and variables, and the API server is led to
- * it by an address instead of the Service.
+ * Emulates {@code helm install} in the test namespace. No containers run, so the operator runs in
+ * this process with the Deployment's ServiceAccount and environment. The API server reaches the
+ * webhook by URL.
  */
 final class Release implements AutoCloseable {
   private static final String RELEASE = "acko";
@@ -54,12 +54,12 @@ final class Release implements AutoCloseable {
         one -> rig.client.resource(one).fieldValidation(Validation.STRICT).serverSideApply());
     servicesLeadToThePods();
     start();
-    await("a refusal by the webhook")
+    await("a denial by the webhook")
         .atMost(Rig.PATIENCE)
-        .untilAsserted(() -> assertThat(refusalOfAMistake()).contains("denied the request"));
+        .untilAsserted(() -> assertThat(submitInvalidCluster()).contains("denied the request"));
   }
 
-  /** As Helm does it: all that was installed goes, but for what asks to be kept. */
+  /** Deletes all objects except those with Helm's keep policy. */
   void uninstall() {
     rig.stopOperator();
     objects.stream()
@@ -67,12 +67,12 @@ final class Release implements AutoCloseable {
             one ->
                 !"keep".equals(one.getMetadata().getAnnotations().get("helm.sh/resource-policy")))
         .forEach(one -> rig.client.resource(one).delete());
-    await("nobody who is asked")
+    await("removal of the webhooks")
         .atMost(Rig.PATIENCE)
-        .untilAsserted(() -> assertThat(refusalOfAMistake()).isEmpty());
+        .untilAsserted(() -> assertThat(submitInvalidCluster()).isEmpty());
   }
 
-  /** What its objects' names begin with, and its account's name. */
+  /** Returns the name prefix of the objects, which is also the ServiceAccount's name. */
   String name() {
     return DeployedSettings.deployment(objects)
         .getSpec()
@@ -95,7 +95,7 @@ final class Release implements AutoCloseable {
   private void start() {
     Path account = rig.controlPlane.kubeconfigForAccount(rig.namespace.name(), name());
     try (KubernetesClient own = rig.controlPlane.newClient(account)) {
-      await("its rights")
+      await("the RBAC permissions")
           .atMost(Rig.PATIENCE)
           .ignoreExceptions()
           .until(() -> own.pods().inAnyNamespace().list() != null);
@@ -120,8 +120,8 @@ final class Release implements AutoCloseable {
     rig.startOperator(settings);
   }
 
-  /** One server for two copies. */
-  private String refusalOfAMistake() throws IOException {
+  /** Submits a one-node cluster with replication factor 2 and returns the error. */
+  private String submitInvalidCluster() throws IOException {
     String text =
         Files.readString(Path.of("samples/memory-3.yaml"))
             .replace("size: 3", "size: 1")
@@ -130,7 +130,7 @@ final class Release implements AutoCloseable {
         () -> rig.client.resource(text).inNamespace(rig.namespace.name()).dryRun().create());
   }
 
-  /** Leaves nothing in the way of other tests; the rig's own operator takes the clusters away. */
+  /** Removes the release. The fixture's operator finalizes the remaining clusters. */
   @Override
   public void close() {
     rig.stopOperator();

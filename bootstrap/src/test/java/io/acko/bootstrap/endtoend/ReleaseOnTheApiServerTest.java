@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart with its webhook, installed and uninstalled. */
+/** Installs and uninstalls the chart with its webhook. */
 @WithControlPlane
 class ReleaseOnTheApiServerTest {
   private static final int FORBIDDEN = 403;
@@ -26,7 +26,7 @@ class ReleaseOnTheApiServerTest {
   @TempDir private Path folder;
 
   @Test
-  void theSampleBecomesReadyUnderTheReleaseAndOutlivesIt(ControlPlane controlPlane) {
+  void sampleBecomesReadyAndSurvivesUninstall(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Release release = new Release(rig, folder)) {
       rig.stopOperator();
@@ -47,9 +47,9 @@ class ReleaseOnTheApiServerTest {
     }
   }
 
-  /** A first release stands in for cert-manager. */
+  /** A first release creates the certificate in place of cert-manager. */
   @Test
-  void theWebhookAnswersWithAnExistingSecretAndMakesNoKeysOfItsOwn(ControlPlane controlPlane) {
+  void webhookUsesExistingSecretAndCreatesNoCertificate(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         Release release = new Release(rig, folder)) {
       rig.stopOperator();

@@ -17,13 +17,13 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A report of a running cluster on a real API server. */
+/** Tests the support bundle of a running cluster. */
 @WithControlPlane
 class ReportOnTheApiServerTest {
   private static final String NAME = "memory-3";
 
   @Test
-  void aReportTellsOfARunningClusterReadsNoSecretAndWritesNothing(
+  void describesClusterWithoutSecretReadsOrWrites(
       ControlPlane controlPlane, @TempDir Path directory) throws IOException {
     Path file = directory.resolve("report.zip");
     try (Rig rig = new Rig(controlPlane)) {
@@ -49,7 +49,7 @@ class ReportOnTheApiServerTest {
       assertThat(result.code()).isZero();
       assertThat(part(file, "status.txt")).contains(NAME + "  Completed  3/3");
       assertThat(part(file, "servers.json")).contains("memory-3-0-0", "memory-3-0-2");
-      assertThat(part(file, "plan.txt")).contains("3 of 3 servers answered");
+      assertThat(part(file, "plan.txt")).contains("3 of 3 Aerospike nodes responded");
       assertThat(part(file, "resource.json")).contains("\"operatorVersion\"");
       List<AuditEntry> requests =
           controlPlane.auditLog().entriesAfter(mark).stream()

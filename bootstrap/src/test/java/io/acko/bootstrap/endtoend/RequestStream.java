@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Creates and updates in turn, one after the other in each of a few threads, none of them kept. */
+/** Sends a continuous stream of dry-run creates and updates from several threads. */
 final class RequestStream implements AutoCloseable {
   private static final int THREADS = 4;
   private static final long PAUSE_MILLIS = 50;

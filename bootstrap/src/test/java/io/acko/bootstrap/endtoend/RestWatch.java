@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** When the servers came to rest, by whoever looks into them without asking over the network. */
+/** Records when the simulated Aerospike cluster becomes stable, by inspecting it directly. */
 final class RestWatch implements AutoCloseable {
   private static final long PAUSE_MILLIS = 100;
 
@@ -32,7 +32,7 @@ final class RestWatch implements AutoCloseable {
   private void run() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        look();
+        sample();
         Thread.sleep(PAUSE_MILLIS);
       }
     } catch (InterruptedException ending) {
@@ -40,8 +40,8 @@ final class RestWatch implements AutoCloseable {
     }
   }
 
-  private void look() {
-    Optional<String> now = restingAs();
+  private void sample() {
+    Optional<String> now = stableKey();
     synchronized (begins) {
       if (now.isPresent() && !now.equals(key)) {
         begins.add(Instant.now());
@@ -50,8 +50,8 @@ final class RestWatch implements AutoCloseable {
     }
   }
 
-  /** The one key of all servers, if they are as many as they should be, ready, and at rest. */
-  private Optional<String> restingAs() {
+  /** Returns the cluster key if all expected nodes are ready and stable. */
+  private Optional<String> stableKey() {
     List<Pod> pods = rig.client.pods().inNamespace(rig.namespace.name()).list().getItems();
     SortedMap<String, Membership> servers =
         rig.machines.kubelet().memberships(rig.namespace.name());
@@ -70,14 +70,14 @@ final class RestWatch implements AutoCloseable {
     return resting ? Optional.of(keys.getFirst()) : Optional.empty();
   }
 
-  /** Until all have come to rest after a moment; the rest they are found in counts as new. */
+  /** Waits until the cluster is observed stable after the given time. */
   void awaitAfter(Instant moment) {
-    await("rest of " + size + " servers")
+    await("stability of " + size + " Aerospike nodes")
         .atMost(Rig.PATIENCE)
         .until(() -> before(Instant.now()).filter(moment::isBefore).isPresent());
   }
 
-  /** The last time before a moment at which all came to rest. */
+  /** Returns the last time that the cluster became stable before the given time. */
   Optional<Instant> before(Instant moment) {
     synchronized (begins) {
       return begins.stream().filter(begin -> begin.isBefore(moment)).reduce((_, last) -> last);

@@ -42,11 +42,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A real API server, a simulated kubelet with simulated servers, and the operator as it is run. */
+/**
+ * The end-to-end fixture: a real API server, a simulated kubelet and Aerospike nodes, and the
+ * operator with its production wiring.
+ */
 final class Rig implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** For simulated servers that notice every change at once. */
+  /** For simulated Aerospike nodes that detect every change immediately. */
   private static final Map<Setting, String> SHORT_DELAYS =
       Map.of(
           Setting.STABILITY_WINDOW, "500ms",
@@ -76,12 +79,12 @@ final class Rig implements AutoCloseable {
     return new Rig(controlPlane, hooks, FabricTiming.immediate(), Map.of());
   }
 
-  /** With servers that take their time to notice and to move what has to move. */
+  /** Uses Aerospike nodes with realistic failure detection and migration times. */
   static Rig measured(ControlPlane controlPlane, PodHooks hooks) {
     return new Rig(controlPlane, hooks, FabricTiming.measured(), SAFE_DELAYS);
   }
 
-  /** With servers that take so long to move records that their pods are ready long before. */
+  /** Uses Aerospike nodes whose migrations last long after their pods are ready. */
   static Rig slow(ControlPlane controlPlane) {
     MeshSettings slow =
         new MeshSettings(16, new ClusteringTimings(true), new MigrationRate(8_000_000, 0));
@@ -113,7 +116,6 @@ final class Rig implements AutoCloseable {
     startOperator(role.kubeconfig());
   }
 
-  /** With these settings. */
   void startOperator(Map<Setting, String> given) {
     Map<Setting, String> settings = new HashMap<>(delays);
     settings.putAll(given);
@@ -122,12 +124,11 @@ final class Rig implements AutoCloseable {
     operator = Optional.of(fresh);
   }
 
-  /** With these credentials. */
   void startOperator(Path kubeconfig) {
     startOperator(kubeconfig, namespace.name());
   }
 
-  /** For this namespace and another one. */
+  /** Starts the operator for the test namespace and one more. */
   void startOperatorAlsoFor(ScratchNamespace other) {
     startOperator(role.kubeconfig(), namespace.name() + "," + other.name());
   }
@@ -150,9 +151,9 @@ final class Rig implements AutoCloseable {
     operator = Optional.empty();
   }
 
-  /** Until some operator holds the lease; one that was stopped has given it up. */
+  /** Waits until an operator holds the Lease. */
   void awaitLead() {
-    await("an operator that leads")
+    await("a leader")
         .atMost(PATIENCE)
         .until(
             () ->
@@ -184,7 +185,7 @@ final class Rig implements AutoCloseable {
     }
   }
 
-  /** Applies as a user would, whatever namespace the text names. */
+  /** Applies a manifest as a user, always in the test namespace. */
   void applyText(String yaml) {
     Clusters.apply(client, namespace.name(), yaml);
   }
@@ -193,7 +194,7 @@ final class Rig implements AutoCloseable {
     return clusters().inNamespace(namespace.name()).withName(name).get();
   }
 
-  /** Whether the status tells that what is wanted now has been reached. */
+  /** Returns whether the status reports the current generation as complete. */
   boolean isSettled(String name) {
     return isSettled(namespace.name(), name);
   }
@@ -241,7 +242,7 @@ final class Rig implements AutoCloseable {
             () -> assertThat(holds.test(this)).describedAs("%s", cluster(name)).isTrue());
   }
 
-  /** Whether the budget of the cluster lets a pod be evicted: false as long as it is closed. */
+  /** Returns whether the cluster's PDB allows an eviction. */
   boolean mayBeEvicted(String name) {
     PodDisruptionBudget budget =
         client
@@ -255,7 +256,7 @@ final class Rig implements AutoCloseable {
   }
 
   void awaitGone(String name) {
-    await("end of " + name).atMost(PATIENCE).until(() -> cluster(name) == null);
+    await("deletion of " + name).atMost(PATIENCE).until(() -> cluster(name) == null);
   }
 
   void awaitPhase(String name, String phase) {
@@ -268,7 +269,7 @@ final class Rig implements AutoCloseable {
         .toList();
   }
 
-  /** What the operator asked of the API server since a mark, its lease apart. */
+  /** Returns the operator's API requests since a mark, except those for the Lease. */
   List<AuditEntry> requests(AuditLog.Mark since) {
     return controlPlane.auditLog().entriesAfter(since).stream()
         .filter(entry -> entry.userAgent().startsWith("acko/"))

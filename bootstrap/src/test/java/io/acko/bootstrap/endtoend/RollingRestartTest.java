@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three servers that keep everything in memory are made anew while clients write. */
+/** Restarts a three-node in-memory cluster under client load. */
 @WithControlPlane
 class RollingRestartTest {
   private static final Duration OWN_DELAY = Duration.ofSeconds(2);
@@ -25,8 +25,7 @@ class RollingRestartTest {
 
   @Test
   @Tag("B115")
-  void takesOneAfterTheOtherAndNoAcknowledgedRecord(ControlPlane controlPlane)
-      throws InterruptedException {
+  void restartsOnePodAtATimeWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml());
         RestWatch rest = new RestWatch(rig, 3)) {
@@ -38,7 +37,7 @@ class RollingRestartTest {
       Instant told = Instant.now();
 
       assertThat(Duration.between(rest.before(told).orElseThrow(), told))
-          .describedAs("from rest to its being told")
+          .describedAs("delay from stability to the status update")
           .isLessThan(OWN_DELAY);
       assertThat(cluster.pods.madeAnew())
           .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));
@@ -50,14 +49,14 @@ class RollingRestartTest {
       assertThat(taken)
           .extracting(AuditEntry::name)
           .containsExactly("memory-3-0-2", "memory-3-0-1", "memory-3-0-0");
-      hesitatesNoLongerThanTheTwoReadingsTake(taken, rest);
+      assertNoDelayBeyondStabilityWindow(taken, rest);
       cluster.assertServedThroughout(written);
     }
   }
 
-  /** That the test above can fail: what it must not see is seen where it happens. */
+  /** Proves that the test above can detect data loss. */
   @Test
-  void twoServersThatEndAtOnceTakeRecordsWithThemAndItShows(ControlPlane controlPlane)
+  void detectsDataLossWhenTwoNodesStopTogether(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml());
@@ -79,13 +78,12 @@ class RollingRestartTest {
     return rig.writes(since).stream().filter(AuditEntry::takesAPod).toList();
   }
 
-  /** What the gate takes between its two readings is no delay of the operator's but its safety. */
-  private static void hesitatesNoLongerThanTheTwoReadingsTake(
-      List<AuditEntry> taken, RestWatch rest) {
+  /** The stability window is a deliberate delay and does not count as operator latency. */
+  private static void assertNoDelayBeyondStabilityWindow(List<AuditEntry> taken, RestWatch rest) {
     for (AuditEntry one : taken.subList(1, taken.size())) {
       Duration idle = Duration.between(rest.before(one.at()).orElseThrow(), one.at());
       assertThat(idle.minus(ReconcileDelays.DEFAULT.stabilityWindow()))
-          .describedAs("own delay before " + one.name())
+          .describedAs("operator latency before " + one.name())
           .isLessThan(OWN_DELAY);
     }
   }

@@ -10,14 +10,13 @@ import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Servers in memory, two copies of every record, come and go while clients write. */
+/** Scales an in-memory cluster with replication factor 2 under client load. */
 @WithControlPlane
 class ScalingUnderLoadTest {
   private static final String SIZE = "size: 3\n";
 
   @Test
-  void fiveBecomeThreeAndFiveAgainWithoutLosingARecord(ControlPlane controlPlane)
-      throws InterruptedException {
+  void scalesDownAndUpWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml(SIZE, "size: 5\n"))) {
       long written = cluster.writes.acknowledged();
@@ -42,8 +41,7 @@ class ScalingUnderLoadTest {
   }
 
   @Test
-  void twoRacksAreAddedAndOneIsRemovedWithoutLosingARecord(ControlPlane controlPlane)
-      throws InterruptedException {
+  void addsAndRemovesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, racks(4, 1))) {
       long written = cluster.writes.acknowledged();
@@ -73,8 +71,7 @@ class ScalingUnderLoadTest {
   }
 
   @Test
-  void racksAreSwitchedOnWithoutLosingARecord(ControlPlane controlPlane)
-      throws InterruptedException {
+  void enablesRacksWithoutDataLoss(ControlPlane controlPlane) throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         BusyCluster cluster = BusyCluster.start(rig, BusyCluster.yaml())) {
       long written = cluster.writes.acknowledged();

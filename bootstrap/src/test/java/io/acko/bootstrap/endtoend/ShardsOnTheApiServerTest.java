@@ -16,35 +16,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Two operators share a fleet by a label, each with a lease of its own. */
+/** Runs two operators that are sharded by label, each with its own Lease. */
 @WithControlPlane
 class ShardsOnTheApiServerTest {
   private static final String NAME = BusyCluster.NAME;
 
-  /** Less than the five seconds between the two looks, so that no operator sees both. */
-  private static final long MILLIS_IN_ONE_HAND = 3_100;
+  /** Shorter than the 5 s stability window, so that no operator makes both checks. */
+  private static final long MILLIS_PER_SHARD = 3_100;
 
   @Test
-  void aClusterThatChangesHandsAgainAndAgainWhileItRollsIsTakenOnePodAtATimeOnceEach(
-      ControlPlane controlPlane) throws InterruptedException {
+  void rollingRestartStaysSafeAcrossRepeatedShardMoves(ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none())) {
       rig.stopOperator();
       rig.startOperator(shard(rig, "west"));
       try (Operator _ = started(shard(rig, "east"), rig);
           BusyCluster cluster = BusyCluster.start(rig, ofTheWest("aerospike:ce-8.1.1.1"))) {
-        assertThat(speakers(rig)).describedAs("who speaks of a cluster of the west").hasSize(1);
+        assertThat(eventSources(rig))
+            .describedAs("operators that report on a cluster of the west shard")
+            .hasSize(1);
         long written = cluster.writes.acknowledged();
 
         cluster.change(ofTheWest("aerospike:ce-8.1.2.0"));
         int hands = 0;
         while (!cluster.isSettled()) {
           giveTo(rig, hands++ % 2 == 0 ? "east" : "west");
-          Thread.sleep(MILLIS_IN_ONE_HAND);
+          Thread.sleep(MILLIS_PER_SHARD);
           assertThat(hands).describedAs("%s", rig.cluster(NAME)).isLessThan(60);
         }
 
         assertThat(hands).isGreaterThan(4);
-        assertThat(speakers(rig)).describedAs("who spoke of it").hasSize(2);
+        assertThat(eventSources(rig))
+            .describedAs("operators that reported on the cluster")
+            .hasSize(2);
         assertThat(cluster.pods.madeAnew())
             .isEqualTo(Map.of("memory-3-0-0", 1, "memory-3-0-1", 1, "memory-3-0-2", 1));
         assertThat(cluster.pods.fewestServing()).isEqualTo(2);
@@ -93,8 +97,8 @@ class ShardsOnTheApiServerTest {
             "{\"metadata\":{\"labels\":{\"shard\":\"" + part + "\"}}}");
   }
 
-  /** The operators that have told events, by their identities. */
-  private static Set<String> speakers(Rig rig) {
+  /** Returns the identities of the operators that emitted events. */
+  private static Set<String> eventSources(Rig rig) {
     return rig.client.v1().events().inNamespace(rig.namespace.name()).list().getItems().stream()
         .filter(event -> NAME.equals(event.getInvolvedObject().getName()))
         .map(Event::getReportingInstance)

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
 
-/** A person's shell, in which {@code kubectl} and {@code acko} reach a control plane. */
+/** A shell in which {@code kubectl} and {@code acko} use the test control plane. */
 final class Shell {
   private static final long PATIENCE_SECONDS = 300;
 
@@ -20,7 +20,7 @@ final class Shell {
   private final Path kubeconfig;
 
   /**
-   * @param namespaceOption says aloud what the context says for a person; may be empty
+   * @param namespaceOption replaces the kubeconfig context's namespace; may be empty
    */
   Shell(ControlPlane controlPlane, Path bin, String namespaceOption) throws IOException {
     this.bin = bin;
@@ -49,43 +49,43 @@ final class Shell {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Every command of the block has to end well; gives what they printed. */
+  /** Runs a block of commands, all of which must succeed, and returns their output. */
   String paste(String block) throws IOException, InterruptedException {
-    Path told = Files.createTempFile(bin, "told", ".txt");
-    Process process = start(block, told);
+    Path output = Files.createTempFile(bin, "told", ".txt");
+    Process process = start(block, output);
     boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
     process.destroyForcibly();
-    String text = Files.readString(told);
-    assertThat(ended).as("%s does not end: %s", block, text).isTrue();
+    String text = Files.readString(output);
+    assertThat(ended).as("%s timed out: %s", block, text).isTrue();
     assertThat(process.exitValue()).as("%s: %s", block, text).isZero();
     return text;
   }
 
-  /** Lets a command that never ends by itself run until an assertion holds, and ends it then. */
+  /** Runs a long-running command until an assertion passes, then stops it. */
   void runUntil(String command, ThrowingRunnable assertion)
       throws IOException, InterruptedException {
-    Path told = Files.createTempFile(bin, "told", ".txt");
-    Process process = start("exec env " + command, told);
+    Path output = Files.createTempFile(bin, "told", ".txt");
+    Process process = start("exec env " + command, output);
     try {
       await(command)
           .atMost(Rig.PATIENCE)
           .failFast(
               () -> {
-                assertThat(process.isAlive()).as(Files.readString(told)).isTrue();
+                assertThat(process.isAlive()).as(Files.readString(output)).isTrue();
               })
           .untilAsserted(assertion);
       process.destroy();
-      assertThat(process.waitFor(Rig.PATIENCE)).as("%s ends", command).isTrue();
+      assertThat(process.waitFor(Rig.PATIENCE)).as("%s exits", command).isTrue();
     } finally {
       process.destroyForcibly();
     }
   }
 
-  private Process start(String block, Path told) throws IOException {
+  private Process start(String block, Path output) throws IOException {
     ProcessBuilder shell =
         new ProcessBuilder(List.of("bash", "-euxo", "pipefail", "-c", block))
             .redirectErrorStream(true)
-            .redirectOutput(told.toFile());
+            .redirectOutput(output.toFile());
     shell.environment().merge("PATH", bin + ":", (path, ours) -> ours + path);
     shell.environment().put("KUBECONFIG", kubeconfig.toString());
     Process process = shell.start();

@@ -12,14 +12,14 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The kubelet that stands in for real ones must not be kinder than they are. */
+/** Checks that the simulated kubelet is as strict as a real one. */
 @WithControlPlane
 class SimulatedKubeletTest {
   private static final String GATE = "acko.io/aerospike-ready";
 
   @Test
-  void everyPodHasAnAddressOfItsOwnAndOneWithAGateIsReadyOnlyOnceTheGateIsTrue(
-      ControlPlane controlPlane) throws InterruptedException {
+  void assignsUniqueAddressesAndHonorsReadinessGates(ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.client.resource(pod(rig, "free").build()).create();
       rig.client
@@ -40,7 +40,7 @@ class SimulatedKubeletTest {
     }
   }
 
-  /** Applies its own condition only: whoever replaces the list takes the kubelet's with it. */
+  /** Applies only this condition. Replacing the list would remove the kubelet's conditions. */
   private static void openGate(Rig rig, String name) {
     Pod gate =
         new PodBuilder()

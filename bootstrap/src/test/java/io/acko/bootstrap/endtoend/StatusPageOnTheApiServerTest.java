@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The page of a running operator, and what a look at it costs others. */
+/** Tests the status page of a running operator. */
 @WithControlPlane
 class StatusPageOnTheApiServerTest {
   private static final int LOOKS = 50;
 
   @Test
-  void leaderAndFollowerShowTheClusterAndAskNobodyForIt(ControlPlane controlPlane)
+  void leaderAndFollowerServePageFromCache(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane);
         HttpClient http = HttpClient.newHttpClient()) {
@@ -49,8 +49,8 @@ class StatusPageOnTheApiServerTest {
                       assertThat(page(http, port))
                           .contains("3/3 pods ready", "memory-3-0-2", "breaker closed"));
         }
-        assertThat(page(http, leading)).contains("This process leads.");
-        assertThat(page(http, following)).contains("This process does not lead");
+        assertThat(page(http, leading)).contains("This replica is the leader.");
+        assertThat(page(http, following)).contains("This replica is not the leader");
 
         IdleMinutes.costNoWrite(rig);
         AuditLog.Mark mark = rig.controlPlane.auditLog().mark();
@@ -58,7 +58,7 @@ class StatusPageOnTheApiServerTest {
           page(http, leading);
           page(http, following);
         }
-        assertThat(rig.requests(mark)).as("requests during a hundred looks").isEmpty();
+        assertThat(rig.requests(mark)).as("API requests during 100 page loads").isEmpty();
       } finally {
         follower.close();
       }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Volumes that are emptied once, on raw devices and in directories, and local ones that go. */
+/** Tests volume initialization and the deletion of local volumes. */
 @WithControlPlane
 class StorageOnTheApiServerTest {
   private static final String NAME = "device-3";
@@ -29,7 +29,7 @@ class StorageOnTheApiServerTest {
   @Test
   @Tag("F060")
   @Tag("F063")
-  void newVolumesAreEmptiedOnceAndPodsThatAreMadeAnewKeepTheirRecords(ControlPlane controlPlane)
+  void initializesVolumesOnceAndKeepsDataAcrossRestarts(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         ClaimStates states = new ClaimStates(rig)) {
@@ -65,7 +65,7 @@ class StorageOnTheApiServerTest {
   @Test
   @Tag("B026")
   @Tag("F062")
-  void aClaimThatAnEarlierPodLeftIsEmptiedForTheOneThatAPersonNames(ControlPlane controlPlane) {
+  void wipesStalePvcWhenReuseIsApproved(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane);
         ClaimStates states = new ClaimStates(rig)) {
       rig.applyText(yaml(SIZE, "first", ""));
@@ -77,7 +77,7 @@ class StorageOnTheApiServerTest {
       rig.awaitPhase(NAME, "Completed");
       rig.applyText(yaml(SIZE, "first", ""));
       rig.awaitStatus(
-          NAME, "a told wait", r -> r.status(NAME, "phaseReason").contains("acko.io/reuse-pvcs"));
+          NAME, "a wait reason", r -> r.status(NAME, "phaseReason").contains("acko.io/reuse-pvcs"));
       assertThat(rig.podNames()).hasSize(SIZE - 1);
 
       rig.applyText(yaml(SIZE, "first", "annotations: {acko.io/reuse-pvcs: device-3-0-2}"));
@@ -91,7 +91,7 @@ class StorageOnTheApiServerTest {
   }
 
   @Test
-  void claimsOfLocalStorageGoWithPodsThatAreRestartedAndNoRecordIsLost(ControlPlane controlPlane)
+  void deletesLocalPvcsOnRestartWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none());
         ClaimStates states = new ClaimStates(rig)) {
@@ -115,9 +115,9 @@ class StorageOnTheApiServerTest {
     }
   }
 
-  /** The scheduler is the real one: nothing else than its volume keeps the pod from a node. */
+  /** Uses the real scheduler, so only the volume's node affinity blocks the pod. */
   @Test
-  void aPodWhoseLocalVolumeWentWithItsNodeGetsAnotherAndNoRecordIsLost(ControlPlane controlPlane)
+  void replacesLocalPvcOfLostNodeWithoutDataLoss(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none())) {
       String local = "deleteLocalStorageOnRestart: true\n    localStorageClasses: [simulated]";
@@ -127,7 +127,7 @@ class StorageOnTheApiServerTest {
 
       try (WriteStream writes = new WriteStream(rig)) {
         loseNodeOf(rig, NAME + "-0-2");
-        await("claims of another node")
+        await("PVCs on another Kubernetes node")
             .atMost(Rig.PATIENCE)
             .until(
                 () ->
@@ -143,7 +143,7 @@ class StorageOnTheApiServerTest {
     }
   }
 
-  /** The volumes of a pod belong to its node, and the node is no more. */
+  /** Pins a pod's volumes to its Kubernetes node and removes that node. */
   private static void loseNodeOf(Rig rig, String name) {
     Pod pod = rig.client.pods().inNamespace(rig.namespace.name()).withName(name).get();
     String node = pod.getSpec().getNodeName();
@@ -211,7 +211,7 @@ class StorageOnTheApiServerTest {
     return uids;
   }
 
-  /** The sample, of another size, with a label that makes other pods of it. */
+  /** Returns the sample with the given size. Changing {@code round} causes a rolling restart. */
   private static String yaml(int size, String round, String annotations) {
     try {
       return Files.readString(Path.of("samples/device-3.yaml"))

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the peer leaves in whatever shape is taken over as it is, all of it at once. */
+/** Takes over ACKO clusters of many different configurations at once. */
 @WithControlPlane
 class TakenOverShapesOnTheApiServerTest {
   private static final int BEFORE = 15_000;
@@ -23,12 +23,12 @@ class TakenOverShapesOnTheApiServerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final PeersCluster RACKED = PeersCluster.racked("racked", 2, 1, Trait.EXPORTER);
-  private static final PeersCluster KEPT = PeersCluster.of("kept", 2, Trait.KEPT_CLAIM);
+  private static final PeersCluster KEPT = PeersCluster.of("kept", 2, Trait.RETAINED_PVC);
   private static final PeersCluster TEMPLATED = PeersCluster.of("templated", 2, Trait.TEMPLATE);
   private static final PeersCluster SINGLE = PeersCluster.of("single", 1, Trait.POD_SERVICES);
   private static final PeersCluster PAUSED = PeersCluster.of("halted", 2, Trait.PAUSED);
 
-  /** One pod is as its user wants it, two are not yet. */
+  /** A cluster in the middle of a rolling restart: one pod is updated and two are not. */
   private static final PeersCluster MIDWAY = PeersCluster.of("midway", 3);
 
   private static final List<PeersCluster> QUIET = List.of(RACKED, KEPT, TEMPLATED, SINGLE);
@@ -38,7 +38,7 @@ class TakenOverShapesOnTheApiServerTest {
   @Test
   @Tag("B117")
   @Tag("F100")
-  void nothingIsRestartedOrDeletedButWhatThePeerHadBegunIsFinished(ControlPlane controlPlane)
+  void takeoverOnlyFinishesRestartsThatAckoStarted(ControlPlane controlPlane)
       throws InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       rig.stopOperator();
@@ -72,7 +72,9 @@ class TakenOverShapesOnTheApiServerTest {
       for (PeersCluster one : QUIET) {
         await("the takeover of " + one.name()).atMost(PATIENCE).until(() -> isJudged(rig, one));
       }
-      await("the end of the roll").atMost(PATIENCE).until(() -> isJudged(rig, MIDWAY));
+      await("completion of the rolling restart")
+          .atMost(PATIENCE)
+          .until(() -> isJudged(rig, MIDWAY));
       await("the pause")
           .atMost(PATIENCE)
           .until(() -> rig.condition(PAUSED.name(), "ReconciliationPaused").startsWith("True"));
@@ -106,7 +108,7 @@ class TakenOverShapesOnTheApiServerTest {
       rig.applyText(
           PeersCluster.of(PAUSED.name(), PAUSED.size()).spec(BEFORE) + "  paused: false\n");
       await("the change").atMost(PATIENCE).until(() -> isJudged(rig, TEMPLATED));
-      await("the cluster that goes on").atMost(PATIENCE).until(() -> isJudged(rig, PAUSED));
+      await("the resumed cluster").atMost(PATIENCE).until(() -> isJudged(rig, PAUSED));
       IdleMinutes.costNoWrite(rig);
 
       assertThat(pods.madeAnew()).isEqualTo(anew(TEMPLATED.pods()));

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A cluster that the peer made is taken over while clients write: nothing is restarted or deleted.
- */
+/** Takes over an ACKO cluster under client load. */
 @WithControlPlane
 class TakeoverOnTheApiServerTest {
   private static final int BEFORE = 15_000;
@@ -31,18 +29,18 @@ class TakeoverOnTheApiServerTest {
     return Stream.of(
         PeersCluster.of("plain", 3),
         PeersCluster.racked("racked", 2, 1, Trait.POD_SERVICES),
-        PeersCluster.of("claimed", 3, Trait.CLAIM));
+        PeersCluster.of("claimed", 3, Trait.PVC));
   }
 
   @ParameterizedTest
   @MethodSource("shapes")
   @Tag("B117")
-  void restartsAndDeletesNothingAndTheNextChangeTakesOnePodAfterTheOther(
-      PeersCluster peers, ControlPlane controlPlane) throws InterruptedException {
+  void takeoverDisruptsNothingAndNextChangeRollsSafely(PeersCluster acko, ControlPlane controlPlane)
+      throws InterruptedException {
     try (Rig rig = Rig.measured(controlPlane, PodHooks.none())) {
       rig.stopOperator();
-      peers.make(rig, BEFORE);
-      awaitRest(rig, peers);
+      acko.make(rig, BEFORE);
+      awaitStable(rig, acko);
       SortedMap<String, String> before = Identities.of(rig, rig.namespace.name());
       try (PodWatch pods = new PodWatch(rig);
           WriteStream writes = new WriteStream(rig)) {
@@ -50,19 +48,19 @@ class TakeoverOnTheApiServerTest {
         AuditLog.Mark begin = controlPlane.auditLog().mark();
 
         rig.startOperator();
-        await("the takeover").atMost(PATIENCE).until(() -> isTakenOver(rig, peers));
+        await("the takeover").atMost(PATIENCE).until(() -> isTakenOver(rig, acko));
         IdleMinutes.costNoWrite(rig);
 
         assertThat(Identities.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
-        assertThat(pods.madeAnew()).isEqualTo(each(peers, 0));
+        assertThat(pods.madeAnew()).isEqualTo(each(acko, 0));
         assertThat(rig.writes(begin)).filteredOn(TakeoverOnTheApiServerTest::removes).isEmpty();
-        assertThat(rig.condition(peers.name(), "Ready")).startsWith("True");
+        assertThat(rig.condition(acko.name(), "Ready")).startsWith("True");
 
         long written = writes.acknowledged();
-        rig.applyText(peers.spec(AFTER));
-        await("the change").atMost(PATIENCE).until(() -> rig.isSettled(peers.name()));
+        rig.applyText(acko.spec(AFTER));
+        await("the change").atMost(PATIENCE).until(() -> rig.isSettled(acko.name()));
 
-        assertThat(pods.madeAnew()).isEqualTo(each(peers, 1));
+        assertThat(pods.madeAnew()).isEqualTo(each(acko, 1));
         assertThat(pods.mostLeaving()).isEqualTo(1);
         assertThat(writes.acknowledged()).isGreaterThan(written);
         writes.assertNothingLost();
@@ -70,9 +68,9 @@ class TakeoverOnTheApiServerTest {
     }
   }
 
-  /** Until its servers are one cluster with nothing to move. */
-  private static void awaitRest(Rig rig, PeersCluster peers) throws InterruptedException {
-    try (RestWatch rest = new RestWatch(rig, peers.size())) {
+  /** Waits until the Aerospike cluster is stable. */
+  private static void awaitStable(Rig rig, PeersCluster acko) throws InterruptedException {
+    try (RestWatch rest = new RestWatch(rig, acko.size())) {
       rest.awaitAfter(Instant.MIN);
     }
   }
@@ -81,15 +79,15 @@ class TakeoverOnTheApiServerTest {
     return entry.takesAPod() || entry.verb().startsWith("delete");
   }
 
-  private static SortedMap<String, Integer> each(PeersCluster peers, int times) {
+  private static SortedMap<String, Integer> each(PeersCluster acko, int times) {
     SortedMap<String, Integer> each = new TreeMap<>();
-    peers.pods().forEach(pod -> each.put(pod, times));
+    acko.pods().forEach(pod -> each.put(pod, times));
     return each;
   }
 
-  /** This operator has judged it: the breaker's state is its own field. */
-  private static boolean isTakenOver(Rig rig, PeersCluster peers) {
-    return rig.isSettled(peers.name())
-        && !rig.condition(peers.name(), "CircuitBreakerOpen").isEmpty();
+  /** Only this operator writes the circuit breaker status. */
+  private static boolean isTakenOver(Rig rig, PeersCluster acko) {
+    return rig.isSettled(acko.name())
+        && !rig.condition(acko.name(), "CircuitBreakerOpen").isEmpty();
   }
 }

@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that is built on a template, where the API server prunes and completes both. */
+/** Tests a templated cluster with the API server's real pruning and defaulting. */
 @WithControlPlane
 class TemplateOnTheApiServerTest {
   private static final String NAME = "templated";
 
   @Test
-  void waitsForItsTemplateKeepsItsCopyAndTakesAnotherWhenAsked(ControlPlane controlPlane)
+  void waitsForTemplateAndKeepsSnapshotUntilResync(ControlPlane controlPlane)
       throws IOException, InterruptedException {
     try (Rig rig = new Rig(controlPlane)) {
       String[] documents = Files.readString(Path.of("samples/templated.yaml")).split("---\n", -1);
       String own = rig.namespace.name() + "-small";
       rig.applyText(documents[1].replace("small-memory", own));
-      rig.awaitStatus(NAME, "what it waits for", r -> r.status(NAME, "phaseReason").contains(own));
+      rig.awaitStatus(NAME, "a wait reason", r -> r.status(NAME, "phaseReason").contains(own));
       assertThat(rig.podNames()).isEmpty();
 
       GenericKubernetesResource template = template(rig, documents[0].replace("small-memory", own));
@@ -38,26 +38,26 @@ class TemplateOnTheApiServerTest {
         assertThat(rig.status(NAME, "health")).isEqualTo("3/3");
         assertThat(conf(rig)).contains("proto-fd-max 12000").contains("replication-factor 2");
         assertThat(rig.status(NAME, "templateSnapshot", "synced")).isEqualTo("true");
-        isQuiet(controlPlane, rig);
+        assertIdle(controlPlane, rig);
 
         patch(rig, own, "{\"spec\":{\"aerospikeConfig\":{\"service\":{\"proto-fd-max\":13000}}}}");
         rig.awaitStatus(
             NAME,
-            "that the copy is behind",
+            "an outdated snapshot",
             r -> r.status(NAME, "templateSnapshot", "synced").equals("false"));
         assertThat(conf(rig)).contains("proto-fd-max 12000");
-        isQuiet(controlPlane, rig);
+        assertIdle(controlPlane, rig);
 
         askForANewCopy(rig);
-        await("the new copy in the files")
+        await("the new snapshot in the ConfigMap")
             .atMost(Rig.PATIENCE)
             .until(() -> conf(rig).contains("proto-fd-max 13000"));
-        await("the wish to be taken away")
+        await("removal of the resync annotation")
             .atMost(Rig.PATIENCE)
             .until(() -> !annotations(rig).containsKey("acko.io/resync-template"));
         rig.awaitPhase(NAME, "Completed");
         assertThat(rig.status(NAME, "templateSnapshot", "synced")).isEqualTo("true");
-        isQuiet(controlPlane, rig);
+        assertIdle(controlPlane, rig);
       } finally {
         rig.client.resource(template).delete();
       }
@@ -99,9 +99,9 @@ class TemplateOnTheApiServerTest {
         .get("aerospike.conf");
   }
 
-  /** The copy in the status is read back as it was written: else each pass would take another. */
-  private static void isQuiet(ControlPlane controlPlane, Rig rig) throws InterruptedException {
-    await("pods may be evicted again, which two looks at rest have to agree on")
+  /** The snapshot must survive the status round trip, or every reconcile would write a new one. */
+  private static void assertIdle(ControlPlane controlPlane, Rig rig) throws InterruptedException {
+    await("the PDB to allow evictions after the stability window")
         .atMost(Rig.PATIENCE)
         .until(() -> rig.mayBeEvicted(NAME));
     Thread.sleep(3000);

@@ -16,13 +16,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What people may do once {@code acko rbac} is applied, by the roles that Kubernetes has. */
+/** Tests the permissions that {@code acko rbac} aggregates into the built-in roles. */
 @WithControlPlane
 class UserRolesOnTheApiServerTest {
 
   @Test
   @Tag("F169")
-  void whoEditsANamespaceEditsItsClustersAndNobodysTemplates(ControlPlane controlPlane) {
+  void namespaceEditorCanEditClustersButNotTemplates(ControlPlane controlPlane) {
     try (Rig rig = new Rig(controlPlane)) {
       String name = rig.namespace.name();
       String role = Wiring.run("rbac", "--lease-namespace", name, "--webhook-name", name);
@@ -64,7 +64,7 @@ class UserRolesOnTheApiServerTest {
         .create();
   }
 
-  /** Templates belong to no namespace. */
+  /** Templates are cluster-scoped. */
   private static boolean may(Rig rig, String user, String verb, String resource) {
     var review =
         new SubjectAccessReviewBuilder()

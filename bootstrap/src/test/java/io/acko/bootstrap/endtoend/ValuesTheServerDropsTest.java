@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Values that the API server drops, fills in or spells anew must not look like drift. */
+/** Values that the API server drops, defaults or normalizes must not look like drift. */
 @WithControlPlane
 class ValuesTheServerDropsTest {
   private static final String NAME = "memory-3";

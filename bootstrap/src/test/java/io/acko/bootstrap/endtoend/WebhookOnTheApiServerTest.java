@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The webhook on a real API server, installed by one command and run under the printed role. */
+/** Tests the webhook as installed by {@code acko webhook --install}. */
 @WithControlPlane
 class WebhookOnTheApiServerTest {
 
@@ -39,7 +39,7 @@ class WebhookOnTheApiServerTest {
   }
 
   @Test
-  void aBadSpecIsRefusedInTheWordsOfTheRule(ControlPlane controlPlane) {
+  void deniesInvalidSpecWithRuleMessage(ControlPlane controlPlane) {
     try (WebhookRig rig = running(controlPlane)) {
       assertThat(refusal(() -> rig.dryRun(rig.sample("good")))).isEmpty();
       assertThat(
@@ -63,7 +63,7 @@ class WebhookOnTheApiServerTest {
   }
 
   @Test
-  void aScaleIsJudgedLikeAChangeOfTheSize(ControlPlane controlPlane) {
+  void validatesScaleSubresource(ControlPlane controlPlane) {
     try (WebhookRig rig = running(controlPlane)) {
       rig.clusters().inNamespace(rig.namespace.name()).resource(rig.sample("scaled")).create();
       assertThat(scaled(rig, "scaled", 9)).isNotEmpty();
@@ -71,7 +71,7 @@ class WebhookOnTheApiServerTest {
           .untilAsserted(
               () ->
                   assertThat(scaled(rig, "scaled", 1))
-                      .as("fewer nodes than copies")
+                      .as("size below the replication factor")
                       .contains("denied the request")
                       .contains("replication-factor"));
       assertThat(scaled(rig, "scaled", 4)).isEmpty();
@@ -79,7 +79,7 @@ class WebhookOnTheApiServerTest {
   }
 
   @Test
-  void aBrokenResourceFromBeforeCanBeEditedDeletedAndLosesItsFinalizers(ControlPlane controlPlane) {
+  void existingInvalidResourceCanBeEditedAndDeleted(ControlPlane controlPlane) {
     try (WebhookRig rig = new WebhookRig(controlPlane, Duration.ZERO)) {
       GenericKubernetesResource broken =
           rig.sample("broken", "replication-factor: 2", "replication-factor: 4");
@@ -105,14 +105,14 @@ class WebhookOnTheApiServerTest {
                       resource.patch(
                           PatchContext.of(PatchType.JSON_MERGE),
                           "{\"metadata\":{\"finalizers\":null}}")))
-          .as("with nobody there to answer")
+          .as("while the webhook is down")
           .isEmpty();
       rig.patiently().until(() -> resource.get() == null);
     }
   }
 
   @Test
-  void onlyWhatIsProtectedIsKeptFromBeingDeletedAlsoWhileNobodyAnswers(ControlPlane controlPlane) {
+  void blocksOnlyProtectedDeletionsEvenWhenDown(ControlPlane controlPlane) {
     try (WebhookRig rig = running(controlPlane)) {
       var protectedOne =
           rig.clusters()
@@ -130,7 +130,7 @@ class WebhookOnTheApiServerTest {
           .contains("set it to false first");
       rig.stopOperator();
       assertThat(refusal(protectedOne::delete)).contains("failed calling webhook");
-      assertThat(refusal(other::delete)).as("a cluster of which nobody said so").isEmpty();
+      assertThat(refusal(other::delete)).as("an unprotected cluster").isEmpty();
 
       rig.startOperator();
       rig.awaitAnswers();
@@ -143,7 +143,7 @@ class WebhookOnTheApiServerTest {
   }
 
   @Test
-  void whileNobodyAnswersNothingIsStored(ControlPlane controlPlane) {
+  void failsClosedWhenDown(ControlPlane controlPlane) {
     try (WebhookRig rig = running(controlPlane)) {
       assertThat(rig.mutating().getWebhooks())
           .allMatch(one -> one.getFailurePolicy().equals("Fail"));
@@ -155,7 +155,7 @@ class WebhookOnTheApiServerTest {
   }
 
   @Test
-  void toInstallAgainChangesNothingThatIsInUse(ControlPlane controlPlane) {
+  void installIsIdempotent(ControlPlane controlPlane) {
     try (WebhookRig rig = running(controlPlane)) {
       Map<String, String> keys = rig.keys();
       List<Integer> trusted = rig.trusted();
@@ -168,12 +168,12 @@ class WebhookOnTheApiServerTest {
   }
 
   /**
-   * The operator lives in the past, so that what it issues is good in the API server's present
-   * through the whole rotation.
+   * The operator's clock starts in the past, so that its certificates stay valid for the API server
+   * throughout the rotation.
    */
   @Test
   @Tag("B094")
-  void aRotationDuringAThousandRequestsFailsNone(ControlPlane controlPlane) throws Exception {
+  void certificateRotationFailsNoRequest(ControlPlane controlPlane) throws Exception {
     try (WebhookRig rig = new WebhookRig(controlPlane, Duration.ofDays(-250))) {
       rig.install();
       rig.startOperator();
@@ -189,7 +189,7 @@ class WebhookOnTheApiServerTest {
         rig.patiently()
             .until(
                 () -> {
-                  // It counts from when the leader has seen that the authority is trusted.
+                  // The delay starts when the leader sees the new CA in the caBundle.
                   rig.clock.forward(Duration.ofMinutes(3));
                   return !rig.keys().get("tls.crt").equals(before);
                 });

@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * A real API server that asks the operator's webhook, which runs with the rights of the role that
- * {@code acko rbac} prints and no others. No pods: nothing here needs any.
+ * A real API server that calls the operator's webhook. The operator has only the permissions that
+ * {@code acko rbac} prints. No pods run.
  */
 final class WebhookRig implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -53,7 +53,7 @@ final class WebhookRig implements AutoCloseable {
   private Optional<Operator> operator = Optional.empty();
 
   /**
-   * @param ahead how far the operator's clock is ahead of the API server's
+   * @param ahead the offset of the operator's clock from the API server's
    */
   WebhookRig(ControlPlane controlPlane, Duration ahead) {
     this.controlPlane = controlPlane;
@@ -69,7 +69,7 @@ final class WebhookRig implements AutoCloseable {
     }
   }
 
-  /** Everything that is installed is named like the namespace, so that no other test meets it. */
+  /** Objects are named after the namespace, to avoid collisions with other tests. */
   private String name() {
     return namespace.name();
   }
@@ -99,7 +99,7 @@ final class WebhookRig implements AutoCloseable {
     operator = Optional.empty();
   }
 
-  /** The one command, with an administrator's rights and the operator's clock. */
+  /** Runs the webhook installation as administrator, with the operator's clock. */
   void install() {
     Acko.Result result =
         new Acko()
@@ -132,7 +132,7 @@ final class WebhookRig implements AutoCloseable {
     return client.genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster");
   }
 
-  /** The sample of three servers under another name, with other words in its text. */
+  /** Returns the three-node sample with a new name and text replacements. */
   GenericKubernetesResource sample(String name, String... replacements) {
     try {
       String text = Files.readString(Path.of("samples/memory-3.yaml"));
@@ -154,7 +154,7 @@ final class WebhookRig implements AutoCloseable {
     clusters().inNamespace(name()).resource(cluster).dryRun(true).create();
   }
 
-  /** Until the webhook is asked, and answers. */
+  /** Waits until the API server calls the webhook successfully. */
   void awaitAnswers() {
     patiently()
         .untilAsserted(
@@ -167,7 +167,7 @@ final class WebhookRig implements AutoCloseable {
     return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500));
   }
 
-  /** What the API server says; empty if it does as it is told. */
+  /** Returns the API server's error message, or an empty string if the request succeeds. */
   static String refusal(Runnable request) {
     try {
       request.run();
@@ -177,7 +177,7 @@ final class WebhookRig implements AutoCloseable {
     }
   }
 
-  /** The webhook's keys, as they are kept; empty while there are none. */
+  /** Returns the data of the certificate Secret, or an empty map if it does not exist. */
   Map<String, String> keys() {
     Secret secret = client.secrets().inNamespace(name()).withName(name() + "-webhook-keys").get();
     Map<String, String> texts = new TreeMap<>();
@@ -192,7 +192,7 @@ final class WebhookRig implements AutoCloseable {
     return texts;
   }
 
-  /** How many authorities each webhook trusts. */
+  /** Returns the number of CA certificates in each webhook's caBundle. */
   List<Integer> trusted() {
     List<String> bundles = new ArrayList<>();
     mutating().getWebhooks().forEach(one -> bundles.add(one.getClientConfig().getCaBundle()));

@@ -15,8 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A client that writes all the time, to whichever server takes it, and remembers what was
- * acknowledged.
+ * A client that writes continuously to any available Aerospike node and tracks acknowledged writes.
  */
 final class WriteStream implements AutoCloseable {
   private static final String NAMESPACE = "test";
@@ -30,13 +29,13 @@ final class WriteStream implements AutoCloseable {
   private long number;
   private long acknowledged;
 
-  /** Writes enough for every partition to matter, and then goes on and on. */
+  /** Writes enough keys to cover every partition, then keeps writing in the background. */
   WriteStream(Rig rig) {
     this.rig = rig;
     while (number < KEYS) {
       write();
     }
-    assertThat(acknowledged()).describedAs("keys of a cluster at rest").isEqualTo(KEYS);
+    assertThat(acknowledged()).describedAs("keys written to the stable cluster").isEqualTo(KEYS);
     writer = Thread.ofVirtual().name("writes").start(this::run);
   }
 
@@ -62,7 +61,7 @@ final class WriteStream implements AutoCloseable {
     ledger.wrote(key, value, outcome);
   }
 
-  /** Every other one is new: who writes over a record that was lost would hide that. */
+  /** Every second key is new, because overwriting a lost record would hide the loss. */
   private String key() {
     return number < KEYS || number % 2 == 0 ? "once-" + number : "again-" + number % REWRITTEN;
   }
@@ -71,7 +70,7 @@ final class WriteStream implements AutoCloseable {
     return anywhere(path -> path.read(key)).orElseGet(() -> new Read.Unavailable("no server"));
   }
 
-  /** Through the servers in turn, the first that lets a client in. */
+  /** Tries the Aerospike nodes in turn until one accepts the request. */
   private <T> Optional<T> anywhere(Function<DataPath, T> use) {
     List<Membership> servers =
         new ArrayList<>(rig.machines.kubelet().memberships(rig.namespace.name()).values());
@@ -84,12 +83,12 @@ final class WriteStream implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** How many writes were acknowledged so far. */
+  /** Returns the number of acknowledged writes. */
   synchronized long acknowledged() {
     return acknowledged;
   }
 
-  /** Reads every key: what was acknowledged is there, or what was in doubt since. */
+  /** Asserts that every key has its last acknowledged value or a later in-doubt one. */
   synchronized void assertNothingLost() {
     await("an answer for every key")
         .atMost(Rig.PATIENCE)

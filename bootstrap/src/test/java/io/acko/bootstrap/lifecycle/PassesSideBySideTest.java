@@ -18,7 +18,7 @@ class PassesSideBySideTest {
       new AtomicReference<>(Instant.parse("2026-06-01T12:00:00Z"));
 
   @Test
-  void runsPassesSideBySide() {
+  void runsReconcilesConcurrently() {
     try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(5))) {
       CountDownLatch both = new CountDownLatch(2);
@@ -34,7 +34,7 @@ class PassesSideBySideTest {
   }
 
   @Test
-  void wakesWhenTheClockIsPutForwardAndNotBefore() throws InterruptedException {
+  void wakesOnlyAfterClockAdvances() throws InterruptedException {
     try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(1))) {
       AtomicInteger woken = new AtomicInteger();
@@ -47,7 +47,7 @@ class PassesSideBySideTest {
   }
 
   @Test
-  void interruptsAPassThatTakesTooLong() {
+  void interruptsOverdueReconcile() {
     try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMillis(200), Duration.ofSeconds(1))) {
       AtomicBoolean interrupted = new AtomicBoolean();
@@ -57,7 +57,7 @@ class PassesSideBySideTest {
   }
 
   @Test
-  void letsPassesEndBeforeItCloses() {
+  void closeWaitsForRunningReconciles() {
     AtomicBoolean ended = new AtomicBoolean();
     try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMinutes(5), Duration.ofSeconds(5))) {

@@ -67,25 +67,24 @@ class ProcessHealthTest {
     public void close() {}
   }
 
-  /** Nobody leads here, nor ever did: what counts is that the caches are full. */
   @Test
   @Tag("B131")
   @Tag("F167")
-  void whoDoesNotLeadIsReadyAllTheSame() {
+  void followerIsReady() {
     try (VirtualThreadReconcileExecutor idle = idle()) {
       assertThat(health(new Watch(true, NOTHING), idle).unreadiness()).isEmpty();
       assertThat(health(new Watch(false, NOTHING), idle).unreadiness()).isPresent();
     }
   }
 
-  /** Only a new process lists everything anew, so this is what makes the kubelet start one. */
+  /** A failed liveness probe restarts the process, which relists all objects. */
   @Test
-  void whoseWatchHasDiedIsIllAndSaysOfWhat() {
+  void staleWatchFailsLiveness() {
     try (VirtualThreadReconcileExecutor ticking = idle()) {
       assertThat(health(new Watch(true, NOTHING), ticking).illness()).isEmpty();
       assertThat(health(new Watch(true, Optional.of("Pod data/demo-0-1")), ticking).illness())
           .hasValueSatisfying(
-              why -> assertThat(why).contains("a watch is dead", "Pod data/demo-0-1"));
+              why -> assertThat(why).contains("a watch is stale", "Pod data/demo-0-1"));
     }
   }
 

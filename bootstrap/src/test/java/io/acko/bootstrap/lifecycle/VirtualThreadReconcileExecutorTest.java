@@ -21,7 +21,7 @@ class VirtualThreadReconcileExecutorTest {
       new AtomicReference<>(Instant.parse("2026-06-01T12:00:00Z"));
 
   @Test
-  void aPassThatTakesTooLongIsInterrupted() throws InterruptedException {
+  void interruptsOverdueReconcile() throws InterruptedException {
     CountDownLatch interrupted = new CountDownLatch(1);
     try (VirtualThreadReconcileExecutor execution =
         execution(Duration.ofMillis(200), Duration.ZERO)) {
@@ -33,7 +33,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void aSlowPassHoldsNoOtherUp() throws InterruptedException {
+  void slowReconcileDoesNotBlockOthers() throws InterruptedException {
     CountDownLatch quick = new CountDownLatch(1);
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
       for (int i = 0; i < 100; i++) {
@@ -48,7 +48,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void theQueueIsWokenWhenTheClockSaysSoHoweverTheClockGotThere() {
+  void wakesQueueAfterClockJumps() {
     AtomicBoolean woken = new AtomicBoolean();
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
       execution.wakeAt(now.get().plus(LONG), () -> woken.set(true));
@@ -61,7 +61,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void aClockThatAnErrorStoppedIsNotSaidToTick() {
+  void reportsTimerStoppedByError() {
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
       assertThat(execution.ticking()).isTrue();
 
@@ -76,7 +76,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void passesUnderWayComeToTheirEndBeforeItIsClosed() {
+  void closeWaitsForRunningReconciles() {
     AtomicBoolean ended = new AtomicBoolean();
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ofSeconds(20))) {
       execution.start(
@@ -90,7 +90,7 @@ class VirtualThreadReconcileExecutorTest {
   }
 
   @Test
-  void aPassThatDoesNotEndInTimeIsInterruptedWhenItIsClosed() throws InterruptedException {
+  void closeInterruptsReconcileAfterGracePeriod() throws InterruptedException {
     CountDownLatch interrupted = new CountDownLatch(1);
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ofMillis(200))) {
       execution.start(SLOW, () -> sleepUntilInterrupted(interrupted));

@@ -29,15 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Helm makes of the chart that {@code acko chart} writes. */
+/** Renders the chart that {@code acko chart} writes with Helm's libraries. */
 @Tag("integration")
 class ChartTest {
   private static final String NAME = "acko-aerospike-ce-kubernetes-operator";
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
   private static final Path PLAIN = Path.of("deploy/acko.yaml");
 
-  /** Another value for each that there is, as it would be written in a file of values. */
-  private static final Map<String, String> OTHERS =
+  /** A non-default YAML value for each chart value. */
+  private static final Map<String, String> OVERRIDES =
       Map.ofEntries(
           Map.entry("nameOverride", "nameOverride: other"),
           Map.entry("fullnameOverride", "fullnameOverride: other"),
@@ -119,7 +119,7 @@ class ChartTest {
 
   @Test
   @Tag("F160")
-  void rightsWebhookAndDefinitionsAreThoseThatTheCommandsPrint() {
+  void rbacWebhookAndCrdsMatchCliOutput() {
     assertThat(objects("{}"))
         .containsAll(parsed(Wiring.run("rbac", "--lease-namespace", "ops", "--webhook-name", NAME)))
         .containsAll(
@@ -129,7 +129,7 @@ class ChartTest {
 
   @Test
   @Tag("F161")
-  void templatesAreReviewedAndCompletedLikeClusters() {
+  void webhooksCoverTemplatesAndClusters() {
     for (String kind : List.of("Mutating", "Validating")) {
       assertThat(objects("{}"))
           .filteredOn(one -> one.getKind().equals(kind + "WebhookConfiguration"))
@@ -141,28 +141,32 @@ class ChartTest {
     }
   }
 
-  /** A hook is no part of the release: it is written over at each upgrade and stays at the end. */
+  /**
+   * Hook resources are not part of the release, so upgrades overwrite them and uninstall leaves
+   * them.
+   */
   @Test
   @Tag("F164")
-  void nothingIsMadeByAHook() {
+  void usesNoHelmHooks() {
     assertThat(chart.text("acko", "ops", "cluster: {enabled: true, spec: {size: 1}}"))
         .doesNotContain("helm.sh/hook", "kind: AerospikeClusterTemplate");
   }
 
   /**
-   * As distributions write theirs: v1.33.1-eks-abc. Without the last part such would be too old.
+   * Managed distributions report versions such as v1.33.1-eks-abc, which need the {@code -0} suffix
+   * in the constraint.
    */
   @Test
   @Tag("B119")
-  void aKubernetesWithAWordBehindItsVersionIsNotTurnedAway() {
+  void acceptsKubernetesVersionWithSuffix() {
     assertThat(Wiring.chart().files().get("Chart.yaml"))
         .containsPattern("kubeVersion: \">=1\\.\\d+\\.0-0\"");
   }
 
-  /** Alpha and beta versions go; only the project's own is one. */
+  /** The project's own v1alpha1 is the only exception. */
   @Test
   @Tag("B118")
-  void nothingIsAskedForInAVersionThatMayGo() {
+  void usesNoAlphaOrBetaApis() {
     assertThat(
             Stream.concat(
                 objects("serviceMonitor: {enabled: true}").stream().map(HasMetadata::getApiVersion),
@@ -173,10 +177,10 @@ class ChartTest {
         .allMatch(version -> version.matches("([a-z0-9.]+/)?v[0-9]+"));
   }
 
-  /** The peer's limit was too small for its caches, and its warning began at the limit itself. */
+  /** ACKO's memory limit was too small for its caches, and its alert fired only at the limit. */
   @Test
   @Tag("F165")
-  void memoryFollowsTheLimitAndTheWarningIsAShareOfIt() throws IOException {
+  void heapAndMemoryAlertScaleWithLimit() throws IOException {
     assertThat(Files.readString(Path.of("bin/jvm.options"))).contains("-XX:MaxRAMPercentage");
     assertThat(Wiring.chart().files().get("manifest/alerts.yaml"))
         .containsPattern("used_bytes\\{[^/]+\\s+/ [^>]+max_bytes\\{[^>]+> 0\\.\\d");
@@ -184,7 +188,7 @@ class ChartTest {
 
   @Test
   @Tag("F166")
-  void whereOnlySomeNamespacesAreWatchedTheRoleIsBoundInThoseAlone() {
+  void bindsRoleOnlyInWatchedNamespaces() {
     List<HasMetadata> objects = objects("namespaces: [one, two]");
 
     assertThat(objects)
@@ -204,12 +208,12 @@ class ChartTest {
   }
 
   @Test
-  void noPlaceIsLeftUnfilled() {
+  void replacesAllPlaceholders() {
     assertThat(chart.text("acko", "ops", "namespaces: [one]")).doesNotContain("{{", "{watched}");
   }
 
   @Test
-  void alertsAndDashboardAreThoseThatTheCommandsPrint() {
+  void alertsAndDashboardMatchCliOutput() {
     String values =
         "prometheusRule: {enabled: true, additionalLabels: {release: prom}}\n"
             + "grafanaDashboard: {enabled: true}";
@@ -229,7 +233,7 @@ class ChartTest {
 
   /** The job of a ServiceMonitor's target is the name of its Service. */
   @Test
-  void aReleaseThatIsDownIsWarnedOfThoughAnotherIsScraped() {
+  void downAlertIsScopedToRelease() {
     String values = "{prometheusRule: {enabled: true}, serviceMonitor: {enabled: true}}";
     String job = NAME + "-metrics";
 
@@ -242,16 +246,16 @@ class ChartTest {
   @Test
   void everyValueHasAnEffect() {
     Map<String, String> made = new TreeMap<>();
-    OTHERS.forEach((value, other) -> made.put(chart.text("acko", "ops", other), value));
+    OVERRIDES.forEach((value, other) -> made.put(chart.text("acko", "ops", other), value));
     made.put(chart.text("acko", "ops", "{}"), "none");
 
-    // A switch and what hides behind it are told apart, too.
-    assertThat(made).hasSize(OTHERS.size() + 1);
-    assertThat(leaves("", values())).isEqualTo(new TreeSet<>(OTHERS.keySet()));
+    // Also distinguishes a feature's enabled flag from its other values.
+    assertThat(made).hasSize(OVERRIDES.size() + 1);
+    assertThat(leaves("", values())).isEqualTo(new TreeSet<>(OVERRIDES.keySet()));
   }
 
   @Test
-  void aValueThatThereIsNotIsRefusedByItsName() {
+  void rejectsUnknownValueByName() {
     assertThat(chart.refusal("replicas: 3")).contains("replicas");
     assertThat(chart.refusal("webhook: {prot: 1}")).contains("/webhook", "prot");
     assertThat(chart.refusal("settings: {loglevel: debug}")).contains("/settings", "loglevel");
@@ -261,7 +265,7 @@ class ChartTest {
 
   @Test
   @Tag("F166")
-  void whateverElseCanBeSetIsAValueTooAndIsReadByTheOperator() {
+  void exposesEveryOperatorSetting() {
     Set<Setting> others =
         EnumSet.complementOf(
             EnumSet.of(
@@ -291,9 +295,9 @@ class ChartTest {
                 Map.of(Setting.OPEN_DURATION, "7m", Setting.FAILURE_THRESHOLD, "4")));
   }
 
-  /** Else the new one of a release would wait for a lease that another release holds. */
+  /** Otherwise the release would wait for a Lease that another release holds. */
   @Test
-  void aReleaseWithAPartOfTheClustersHasALeaseOfItsOwn() {
+  void releaseWithSelectorUsesOwnLease() {
     OperatorSettings settings = read(objects("selector: 'shard in (west, north)'"));
 
     assertThat(settings.selector().selects(Map.of("shard", "north"))).isTrue();
@@ -302,7 +306,7 @@ class ChartTest {
   }
 
   @Test
-  void aReleaseForSomeNamespacesHasALeaseOfItsOwn() {
+  void releaseWithNamespacesUsesOwnLease() {
     assertThat(read(objects("namespaces: [one]")).lease().name()).isEqualTo(NAME);
   }
 
@@ -313,7 +317,7 @@ class ChartTest {
         "acko.v2",
         "a-release-whose-name-is-as-long-as-helm-lets-it-be-53"
       })
-  void theOperatorStartsWhateverItsReleaseIsCalled(String release) {
+  void settingsAreValidForAnyReleaseName(String release) {
     List<HasMetadata> objects = parsed(chart.text(release, "ops", "crds: {install: false}"));
     String name = read(objects).webhook().name();
 
@@ -321,12 +325,12 @@ class ChartTest {
   }
 
   @Test
-  void aVariableThatLooksLikeATruthValueKeepsItsName() {
+  void quotesBooleanLikeVariableName() {
     assertThat(chart.text("acko", "ops", "env: {'NO': one}")).contains("name: \"NO\"");
   }
 
   @Test
-  void aNamespaceThatLooksLikeANumberStaysAName() {
+  void quotesNumericNamespace() {
     String values =
         "{namespaces: ['2024'], cluster: {enabled: true, spec: {size: 1}}, prometheusRule: {enabled: true}}";
 
@@ -336,7 +340,7 @@ class ChartTest {
   }
 
   @Test
-  void noClusterIsMadeThatItsReleaseWouldLeaveAlone() {
+  void createsOnlyClusterThatReleaseManages() {
     String cluster = "cluster: {enabled: true, spec: {size: 1}}\n";
 
     assertThat(objects(cluster + "selector: 'shard=west, tier==1'"))
@@ -348,7 +352,7 @@ class ChartTest {
   }
 
   @Test
-  void givenCertificatesAreMountedWhereTheOperatorLooksForThem() {
+  void mountsExternalCertificatesAtConfiguredPath() {
     List<HasMetadata> objects = objects("webhook: {existingSecret: issued}");
     OperatorSettings.WebhookChoice webhook = read(objects).webhook();
     var pod = DeployedSettings.deployment(objects).getSpec().getTemplate().getSpec();
@@ -362,10 +366,10 @@ class ChartTest {
         .containsExactly("issued");
   }
 
-  // The peer's binary needed a certificate whatever this said.
+  // ACKO required a certificate even with the webhook disabled.
   @Test
   @Tag("F162")
-  void withoutAWebhookNothingOfItIsThereAndTheOperatorDoesNotListen() {
+  void disabledWebhookHasNoObjectsOrPort() {
     List<HasMetadata> objects = objects("webhook: {enabled: false}");
 
     assertThat(objects)
@@ -375,7 +379,7 @@ class ChartTest {
   }
 
   @Test
-  void noRightIsGivenForKeysOrBundlesThatTheOperatorDoesNotKeep() {
+  void omitsUnneededCertificatePermissions() {
     assertThat(rights("{}"))
         .contains(
             "create /secrets",
@@ -395,10 +399,10 @@ class ChartTest {
     return Rights.of(objects(values));
   }
 
-  // The peer's chart changed the Service alone.
+  // ACKO's chart changed the port only in the Service.
   @Test
   @Tag("F162")
-  void thePortOfTheWebhookIsTheSameWhereverItStands() {
+  void webhookPortIsConsistent() {
     List<HasMetadata> objects = objects("webhook: {port: 9555}");
 
     assertThat(DeployedSettings.environment(objects)).containsEntry("ACKO_WEBHOOK_PORT", "9555");
@@ -410,10 +414,10 @@ class ChartTest {
         .hasSize(1);
   }
 
-  // The peer's policies cut the operator off from the servers.
+  // ACKO's policies blocked the operator's traffic to the Aerospike nodes.
   @Test
   @Tag("F163")
-  void aNetworkPolicyHoldsNothingBackOnTheWayOutAndLetsProbesScrapesAndReviewsIn() {
+  void networkPolicyAllowsEgressTelemetryAndWebhook() {
     assertThat(objects("networkPolicy: {enabled: true}"))
         .filteredOn(one -> one.getKind().equals("NetworkPolicy"))
         .singleElement()
@@ -424,10 +428,10 @@ class ChartTest {
                     .doesNotContain("Egress"));
   }
 
-  /** The definitions are templates of the chart, so that an upgrade brings the newer ones. */
+  /** The CRDs are chart templates, so that helm upgrade updates them. */
   @Test
   @Tag("B120")
-  void whatHoldsRecordsStaysWhenTheReleaseIsTakenAway() {
+  void keepsCrdsAndClusterOnUninstall() {
     assertThat(objects("cluster: {enabled: true, spec: {size: 1}}"))
         .filteredOn(
             one ->
@@ -440,7 +444,7 @@ class ChartTest {
   }
 
   @Test
-  void thePlainManifestsAreWhatTheChartMakes() throws IOException {
+  void plainManifestsMatchChart() throws IOException {
     String made =
         "# Generated from the chart. To update it, run ChartTest with "
             + "-Dpages.write=true.\n"
@@ -453,7 +457,7 @@ class ChartTest {
   }
 
   @Test
-  void aReplicaThatLeavesAnswersUntilNobodyIsSentToItAndStillHasTimeToDrain() {
+  void gracePeriodCoversPreStopAndShutdown() {
     List<HasMetadata> objects = objects("{}");
     long sleep =
         DeployedSettings.container(objects).getLifecycle().getPreStop().getSleep().getSeconds();
@@ -464,12 +468,12 @@ class ChartTest {
         .isGreaterThan(sleep + read(objects).drainTime().toSeconds());
     assertThat(
             DeployedSettings.container(objects("terminationGracePeriodSeconds: 3")).getLifecycle())
-        .as("the API server refuses a sleep beyond the grace period")
+        .as("the API server rejects a preStop sleep longer than the grace period")
         .isNull();
   }
 
   @Test
-  void aReplicaRunsAsWhomTheImageOrThePlatformSaysButNeverAsRoot() {
+  void runsAsNonRootWithoutFixedUser() {
     assertThat(chart.text("acko", "ops", "crds: {install: false}"))
         .contains("runAsNonRoot: true")
         .doesNotContain("runAsUser");
@@ -490,7 +494,7 @@ class ChartTest {
         "settings: {status-page-port: 8080} | must differ",
         "cluster: {enabled: true} | cluster.spec"
       })
-  void whatCannotWorkIsRefusedBeforeAReplicaStarts(String values, String complaint) {
+  void rejectsInvalidValuesAtRenderTime(String values, String complaint) {
     assertThat(chart.refusal(values)).contains(complaint);
   }
 
@@ -530,7 +534,7 @@ class ChartTest {
     return (Map<String, Object>) value;
   }
 
-  /** The path of every value that is no map, or an empty one. */
+  /** Returns the paths of all leaf values, including empty maps. */
   private static Set<String> leaves(String path, Map<String, Object> values) {
     Set<String> leaves = new TreeSet<>();
     values.forEach(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The settings that a Deployment's variables give, as the process would read them. */
+/** Reads the operator settings from a Deployment's environment variables. */
 public final class DeployedSettings {
   private DeployedSettings() {}
 
@@ -26,7 +26,6 @@ public final class DeployedSettings {
     return given;
   }
 
-  /** The Deployment among all objects. */
   public static Deployment deployment(List<HasMetadata> objects) {
     return objects.stream()
         .filter(Deployment.class::isInstance)

@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * What Helm makes of the chart, by Helm's own packages: its files in a folder and the program that
- * renders it. Where Go is missing it is skipped, and where that may not be, it fails.
+ * Renders the chart with Helm's Go packages. If Go is missing, tests are skipped unless the build
+ * requires it.
  */
 public final class RenderedChart {
   private static final int NO_GO = 3;
@@ -27,7 +27,7 @@ public final class RenderedChart {
     this.chart = chart;
   }
 
-  /** The chart of this build, written to a folder. */
+  /** Writes the chart to a directory. */
   public static RenderedChart in(Path folder) {
     Outcome built = run(List.of(Path.of("src/test/chart/build").toAbsolutePath().toString()), "");
     if (built.code() == NO_GO && !Boolean.getBoolean("control-plane.required")) {
@@ -43,14 +43,14 @@ public final class RenderedChart {
     return new RenderedChart(Path.of(built.text().strip()), folder);
   }
 
-  /** All objects, as YAML; the values have to be good. */
+  /** Returns all objects as YAML. The values must be valid. */
   public String text(String release, String namespace, String values) {
     Outcome rendered = render(release, namespace, values);
     assertThat(rendered.code()).as(rendered.complaint()).isZero();
     return rendered.text();
   }
 
-  /** What is said of values that are refused. */
+  /** Returns the error message for invalid values. */
   public String refusal(String values) {
     Outcome rendered = render("acko", "ops", values);
     assertThat(rendered.code()).as(rendered.text()).isEqualTo(1);
@@ -74,7 +74,7 @@ public final class RenderedChart {
         try (var stdin = process.getOutputStream()) {
           stdin.write(input.getBytes(StandardCharsets.UTF_8));
         }
-        assertThat(process.waitFor(10, MINUTES)).as("%s ends", words).isTrue();
+        assertThat(process.waitFor(10, MINUTES)).as("%s exits", words).isTrue();
         return new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
       } finally {
         Files.delete(out);
@@ -84,7 +84,7 @@ public final class RenderedChart {
       throw new UncheckedIOException(unreadable);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("stopped while a chart was rendered", stopped);
+      throw new IllegalStateException("interrupted while rendering the chart", stopped);
     }
   }
 

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the roles among some objects let the operator do. */
+/** Extracts the operator's permissions from RBAC manifests. */
 public final class Rights {
   private Rights() {}
 
-  /** Each as {@code patch apps/statefulsets}. */
+  /** Returns permissions in the form {@code patch apps/statefulsets}. */
   public static Set<String> of(List<HasMetadata> objects) {
     return objects.stream()
         .flatMap(Rights::rules)
@@ -22,7 +22,7 @@ public final class Rights {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Those of the operator: what people may do is for them to need. */
+  /** Skips the roles that are aggregated for users. */
   private static Stream<PolicyRule> rules(HasMetadata object) {
     return switch (object) {
       case Role role -> role.getRules().stream();

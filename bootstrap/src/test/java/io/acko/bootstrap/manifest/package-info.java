@@ -1,2 +1,2 @@
-/** The chart, judged by what Helm makes of it. */
+/** Tests of the Helm chart. */
 package io.acko.bootstrap.manifest;

@@ -18,13 +18,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * The smallest image that Java runs in, made of the Java that runs this and the libraries that it
- * loads: so an image can be built and started where nothing can be fetched.
- *
- * <p>The build calls it before the tests of what was packaged.
+ * Builds a minimal base image from the local JDK and its shared libraries, so that the image tests
+ * need no download. Maven runs it before the packaging tests.
  */
 final class BaseImage {
-  /** Where Java is in it. */
+  /** The JDK's path in the image. */
   static final String JAVA = "opt/java";
 
   private static final int PROGRAM = 0755;
@@ -76,7 +74,7 @@ final class BaseImage {
     }
   }
 
-  /** What the system's loader adds to Java; nothing where there is no such loader. */
+  /** Returns the shared libraries that the JDK loads, or none if they cannot be listed. */
   private static Set<String> libraries(Path home) throws IOException, InterruptedException {
     Set<String> found = new TreeSet<>();
     if (!System.getProperty("os.name").equals("Linux")) {
@@ -103,7 +101,7 @@ final class BaseImage {
         .formatted(architecture, JAVA, digest(layer));
   }
 
-  /** In hexadecimal digits, as images name what they are made of. */
+  /** Returns the file's SHA-256 digest in hexadecimal. */
   static String digest(Path file) throws IOException {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -113,7 +111,7 @@ final class BaseImage {
       }
       return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException every) {
-      throw new AssertionError("every Java has it", every);
+      throw new AssertionError("SHA-256 is not available", every);
     }
   }
 

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The list of components that scanners read says what is handed out, no more and no less. */
+/** Checks that the SBOM lists exactly the shipped jars. */
 class ComponentsIT {
-  /** Annotations that the build reads and that nothing needs when it runs. */
-  private static final String READ_BY_THE_BUILD = "jspecify-";
+  /** Compile-time annotations that are not needed at runtime. */
+  private static final String COMPILE_ONLY = "jspecify-";
 
   private static JsonNode list = new JsonMapper().createObjectNode();
 
@@ -31,7 +31,7 @@ class ComponentsIT {
   }
 
   @Test
-  void everyJarThatRunsIsListedAndNothingElse() throws IOException {
+  void listsExactlyTheRuntimeJars() throws IOException {
     List<String> listed =
         components()
             .map(
@@ -40,7 +40,7 @@ class ComponentsIT {
                         + "-"
                         + component.path("version").asString()
                         + ".jar")
-            .filter(name -> !name.startsWith(READ_BY_THE_BUILD))
+            .filter(name -> !name.startsWith(COMPILE_ONLY))
             .sorted()
             .toList();
     try (Stream<Path> jars = Files.list(Path.of("target", "lib").toAbsolutePath())) {
@@ -54,7 +54,7 @@ class ComponentsIT {
   }
 
   @Test
-  void everyForeignComponentHasAChecksumAndALicence() {
+  void everyDependencyHasChecksumAndLicense() {
     assertThat(components())
         .filteredOn(component -> !component.path("group").asString().equals("io.acko"))
         .hasSizeGreaterThan(30)
@@ -69,7 +69,7 @@ class ComponentsIT {
   }
 
   @Test
-  void nothingInItDependsOnWhenItWasWritten() {
+  void isReproducible() {
     assertThat(list.path("bomFormat").asString()).isEqualTo("CycloneDX");
     assertThat(list.has("serialNumber")).isFalse();
     assertThat(list.at("/metadata").has("timestamp")).isFalse();

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs an image as Kubernetes would by the chart: as the image's user, on files that cannot be
- * written, with a {@code /tmp} of its own. It takes root on Linux and no engine.
+ * Runs an image as the chart configures it: with the image's user, a read-only root file system and
+ * a private {@code /tmp}. Needs root on Linux but no container engine.
  */
 final class Container {
   private static final String READ_ONLY =
@@ -34,7 +34,7 @@ final class Container {
     this.shell = new Shell(root);
   }
 
-  /** Lays the layers over each other, as an engine does, and adds what an engine adds. */
+  /** Unpacks the layers and adds the files that a container engine would. */
   static Container of(ImageArchive image, Path root) throws IOException, InterruptedException {
     Shell shell = new Shell(root);
     for (Path layer : image.layers()) {
@@ -50,19 +50,19 @@ final class Container {
     return new Container(root, image.config());
   }
 
-  /** Skips a test where nothing can be run so, unless that is required. */
+  /** Skips the test if containers cannot run here, unless the build requires it. */
   static void assumeAvailable() throws IOException, InterruptedException {
     Shell.Result mounted =
         new Shell(Path.of("."))
             .run("unshare", "--mount", "--setuid=0", "mount", "-t", "tmpfs", "none", "/mnt");
     if (mounted.code() != 0 && !Boolean.getBoolean("control-plane.required")) {
-      String why = "the image is not started here, which takes root on Linux: " + mounted.out();
+      String why = "running the image requires root on Linux: " + mounted.out();
       System.out.println("SKIPPED: " + why);
       Assumptions.abort(why);
     }
   }
 
-  /** What the image does with these arguments. */
+  /** Runs the image's entry point with these arguments. */
   Shell.Result run(String... arguments) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive that needs neither Docker nor Maven, unpacked where nothing else is. */
+/** Tests the CLI archive, unpacked in an empty directory. */
 class DistributionIT {
-  /** What the build's properties fix for every file that it writes. */
+  /** The fixed timestamp of the reproducible build. */
   private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final int EXECUTABLE = 0755;
@@ -56,27 +56,27 @@ class DistributionIT {
   }
 
   @Test
-  void itTellsItsVersion() throws IOException, InterruptedException {
+  void printsVersion() throws IOException, InterruptedException {
     Shell.Result told = acko("--version");
     assertThat(told.code()).as(told.out()).isZero();
     assertThat(told.out()).startsWith("acko 0.");
   }
 
   @Test
-  void itJudgesASample() throws IOException, InterruptedException {
+  void validatesSample() throws IOException, InterruptedException {
     Shell.Result judged = acko("validate", "-f", home.resolve("samples/memory-3.yaml").toString());
     assertThat(judged.code()).as(judged.out()).isZero();
   }
 
   @Test
-  void itPlaysTheWholeOperator() throws IOException, InterruptedException {
+  void runsSimulation() throws IOException, InterruptedException {
     Shell.Result played = acko("simulate");
     assertThat(played.code()).as(played.out()).isZero();
     assertThat(folder.resolve("a folder of one's own/acko-simulation.html")).isNotEmptyFile();
   }
 
   @Test
-  void itIsFoundThroughALinkAsAPluginOfKubectl() throws IOException, InterruptedException {
+  void worksAsKubectlPlugin() throws IOException, InterruptedException {
     Path link = folder.resolve("kubectl-acko");
     Files.createSymbolicLink(link, home.resolve("bin/acko"));
     Shell.Result helped = shell.run(link.toString(), "--help");
@@ -85,7 +85,7 @@ class DistributionIT {
   }
 
   @Test
-  void itHoldsWhatRunsAndNothingOfWhoeverBuiltIt() throws IOException {
+  void containsRuntimeFilesAndNoBuildMachineData() throws IOException {
     List<TarArchiveEntry> entries = entries();
     assertThat(entries)
         .extracting(TarArchiveEntry::getName)

@@ -13,19 +13,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An image in the layout that engines save and load, unpacked.
+ * An unpacked image in the {@code docker save} format.
  *
- * @param folder where its manifest is
+ * @param folder the directory of its manifest
  */
 record ImageArchive(Path folder) {
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** What a container is told when it starts. */
+  /** Returns the container configuration. */
   JsonNode config() throws IOException {
     return json(folder.resolve(manifest().path("Config").asString()));
   }
 
-  /** From the base up. */
+  /** Returns the layers, base layer first. */
   List<Path> layers() throws IOException {
     return manifest()
         .path("Layers")
@@ -34,7 +34,6 @@ record ImageArchive(Path folder) {
         .toList();
   }
 
-  /** What is in a layer. */
   static List<TarArchiveEntry> entries(Path layer) throws IOException {
     List<TarArchiveEntry> entries = new ArrayList<>();
     try (TarArchiveInputStream tar =

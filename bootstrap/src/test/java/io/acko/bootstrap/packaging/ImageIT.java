@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The image that the build makes without an engine, on the Java of this machine. */
+/** Tests the image that Jib builds on the local JDK. */
 class ImageIT {
   private static final Path BUILT = Path.of("target", "image").toAbsolutePath();
 
-  /** What the build's properties fix for every file that it writes. */
+  /** The fixed timestamp of the reproducible build. */
   private static final Instant FIXED = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** What the plugin gives to the two files that it writes itself. */
-  private static final Instant OF_THE_BUILDER = Instant.EPOCH.plusSeconds(1);
+  /** The timestamp of the two files that Jib generates. */
+  private static final Instant JIB_TIMESTAMP = Instant.EPOCH.plusSeconds(1);
 
   private static final int WRITABLE_BY_OTHERS = 022;
 
@@ -38,13 +38,13 @@ class ImageIT {
   }
 
   @Test
-  void twoBuildsAreTheSameByteForByte() throws IOException {
+  void buildIsReproducible() throws IOException {
     assertThat(Files.mismatch(BUILT.resolve("first.tar"), BUILT.resolve("second.tar")))
         .isEqualTo(-1);
   }
 
   @Test
-  void itSaysWhatItIsAndRunsAsNobodyInParticular() throws IOException {
+  void hasLabelsAndNonRootUser() throws IOException {
     JsonNode config = image.config().path("config");
     assertThat(config.path("User").asString()).isEqualTo("65532:65532");
     assertThat(config.path("WorkingDir").asString()).isEqualTo("/tmp");
@@ -56,7 +56,7 @@ class ImageIT {
         .contains("@/opt/acko/jvm.options")
         .endsWith("io.acko.bootstrap.Main");
     assertThat(config.path("Env").valueStream().map(JsonNode::asString))
-        .as("no variable of whoever built it")
+        .as("no environment variable from the build machine")
         .containsExactly("PATH=/" + BaseImage.JAVA + "/bin");
     assertThat(image.config().path("created").asString()).startsWith("2026-01-01T00:00:00");
     assertThat(image.config().toString())
@@ -64,7 +64,7 @@ class ImageIT {
   }
 
   @Test
-  void itHoldsWhatRunsAndNothingThatItsUserCouldChange() throws IOException {
+  void containsOnlyReadOnlyRuntimeFiles() throws IOException {
     List<Path> layers = image.layers();
     for (Path layer : layers.subList(1, layers.size())) {
       for (TarArchiveEntry entry : ImageArchive.entries(layer)) {
@@ -79,14 +79,14 @@ class ImageIT {
         if (entry.isFile()) {
           assertThat(entry.getLastModifiedTime().toInstant())
               .as(entry.getName())
-              .isIn(FIXED, OF_THE_BUILDER);
+              .isIn(FIXED, JIB_TIMESTAMP);
         }
       }
     }
   }
 
   @Test
-  void itRunsOnFilesThatCannotBeWritten() throws IOException, InterruptedException {
+  void runsOnReadOnlyRootFileSystem() throws IOException, InterruptedException {
     Container.assumeAvailable();
     Container container = Container.of(image, Files.createDirectory(folder.resolve("root")));
 

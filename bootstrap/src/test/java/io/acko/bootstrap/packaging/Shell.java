@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs as a person would who has nothing but what was handed out. */
+/** Runs programs in a minimal environment, without the build's tools. */
 final class Shell {
   private static final int PATIENCE_SECONDS = 120;
 
   private final Path folder;
 
   /**
-   * @param folder where the programs run
+   * @param folder the working directory
    */
   Shell(Path folder) {
     this.folder = folder;
   }
 
-  /** What came of it, both streams in one. */
+  /** The exit code and the merged standard output and error. */
   record Result(int code, String out) {}
 
   Result run(String... words) throws IOException, InterruptedException {
@@ -36,7 +36,7 @@ final class Shell {
       process.getOutputStream().close();
       if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new AssertionError(String.join(" ", words) + " does not end");
+        throw new AssertionError(String.join(" ", words) + " timed out");
       }
       return new Result(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));
     } finally {

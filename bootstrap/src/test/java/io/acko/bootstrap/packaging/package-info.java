@@ -1,2 +1,2 @@
-/** Tests of what is handed out: they run after {@code package}, on the files it made. */
+/** Tests of the packaged artifacts. They run after {@code package}. */
 package io.acko.bootstrap.packaging;

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What goes to others, and what does not. */
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
   private static final Instant NOON = Instant.parse("2026-01-02T12:00:00Z");
@@ -89,7 +88,7 @@ class SupportBundleTest {
   }
 
   @Test
-  void noSecretLeavesThoughItsNameDoes() throws UnreadableTextException {
+  void redactsSecretsButKeepsSecretNames() throws UnreadableTextException {
     Map<String, String> files = hostile().files();
     assertThat(files)
         .allSatisfy(
@@ -98,7 +97,7 @@ class SupportBundleTest {
         .contains("the-admin-secret", "kept-name", "kept-key", "REDACTED", "HARMLESS")
         .contains("\"automountServiceAccountToken\"")
         .doesNotContain("managedFields");
-    assertThat(files.get("plan.txt")).contains("cannot be seen").contains("was refused");
+    assertThat(files.get("plan.txt")).contains("cannot read the cluster").contains("was refused");
     assertThat(files.get("README.txt")).contains("data/memory-3", "acko 1.2.3", "9.9.9");
   }
 
@@ -137,7 +136,7 @@ class SupportBundleTest {
         "annotations: {DB_PASS: hunter2, bypass: kept}",
         "annotations: {client-secret: hunter2, secret-key: hunter2, secretName: kept}"
       })
-  void aSecretIsFoundHoweverItIsNamedAndWhatStandsBesideItStays(String field)
+  void redactsEverySecretFormatAndKeepsSurroundingText(String field)
       throws UnreadableTextException {
     JsonObject object = YamlCodec.read("given", "spec: {" + field + "}").getFirst().object();
     SupportBundle bundle =
@@ -149,7 +148,7 @@ class SupportBundleTest {
   }
 
   @Test
-  void theSameIsTheSameArchiveAndCanBeUnpacked() throws Exception {
+  void writesReproducibleValidArchive() throws Exception {
     byte[] first = archive(hostile());
     assertThat(archive(hostile())).isEqualTo(first);
     Map<String, String> unpacked = new TreeMap<>();
@@ -162,7 +161,7 @@ class SupportBundleTest {
   }
 
   @Test
-  void aSimulatedClusterIsToldWithItsPodsServersAndPlan() throws Exception {
+  void includesPodsNodesAndPlan() throws Exception {
     String text = Files.readString(Path.of("../../bootstrap/samples/memory-3.yaml"));
     JsonObject object = YamlCodec.read("sample", text).getFirst().object();
     ClusterSpec spec = ClusterSpec.read(object.map("spec"));
@@ -184,11 +183,12 @@ class SupportBundleTest {
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
     assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");
     assertThat(files.get("objects.json")).contains("StatefulSet");
-    assertThat(files.get("plan.txt")).contains("3 of 3 servers answered", "has nothing to do");
+    assertThat(files.get("plan.txt"))
+        .contains("3 of 3 Aerospike nodes responded", "has nothing to do");
   }
 
   @Test
-  void aSecretIsFoundWhereverItsLineIsBroken() throws UnreadableTextException {
+  void redactsSecretsAcrossWrappedLines() throws UnreadableTextException {
     List<Event> events =
         IntStream.range(0, 50)
             .mapToObj(words -> "x ".repeat(words) + "--password hunter2")

@@ -33,12 +33,12 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyReasonOfTheGateIsExplained(SafetyCheck rule) {
+  void explainsEverySafetyCheckReason(SafetyCheck rule) {
     explains(rule.reason());
   }
 
   @Test
-  void theWordsOfThePageOnTroubleAreExplainedAndNoOthers() throws IOException {
+  void explainsExactlyTheTermsOfTheTroubleshootingPage() throws IOException {
     String page = Files.readString(Path.of("../../bootstrap/docs/reference/troubleshooting.md"));
     List<String> words =
         Pattern.compile("`([A-Z][A-Za-z]{3,})`")
@@ -59,42 +59,43 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyCauseOfAnOpenBreakerIsExplained(OpenCause cause) {
+  void explainsEveryCircuitBreakerCause(OpenCause cause) {
     explains(cause.text());
   }
 
-  /** With its kind, what it says, and a way out. */
+  /** Asserts that the output has a category, a meaning and a fix. */
   private static void explains(String word) {
-    assertThat(told(word))
+    assertThat(explanation(word))
         .matches(
             "(?s)"
                 + word
-                + "\\n  (a condition|a phase|why [a-z ]+)\\n\\n +says +[a-z].{20,}\\n +fix +[A-Za-z].{4,}");
+                + "\\n  (a condition|a phase|a condition reason|a reason why [a-z ]+)\\n\\n"
+                + " +meaning +[a-z].{20,}\\n +fix +[A-Za-z].{4,}");
   }
 
   @ParameterizedTest
   @EnumSource
   void everyFieldIsExplained(CustomResourceDefinitions definition) {
     for (Field field : SchemaFieldList.of(definition).all()) {
-      assertThat(told(field.path())).as(field.path()).startsWith(field.path() + "\n");
+      assertThat(explanation(field.path())).as(field.path()).startsWith(field.path() + "\n");
     }
   }
 
   @Test
-  void everyParameterSectionAndRemovedNameIsExplainedByItsWholePath() {
+  void explainsEveryParameterAndSectionByFullPath() {
     for (ConfigParameter one : NEWEST.parameters()) {
-      assertThat(told(one.context() + "/" + one.name()))
+      assertThat(explanation(one.context() + "/" + one.name()))
           .as("%s/%s", one.context(), one.name())
           .contains(one.name())
-          .contains("a change");
+          .contains("on change");
     }
     for (ConfigSection one : NEWEST.sections()) {
-      assertThat(told(one.inside())).as(one.inside()).contains(one.name());
+      assertThat(explanation(one.inside())).as(one.inside()).contains(one.name());
     }
     for (RemovedParameter one : NEWEST.obsolete()) {
-      assertThat(told(one.context() + "/" + one.name()))
+      assertThat(explanation(one.context() + "/" + one.name()))
           .as("%s/%s", one.context(), one.name())
-          .contains("it is gone");
+          .contains("removed: ");
     }
   }
 
@@ -109,11 +110,11 @@ class ExplanationTest {
     "network.heartbeat.interval, spec.aerospikeConfig.network.heartbeat.interval",
     "namespaces.sets.disable-eviction, spec.aerospikeConfig.namespaces[].sets[].disable-eviction"
   })
-  void aParameterIsFoundHoweverItIsWritten(String written, String path) {
-    assertThat(told(written)).startsWith(path + "\n");
+  void findsParameterByAnyPathSpelling(String written, String path) {
+    assertThat(explanation(written)).startsWith(path + "\n");
   }
 
-  /** As people write it who think of the spec; parameters of servers of that name go first. */
+  /** An Aerospike parameter with the same name takes precedence. */
   @ParameterizedTest
   @CsvSource({
     "paused, spec.paused",
@@ -123,24 +124,24 @@ class ExplanationTest {
     "network.heartbeat, spec.aerospikeConfig.network.heartbeat",
     "storage-engine, spec.aerospikeConfig.namespaces[].storage-engine",
   })
-  void aPathInTheSpecIsFoundWithoutItsBeginning(String written, String path) {
-    assertThat(told(written)).startsWith(path + "\n");
+  void findsFieldWithoutSpecPrefix(String written, String path) {
+    assertThat(explanation(written)).startsWith(path + "\n");
   }
 
   @Test
   void everyRuleIsExplainedByItsId() {
     for (ValidationRule rule : RuleCatalog.ALL) {
-      assertThat(told(rule.id()))
-          .startsWith(rule.id() + "\n  a rule of admission\n")
-          .contains("judges", "says", "fix", "follows")
+      assertThat(explanation(rule.id()))
+          .startsWith(rule.id() + "\n  a validation rule\n")
+          .contains("field", "message", "fix", "severity")
           .doesNotContain("{}");
     }
   }
 
   @Test
-  void whatOneVersionKnowsAndAnotherDoesNotIsToldApart() {
-    assertThat(told("apply-ttl-reductions"))
-        .containsSubsequence("8.0", "do not know it", "8.1 and later", "default   true");
+  void distinguishesServerVersions() {
+    assertThat(explanation("apply-ttl-reductions"))
+        .containsSubsequence("8.0", "not supported", "8.1 and later", "default   true");
   }
 
   @ParameterizedTest
@@ -151,7 +152,7 @@ class ExplanationTest {
     "pausd, spec.paused",
     "config-admin-enforcd, config-admin-enforced"
   })
-  void whatWasProbablyMeantIsSuggested(String written, String meant) {
+  void suggestsSimilarNames(String written, String meant) {
     assertThat(
             new Explanation(written)
                 .print(new TextWriter(new PrintWriter(new StringWriter()), 100)))
@@ -159,7 +160,7 @@ class ExplanationTest {
     assertThat(new Explanation(written).similar()).contains(meant);
   }
 
-  private static String told(String name) {
+  private static String explanation(String name) {
     StringWriter out = new StringWriter();
     assertThat(new Explanation(name).print(new TextWriter(new PrintWriter(out), 100)))
         .as(name)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page word for word; run with {@code -Dpages.write=true} to write it anew, and read it. */
+/** Compares the output with golden files. Regenerate them with {@code -Dpages.write=true}. */
 class StatusPrinterTest {
   private static final Path RESOURCES = Path.of("src/test/resources/io/acko/adapters/cli/output");
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
@@ -43,7 +43,7 @@ class StatusPrinterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
-  void saysWhatTheStatusSays(String name) throws IOException, UnreadableTextException {
+  void matchesGoldenFile(String name) throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
     new StatusPrinter(given(name), EVENTS, NOON).print(new TextWriter(new PrintWriter(out), 100));
 
@@ -55,7 +55,7 @@ class StatusPrinterTest {
   }
 
   @Test
-  void eventsThatCannotBeReadAreUnknownAndNotNone() throws IOException, UnreadableTextException {
+  void reportsUnreadableEventsAsUnknown() throws IOException, UnreadableTextException {
     StringWriter out = new StringWriter();
     new StatusPrinter(given("status-none"), new Reading.Unknown<>("events is forbidden"), NOON)
         .print(new TextWriter(new PrintWriter(out), 100));
@@ -79,7 +79,7 @@ class StatusPrinterTest {
   }
 
   @Test
-  void theDocumentHasTheWholeStatus() throws IOException, UnreadableTextException {
+  void jsonContainsFullStatus() throws IOException, UnreadableTextException {
     JsonObject object = given("status-open");
 
     JsonObject document = StatusDocument.of(object, EVENTS);

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gets the page for people, and what a browser may do with it. */
 class StatusPageServerTest {
   private final AtomicInteger made = new AtomicInteger();
   private final StatusPageServer server =
@@ -35,21 +34,21 @@ class StatusPageServerTest {
   }
 
   @Test
-  void isMadeOnlyWhenSomebodyLooks() throws IOException {
+  void rendersOnEachRequest() throws IOException {
     int port = server.listen(0);
     assertThat(made).hasValue(0);
 
-    assertThat(ask(port, "GET", "/", "localhost:" + port)).endsWith("<p>page 1</p>");
-    assertThat(ask(port, "GET", "/", "127.0.0.1:1234")).endsWith("<p>page 2</p>");
-    assertThat(ask(port, "GET", "/", "[::1]:" + port)).endsWith("<p>page 3</p>");
+    assertThat(request(port, "GET", "/", "localhost:" + port)).endsWith("<p>page 1</p>");
+    assertThat(request(port, "GET", "/", "127.0.0.1:1234")).endsWith("<p>page 2</p>");
+    assertThat(request(port, "GET", "/", "[::1]:" + port)).endsWith("<p>page 3</p>");
   }
 
   @Test
-  void letsABrowserDoNothingButShowIt() throws IOException {
+  void sendsRestrictiveSecurityHeaders() throws IOException {
     int port = server.listen(0);
 
-    // The digests of "p{}" and of nothing, by sha256sum and base64.
-    assertThat(ask(port, "GET", "/", "localhost"))
+    // The SHA-256 hashes of "p{}" and of the empty string.
+    assertThat(request(port, "GET", "/", "localhost"))
         .contains(
             "Content-security-policy: default-src 'none';"
                 + " style-src 'sha256-gG2yISYereRMiG2lMXrbiUgi0Ubw9p7QCeWcroOvy9Y='; script-src"
@@ -60,29 +59,31 @@ class StatusPageServerTest {
         .contains("Cross-origin-resource-policy: same-origin");
   }
 
-  /** A site can lead a name of its own to a visitor's machine, and would then read the answer. */
+  /** Prevents DNS rebinding. */
   @ParameterizedTest
   @ValueSource(
       strings = {"example.org", "example.org:8090", "localhost.example.org", "10.0.0.7", ""})
-  void isNotGivenToWhoAsksForAnotherMachine(String host) throws IOException {
+  void rejectsNonLocalHostHeader(String host) throws IOException {
     int port = server.listen(0);
 
-    assertThat(ask(port, "GET", "/", host)).startsWith("HTTP/1.1 421").doesNotContain("<p>");
+    assertThat(request(port, "GET", "/", host)).startsWith("HTTP/1.1 421").doesNotContain("<p>");
     assertThat(made).hasValue(0);
   }
 
   @Test
-  void canOnlyBeRead() throws IOException {
+  void allowsOnlyReadMethods() throws IOException {
     int port = server.listen(0);
 
-    assertThat(ask(port, "POST", "/", "localhost")).startsWith("HTTP/1.1 405");
-    assertThat(ask(port, "GET", "/other", "localhost")).startsWith("HTTP/1.1 404");
-    assertThat(ask(port, "HEAD", "/", "localhost")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\n");
+    assertThat(request(port, "POST", "/", "localhost")).startsWith("HTTP/1.1 405");
+    assertThat(request(port, "GET", "/other", "localhost")).startsWith("HTTP/1.1 404");
+    assertThat(request(port, "HEAD", "/", "localhost"))
+        .startsWith("HTTP/1.1 200")
+        .endsWith("\r\n\r\n");
   }
 
-  /** A port that is open to others is open at every address, also at this one. */
+  /** A wildcard listener would also accept connections on this second address. */
   @Test
-  void listensAtOneLocalAddressAlone() throws IOException {
+  void listensOnLoopbackOnly() throws IOException {
     int port = server.listen(0);
 
     try (Socket other = new Socket()) {
@@ -92,8 +93,9 @@ class StatusPageServerTest {
     }
   }
 
-  /** By hand, since clients do not let anybody choose the host that they name. */
-  private static String ask(int port, String method, String path, String host) throws IOException {
+  /** Uses a raw socket, because HTTP clients do not allow overriding the Host header. */
+  private static String request(int port, String method, String path, String host)
+      throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       String asked =
           method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";

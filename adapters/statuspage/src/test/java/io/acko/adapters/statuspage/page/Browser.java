@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Chromium, driven as WebDriver says. Without it tests are skipped, unless real things are required
- * of this run.
+ * Drives Chromium through WebDriver. If it is missing, tests are skipped unless the build requires
+ * it.
  */
 final class Browser implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -52,7 +52,7 @@ final class Browser implements AutoCloseable {
   }
 
   static Browser open() throws IOException, InterruptedException {
-    Programs.need("no page IS TESTED IN A BROWSER", "chromium", "chromedriver");
+    Programs.need("the browser tests ARE SKIPPED", "chromium", "chromedriver");
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -98,7 +98,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** As on a screen of some width, for eyes that like it dark or light. */
+  /** Emulates a screen width and a color scheme. */
   void look(int width, boolean dark) throws IOException, InterruptedException {
     command(
         "Emulation.setDeviceMetricsOverride",
@@ -122,7 +122,7 @@ final class Browser implements AutoCloseable {
     send(session + "/url", JsonObject.build().put("url", page.toString()).build());
   }
 
-  /** What a script in the page gives back, as text. */
+  /** Runs a script in the page and returns its result as text. */
   String run(String script) throws IOException, InterruptedException {
     return send(
             session + "/execute/sync",
@@ -131,7 +131,9 @@ final class Browser implements AutoCloseable {
         .orElse("");
   }
 
-  /** What the browser complained of since it was last asked: refused styles and scripts too. */
+  /**
+   * Returns the console errors since the last call, including content security policy violations.
+   */
   List<String> complaints() throws IOException, InterruptedException {
     return send(session + "/se/log", JsonObject.build().put("type", "browser").build())
         .asList()
@@ -141,7 +143,7 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /** Keeps what it shows, for people to look at. */
+  /** Saves a screenshot. */
   void picture(Path file) throws IOException, InterruptedException {
     JsonValue shot =
         command(
@@ -177,7 +179,7 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // Whoever still runs still writes into the profile.
+    // A running process would keep writing to the profile directory.
     List<ProcessHandle> all =
         Stream.concat(driver.descendants(), Stream.of(driver.toHandle())).toList();
     all.forEach(ProcessHandle::destroyForcibly);

@@ -20,13 +20,12 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-/** What the page on all clusters says, of clusters that the operator's core has worked on. */
 class OverviewPageTest {
   private static final Overview OVERVIEW = PlayedClusters.ofEverySort().overview();
   private static final String PAGE = OverviewPage.render(OVERVIEW);
 
   @Test
-  void isWellFormedAndNeedsNothingFromElsewhere() {
+  void isWellFormedAndSelfContained() {
     assertThat(parsed(PAGE).getDocumentElement().getTagName()).isEqualTo("html");
     assertThat(PAGE)
         .doesNotContain("http:", "https:", "src=", "@import", "url(", "<link", "{{", "style=")
@@ -34,21 +33,21 @@ class OverviewPageTest {
   }
 
   @Test
-  void whoWaitsForAPersonComesFirstAndWhoIsWellComesLast() {
+  void sortsClustersByUrgency() {
     assertThat(elements(PAGE, "article").stream().map(one -> one.getAttribute("id")))
         .containsExactly(
             "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
     assertThat(attentionLevels(PAGE))
         .containsExactly(
-            "! your turn: error",
-            "… at work: rolling restart",
-            "… at work: rolling restart",
+            "! action required: error",
+            "… progressing: rolling restart",
+            "… progressing: rolling restart",
             "Ⅱ paused",
             "✓ ready");
   }
 
   @Test
-  void anOpenBreakerSaysWhySinceWhenAndWhatToDo() {
+  void showsCauseAndAgeOfOpenBreaker() {
     assertThat(article("shop/prices").getTextContent())
         .contains("breaker open for 13 min, next trial in ")
         .contains("'xdr' is Enterprise-only", "force-reconcile");
@@ -56,7 +55,7 @@ class OverviewPageTest {
   }
 
   @Test
-  void everyPodIsAPictureWithItsStateInWordsItsRackAndItsNode() {
+  void showsStateRackAndNodeOfEveryPod() {
     for (ObservedCluster cluster : OVERVIEW.clusters()) {
       ClusterKey key = cluster.resource().key();
       List<String> pictures =
@@ -80,15 +79,15 @@ class OverviewPageTest {
   }
 
   @Test
-  void aRollShowsWhoIsStillToComeAndWhyTheLastRestartWas() {
+  void showsPendingRestartsAndLastRestartReason() {
     String sessions = article("shop/sessions").getTextContent();
 
-    assertThat(sessions).contains("ready, old", "image changed");
+    assertThat(sessions).contains("ready, outdated", "image changed");
     assertThat(sessions).containsPattern("last restart \\d+ s ago, image changed, sessions-0-\\d");
   }
 
   @Test
-  void whoMovesRecordsShowsHowMuchOfAllThatMoves() {
+  void showsMigrationProgressPerPod() {
     Map<String, Object> pods =
         Map.of(
             "demo-0-0", Map.of("migratingPartitions", 120),
@@ -103,18 +102,18 @@ class OverviewPageTest {
   }
 
   @Test
-  void aFollowerSaysThatItDoesNotLeadAndABlindOneThatItMayBeWrong() {
-    assertThat(PAGE).contains("This process leads.").doesNotContain("may be old");
+  void reportsLeadershipAndStaleWatches() {
+    assertThat(PAGE).contains("This replica is the leader.").doesNotContain("may be stale");
     assertThat(
             OverviewPage.render(
                 new Overview(OVERVIEW.clusters(), false, false, "1.0", OVERVIEW.now())))
-        .contains("This process does not lead", "may be old or incomplete");
+        .contains("This replica is not the leader", "may be stale or incomplete");
     assertThat(OverviewPage.render(new Overview(List.of(), true, true, "1.0", OVERVIEW.now())))
-        .contains("There is no AerospikeCluster");
+        .contains("No AerospikeCluster found");
   }
 
   @Test
-  void whatOthersWroteIsTextAndNeverMarkup() {
+  void escapesUntrustedText() {
     String planted = "</dd><script>alert(1)</script>\u0000{{version}}";
 
     String page = OverviewPage.render(overview(planted));
@@ -125,7 +124,7 @@ class OverviewPageTest {
   }
 
   @Test
-  void whatLooksLikeASecretIsNotShown() {
+  void redactsSecrets() {
     String page = OverviewPage.render(overview("cannot log in with password=hunter2 as admin"));
 
     assertThat(page).doesNotContain("hunter2");
@@ -133,7 +132,7 @@ class OverviewPageTest {
         .contains("cannot log in with password=");
   }
 
-  /** One of a cluster whose status a stranger wrote. */
+  /** Returns an overview of one cluster with an untrusted status message. */
   private static Overview overview(String message) {
     Map<String, String> stalled =
         Map.of("type", "Stalled", "status", "True", "reason", "Odd", "message", message);
@@ -187,7 +186,7 @@ class OverviewPageTest {
           .newDocumentBuilder()
           .parse(new InputSource(new StringReader(page)));
     } catch (Exception malformed) {
-      throw new AssertionError("no well-formed page", malformed);
+      throw new AssertionError("the page is not well-formed", malformed);
     }
   }
 }

@@ -24,16 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What a browser makes of the pages. With {@code -Dpictures=FOLDER} it leaves what it saw there, to
- * be looked at.
- */
+/** Checks the HTML pages in a real browser. {@code -Dpictures=DIRECTORY} saves screenshots. */
 @Tag("integration")
 class PagesInABrowserTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** The texts that differ too little from what is behind them to be read, by WCAG's measure. */
-  private static final String FAINT =
+  /** A script that lists the texts whose contrast is below the WCAG minimum. */
+  private static final String LOW_CONTRAST =
       """
       const canvas = document.createElement("canvas").getContext("2d", {willReadFrequently: true});
       const layers = (element) => element ? [...layers(element.parentElement),
@@ -99,7 +96,7 @@ class PagesInABrowserTest {
   }
 
   @Test
-  void theStatusPageCanBeReadOnEveryScreenDarkAndLight() throws Exception {
+  void statusPageIsReadableAtEveryWidthAndColorScheme() throws Exception {
     browser.complaints();
     isReadable("board", page, 320, 1280);
 
@@ -107,7 +104,7 @@ class PagesInABrowserTest {
   }
 
   @Test
-  void reportsOfSimulationsCanBeReadOnAPhone() throws Exception {
+  void simulationReportIsReadableOnPhone() throws Exception {
     Map<String, String> reports =
         Map.of(
             "story", SimulationReport.render(new DemoScenario(1).run()),
@@ -131,9 +128,9 @@ class PagesInABrowserTest {
         keep(look);
 
         assertThat(browser.run("return document.documentElement.scrollWidth - innerWidth"))
-            .as("what sticks out of %s", look)
+            .as("horizontal overflow of %s", look)
             .matches("0|-\\d+");
-        assertThat(browser.run(FAINT)).as("faint texts of %s", look).isEmpty();
+        assertThat(browser.run(LOW_CONTRAST)).as("low-contrast texts of %s", look).isEmpty();
       }
     }
   }
@@ -146,26 +143,26 @@ class PagesInABrowserTest {
   }
 
   @Test
-  void whatIsNewAppearsByItselfAndWhatWasOpenedStaysOpen() throws Exception {
+  void refreshesAutomaticallyAndKeepsDetailsOpen() throws Exception {
     browser.look(1280, false);
     browser.visit(page);
     browser.run("document.querySelector('details').open = true");
 
-    shown = board.replace("your turn", "in good hands");
+    shown = board.replace("action required", "updated content");
 
     await()
         .atMost(PATIENCE)
-        .until(() -> browser.run("return document.body.innerText").contains("in good hands"));
+        .until(() -> browser.run("return document.body.innerText").contains("updated content"));
     assertThat(browser.run("return document.querySelectorAll('details[open]').length"))
         .isEqualTo("1");
   }
 
   @Test
-  void whenNobodyAnswersAnyMoreThePageSaysSoAndStays() throws Exception {
+  void keepsContentAndWarnsWhenOperatorIsDown() throws Exception {
     browser.look(1280, false);
     browser.visit(page);
     assertThat(browser.run("return document.body.innerText"))
-        .doesNotContain("operator does not answer");
+        .doesNotContain("operator is not responding");
 
     endpoint.close();
 
@@ -173,7 +170,9 @@ class PagesInABrowserTest {
         .atMost(PATIENCE)
         .until(
             () ->
-                browser.run("return document.body.innerText").contains("operator does not answer"));
+                browser
+                    .run("return document.body.innerText")
+                    .contains("operator is not responding"));
     assertThat(browser.run("return document.querySelectorAll('article').length")).isEqualTo("5");
   }
 

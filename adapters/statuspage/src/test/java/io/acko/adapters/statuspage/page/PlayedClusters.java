@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Clusters that came to stand as they do because the operator's core worked on them. */
+/** Clusters whose state was produced by running the operator in the simulator. */
 final class PlayedClusters {
   static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
 
@@ -39,7 +39,7 @@ final class PlayedClusters {
     operator.start();
   }
 
-  /** One of each sort that a page tells from the others. */
+  /** Creates one cluster in each state that the page distinguishes. */
   static PlayedClusters ofEverySort() {
     PlayedClusters played = new PlayedClusters();
     played.create("shop", "carts", "memory-3.yaml");
@@ -84,7 +84,7 @@ final class PlayedClusters {
     world.run(time);
   }
 
-  /** The board of a leader whose caches have followed. */
+  /** Returns the overview of a leader with synced caches. */
   Overview overview() {
     OperatorProcess process = new OperatorProcess(world, kubernetes, fabric, () -> true, _ -> {});
     process.seeAtOnce();

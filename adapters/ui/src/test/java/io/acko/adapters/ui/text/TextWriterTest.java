@@ -17,7 +17,7 @@ class TextWriterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 100, 200})
-  void noLineIsWiderThanThePaperUnlessAWordIs(int width) {
+  void wrapsLinesAtWidth(int width) {
     TextWriter paper = new TextWriter(new PrintWriter(out, true), width);
     String text = "a tired person reads short lines ".repeat(9);
     paper.item("  1  ", text);
@@ -30,7 +30,7 @@ class TextWriterTest {
   }
 
   @Test
-  void aLongWordStaysWhole() {
+  void doesNotSplitLongWords() {
     assertThat(TextWriter.wrap("see spec.aerospikeConfig.namespaces now", 10))
         .containsExactly("see", "spec.aerospikeConfig.namespaces", "now");
   }
@@ -46,7 +46,7 @@ class TextWriterTest {
     "P3D, 3 days ago",
     "PT-12M, in 12 min"
   })
-  void timesAreToldAsPeopleDo(Duration since, String words) {
+  void formatsRelativeTimes(Duration since, String words) {
     Instant now = Instant.parse("2026-06-01T12:00:00Z");
 
     assertThat(RelativeTime.of(now.minus(since), now)).isEqualTo(words);
@@ -54,7 +54,7 @@ class TextWriterTest {
   }
 
   @Test
-  void whatIsNoTimeIsToldAsItIs() {
+  void returnsInvalidTimestampUnchanged() {
     assertThat(RelativeTime.of("yesterday", Instant.EPOCH)).isEqualTo("yesterday");
   }
 }
