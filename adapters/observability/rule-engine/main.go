@@ -145,11 +145,11 @@ func (m *memory) scraped(t int64, up bool, target map[string]string, text []byte
 		}
 	}
 	m.last[own.String()] = now
-	told := 0.0
+	upValue := 0.0
 	if up {
-		told = 1
+		upValue = 1
 	}
-	m.add(labels.NewBuilder(own).Set(labels.MetricName, "up").Labels(), t, told)
+	m.add(labels.NewBuilder(own).Set(labels.MetricName, "up").Labels(), t, upValue)
 	if m.first == 0 {
 		m.first = t
 	}
@@ -170,12 +170,12 @@ func (m *memory) store(t int64, target map[string]string, text []byte, now map[s
 		if entry != textparse.EntrySeries {
 			continue
 		}
-		var told labels.Labels
-		reader.Labels(&told)
+		var scrapedLabels labels.Labels
+		reader.Labels(&scrapedLabels)
 		_, _, f := reader.Series()
-		built := labels.NewBuilder(told)
+		built := labels.NewBuilder(scrapedLabels)
 		for name, text := range target {
-			if had := told.Get(name); had != "" {
+			if had := scrapedLabels.Get(name); had != "" {
 				built.Set("exported_"+name, had)
 			}
 			built.Set(name, text)
@@ -206,8 +206,8 @@ func main() {
 }
 
 func run(rules, queries string, every time.Duration) error {
-	told := &memory{series: map[string]*series{}, named: map[string][]*series{}, last: map[string]map[string]bool{}}
-	if err := read(told, os.Stdin); err != nil {
+	store := &memory{series: map[string]*series{}, named: map[string][]*series{}, last: map[string]map[string]bool{}}
+	if err := read(store, os.Stdin); err != nil {
 		return err
 	}
 	exprs := parser.NewParser(parser.Options{})
@@ -220,17 +220,17 @@ func run(rules, queries string, every time.Duration) error {
 		if err != nil {
 			return err
 		}
-		if err := play(engine, told, groups, every); err != nil {
+		if err := evaluateRules(engine, store, groups, every); err != nil {
 			return err
 		}
 	}
 	if queries != "" {
-		return ask(engine, told, queries)
+		return ask(engine, store, queries)
 	}
 	return nil
 }
 
-func read(told *memory, from io.Reader) error {
+func read(store *memory, from io.Reader) error {
 	lines := bufio.NewScanner(from)
 	lines.Buffer(nil, 16<<20)
 	var header []string
@@ -248,7 +248,7 @@ func read(told *memory, from io.Reader) error {
 			name, given, _ := strings.Cut(pair, "=")
 			target[name] = given
 		}
-		return told.scraped(seconds*1000, header[2] == "1", target, []byte(text.String()))
+		return store.scraped(seconds*1000, header[2] == "1", target, []byte(text.String()))
 	}
 	for lines.Scan() {
 		if strings.HasPrefix(lines.Text(), "@scrape ") {
@@ -295,16 +295,16 @@ type alert struct {
 	value  float64
 }
 
-func play(engine *promql.Engine, told *memory, groups *rulefmt.RuleGroups, every time.Duration) error {
+func evaluateRules(engine *promql.Engine, store *memory, groups *rulefmt.RuleGroups, every time.Duration) error {
 	active := map[string]map[string]*alert{}
-	for t := told.first; t <= told.until; t += every.Milliseconds() {
+	for t := store.first; t <= store.until; t += every.Milliseconds() {
 		for _, group := range groups.Groups {
 			for number, rule := range group.Rules {
 				id := group.Name + "/" + strconv.Itoa(number)
 				if active[id] == nil {
 					active[id] = map[string]*alert{}
 				}
-				if err := evaluate(engine, told, rule, time.UnixMilli(t), active[id]); err != nil {
+				if err := evaluate(engine, store, rule, time.UnixMilli(t), active[id]); err != nil {
 					return fmt.Errorf("%s: %w", rule.Alert, err)
 				}
 			}
@@ -313,8 +313,8 @@ func play(engine *promql.Engine, told *memory, groups *rulefmt.RuleGroups, every
 	return nil
 }
 
-func evaluate(engine *promql.Engine, told *memory, rule rulefmt.Rule, at time.Time, active map[string]*alert) error {
-	vector, err := instant(engine, told, rule.Expr, at)
+func evaluate(engine *promql.Engine, store *memory, rule rulefmt.Rule, at time.Time, active map[string]*alert) error {
+	vector, err := instant(engine, store, rule.Expr, at)
 	if err != nil {
 		return err
 	}
@@ -351,8 +351,8 @@ func evaluate(engine *promql.Engine, told *memory, rule rulefmt.Rule, at time.Ti
 	return nil
 }
 
-func instant(engine *promql.Engine, told *memory, expr string, at time.Time) (promql.Vector, error) {
-	query, err := engine.NewInstantQuery(context.Background(), told, nil, expr, at)
+func instant(engine *promql.Engine, store *memory, expr string, at time.Time) (promql.Vector, error) {
+	query, err := engine.NewInstantQuery(context.Background(), store, nil, expr, at)
 	if err != nil {
 		return nil, err
 	}
@@ -401,13 +401,13 @@ func named(rule rulefmt.Rule, found promql.Sample, at time.Time) (labels.Labels,
 	return built.Labels(), strings.Join(notes, ","), nil
 }
 
-func ask(engine *promql.Engine, told *memory, file string) error {
+func ask(engine *promql.Engine, store *memory, file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
 	for _, expr := range strings.Split(strings.TrimSpace(string(text)), "\n") {
-		vector, err := instant(engine, told, expr, time.UnixMilli(told.until))
+		vector, err := instant(engine, store, expr, time.UnixMilli(store.until))
 		if err != nil {
 			return fmt.Errorf("%s: %w", expr, err)
 		}

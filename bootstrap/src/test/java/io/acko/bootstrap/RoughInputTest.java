@@ -150,7 +150,7 @@ class RoughInputTest {
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out())
         .contains("spec.[a, b]")
-        .contains("<stdin>:3  error  spec.<<", "write the values out");
+        .contains("<stdin>:3  error  spec.<<", "repeat the values");
   }
 
   @Test

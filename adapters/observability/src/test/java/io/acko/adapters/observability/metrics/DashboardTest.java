@@ -60,7 +60,7 @@ class DashboardTest {
             .orElseThrow();
     String scrapes =
         new Recording()
-            .with("acko_cluster_condition.*type=\"DynamicConfigDegraded\"", 1)
+            .withCondition("DynamicConfigDegraded", _ -> 1)
             .lasting(Duration.ofMinutes(5));
     assertThat(RuleEngine.built().ask(List.of(expression), scrapes)).containsExactly(1);
   }

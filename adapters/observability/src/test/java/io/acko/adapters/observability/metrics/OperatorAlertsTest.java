@@ -305,6 +305,6 @@ class OperatorAlertsTest {
   }
 
   private static Recording condition(Recording recording, String type) {
-    return recording.with("acko_cluster_condition" + DEMO + ",type=\"" + type + '"', during(1, 0));
+    return recording.withCondition(type, during(1, Double.NaN));
   }
 }

@@ -1,11 +1,14 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ final class Recording {
   private final List<String> scrapes;
   private final String target;
   private final List<Edit> edits = new ArrayList<>();
+  private final Map<ConditionType, ToDoubleFunction<Duration>> conditions =
+      new EnumMap<>(ConditionType.class);
   private boolean honoursLabels = true;
   private ToDoubleFunction<Duration> up = _ -> 1;
 
@@ -53,6 +58,12 @@ final class Recording {
    */
   Recording with(String line, ToDoubleFunction<Duration> value) {
     edits.add(new Edit(Pattern.compile(line), value));
+    return this;
+  }
+
+  /** Adds a condition that a healthy cluster does not have; NaN leaves it absent. */
+  Recording withCondition(String type, ToDoubleFunction<Duration> value) {
+    conditions.put(ConditionType.of(type).orElseThrow(), value);
     return this;
   }
 
@@ -88,6 +99,15 @@ final class Recording {
           .append('\n');
       if (succeeds == 1) {
         all.append(edited(scrapes.get(i), since));
+        conditions.forEach(
+            (type, value) -> {
+              if (!Double.isNaN(value.applyAsDouble(since))) {
+                all.append(
+                    "%s{name=\"demo\",namespace=\"data\",type=\"%s\"} %s\n"
+                        .formatted(
+                            Metric.CONDITION.text(), type.text(), value.applyAsDouble(since)));
+              }
+            });
       }
     }
     return all.toString();
