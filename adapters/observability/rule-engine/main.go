@@ -326,7 +326,7 @@ func evaluate(engine *promql.Engine, store *memory, rule rulefmt.Rule, at time.T
 		}
 		key := of.String()
 		if seen[key] {
-			return errors.New("duplicate label set:  " + key)
+			return errors.New("duplicate label set: " + key)
 		}
 		seen[key] = true
 		one := active[key]

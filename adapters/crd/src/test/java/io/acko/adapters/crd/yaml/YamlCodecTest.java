@@ -45,7 +45,7 @@ class YamlCodecTest {
   void reportsTheLocationOfErrors() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "kind: A\n  spec: {\n"))
         .isInstanceOf(UnreadableTextException.class)
-        .hasMessageStartingWith("c.yaml:2:7:  ");
+        .hasMessageStartingWith("c.yaml:2:7: ");
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "kind: A\nkind: B\n"))
         .isInstanceOf(UnreadableTextException.class)
         .hasMessageContaining("kind");
