@@ -2,15 +2,21 @@ package io.acko.adapters.testkit.aerospike;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 
-/** How long clusters take to notice what happened and to move what has to move. */
+/**
+ * How long simulated Aerospike nodes take to detect membership changes and to migrate.
+ */
 public record FabricTiming(MeshSettings settings) {
 
-  /** Everything is known at once: for tests that are not about time. */
+  /**
+   * Returns zero delays, for tests that do not depend on timing.
+   */
   public static FabricTiming immediate() {
     return new FabricTiming(MeshSettings.immediate());
   }
 
-  /** As measured on an idle machine. */
+  /**
+   * Returns the delays measured on an idle machine.
+   */
   public static FabricTiming measured() {
     return new FabricTiming(MeshSettings.measured());
   }

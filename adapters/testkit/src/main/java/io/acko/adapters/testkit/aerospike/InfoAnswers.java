@@ -3,16 +3,19 @@ package io.acko.adapters.testkit.aerospike;
 import java.time.Duration;
 
 /**
- * Decides what a server says to one info command, whatever stands behind it: a table, a model, a
- * recording.
+ * Supplies a server's responses to info commands.
  */
 @FunctionalInterface
 public interface InfoAnswers {
 
-  /** The value for a command as it was sent, without its line end; errors are values too. */
+  /**
+   * Returns the response to a command without its line ending. Errors are returned as text.
+   */
   String answer(String command);
 
-  /** The value for a command that waited in a queue; who has none answers all the same. */
+  /**
+   * Returns the response to a command that was queued for {@code waited}.
+   */
   default String answerLate(String command, Duration waited) {
     return answer(command);
   }

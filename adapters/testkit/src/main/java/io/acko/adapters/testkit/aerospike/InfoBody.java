@@ -3,14 +3,16 @@ package io.acko.adapters.testkit.aerospike;
 import java.util.List;
 
 /**
- * Turns the body of a request into the body of its response.
+ * Builds the body of an info response from the body of its request.
  *
- * <p>A last command without a line end is dropped without a word, and an empty line is a command
- * with an empty name: both cost real users time, so both are kept.
+ * <p>Like a real server, it ignores a last command without a line ending and treats an empty line
+ * as a command.
  */
 final class InfoBody {
 
-  /** What an empty request still asks for, in the order of a real server. */
+  /**
+   * The commands that answer an empty request, in the real server's order.
+   */
   private static final List<String> SUMMARY =
       List.of(
           "features",

@@ -6,19 +6,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** The eight bytes before every body: version, type and a six-byte length, big-endian. */
+/**
+ * The eight-byte header of an info message: version, type and a six-byte big-endian length.
+ */
 record InfoFrame(int version, int type, long length) {
 
   static final int VERSION = 2;
   static final int INFO = 1;
 
-  /** A server closes the connection on anything longer. */
+  /**
+   * The maximum body size in bytes. The server closes the connection on a larger one.
+   */
   static final long LONGEST = 128L * 1024 * 1024;
 
   private static final int HEADER_BYTES = 8;
   private static final int LENGTH_BITS = 48;
 
-  /** Reads one header; end of stream before its first byte is an {@link EOFException} too. */
+  /**
+   * Reads a header. Throws {@link EOFException} at the end of the stream.
+   */
   static InfoFrame read(DataInputStream in) throws IOException {
     long header = in.readLong();
     return new InfoFrame(

@@ -5,7 +5,9 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The part one server process plays in the fabric, from its start to its end. */
+/**
+ * A handle on one running Aerospike node of the simulated cluster.
+ */
 public final class Membership implements AutoCloseable {
 
   private final SimulatedFabric fabric;
@@ -18,14 +20,12 @@ public final class Membership implements AutoCloseable {
     this.process = process;
   }
 
-  /** What the process was started with. */
   public ServerProfile profile() {
     return profile;
   }
 
   /**
-   * Reads or writes as a client that is connected to this server; nothing while none connects to
-   * it.
+   * Reads or writes as a client of this node. Returns empty if the node accepts no clients.
    */
   public <T> Optional<T> through(String namespace, Function<DataPath, T> use) {
     return fabric.with(mesh -> mesh.through(process, namespace, mesh.time().now()).map(use));
@@ -39,13 +39,17 @@ public final class Membership implements AutoCloseable {
     return process;
   }
 
-  /** The clean end of the process: never announced, the others notice after a while. */
+  /**
+   * Shuts the node down cleanly. The other nodes notice only after the heartbeat timeout.
+   */
   @Override
   public void close() {
     fabric.end(process, true);
   }
 
-  /** The end without a chance to write anything down. */
+  /**
+   * Kills the node without flushing its write buffers.
+   */
   public void kill() {
     fabric.end(process, false);
   }

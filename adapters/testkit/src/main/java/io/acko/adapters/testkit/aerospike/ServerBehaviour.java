@@ -2,27 +2,38 @@ package io.acko.adapters.testkit.aerospike;
 
 import java.time.Duration;
 
-/** How a server treats those who talk to it, independent of what it knows. */
+/**
+ * The network behaviour of a simulated server, for fault injection.
+ */
 public sealed interface ServerBehaviour {
 
-  /** Answers as a server does. */
+  /**
+   * Responds normally.
+   */
   record Normal() implements ServerBehaviour {}
 
-  /** Accepts connections and reads requests but never answers: the worst case for a deadline. */
+  /**
+   * Accepts connections and reads requests, but never responds.
+   */
   record Mute() implements ServerBehaviour {}
 
-  /** Nothing listens: a connection is refused, open ones are reset. */
+  /**
+   * Refuses new connections and resets open ones.
+   */
   record Refusing() implements ServerBehaviour {}
 
-  /** Each request waits in a queue, and is timed out if that takes longer than servers allow. */
+  /**
+   * Queues each request, and times it out if the delay exceeds the server's limit.
+   */
   record Slow(Duration delay) implements ServerBehaviour {}
 
-  /** Gives the same answer, usually an error text, to every command. */
+  /**
+   * Returns the same text, usually an error, for every command.
+   */
   record Failing(String answer) implements ServerBehaviour {}
 
   /**
-   * Answers as an HTTP server would that got the port by mistake. Read as a frame its first bytes
-   * announce a body of 792 megabytes, which a client that trusts lengths tries to allocate.
+   * Responds like an HTTP server. Parsed as an info header, the response declares a 792 MB body.
    */
   record Garbage() implements ServerBehaviour {}
 }

@@ -11,7 +11,9 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.function.Supplier;
 
-/** Serves one client on one socket until either side has enough. */
+/**
+ * Serves one client connection until either side closes it.
+ */
 final class ServerConnection implements Runnable, Closeable {
 
   private static final byte[] NOT_A_FRAME =
@@ -40,7 +42,7 @@ final class ServerConnection implements Runnable, Closeable {
         open = serve(in, socket.getOutputStream());
       }
     } catch (IOException _) {
-      // The client went away, or we were closed: both end the conversation.
+      // The client disconnected or the server was closed.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -89,7 +91,9 @@ final class ServerConnection implements Runnable, Closeable {
     InfoFrame.write(out, response.getBytes(ISO_8859_1));
   }
 
-  /** Closes with a reset, as a process that is gone does; its own thread may close it meanwhile. */
+  /**
+   * Resets the connection, as a killed process does. The serving thread may close it concurrently.
+   */
   @Override
   public void close() throws IOException {
     try (socket) {

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a server process was started with: its identity, its address and its configuration file.
+ * The startup parameters of a simulated server.
  *
- * @param nodeId upper-case hexadecimal without leading zeros; one in the file goes before it
- * @param mesh who can meet whom: servers of one mesh and one cluster name form a cluster
- * @param mounts where its files and devices lie
- * @param host what it finds on its machine
+ * @param nodeId upper-case hexadecimal without leading zeros; the configuration can override it
+ * @param mesh servers with the same mesh and cluster name form a cluster
+ * @param mounts the volumes for its files and devices
+ * @param host the properties of its host
  */
 public record ServerProfile(
     String nodeId,
@@ -26,13 +26,19 @@ public record ServerProfile(
     VolumeMounts mounts,
     HostEnvironment host) {
 
-  /** The build that was measured. */
+  /**
+   * The server version that the model was measured on.
+   */
   public static final String MEASURED_BUILD = ServerStartParameters.MEASURED_BUILD;
 
-  /** The port that peer lists leave out. */
+  /**
+   * The default service port, which peer lists omit.
+   */
   public static final int CONVENTIONAL_PORT = 3000;
 
-  /** A server on a machine that lacks nothing, whose storage goes by its node id. */
+  /**
+   * Creates the parameters for a healthy host, with storage named after the node id.
+   */
   public ServerProfile(
       String nodeId, String build, InetSocketAddress address, String mesh, ServerConf conf) {
     this(

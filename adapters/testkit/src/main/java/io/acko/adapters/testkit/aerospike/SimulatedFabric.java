@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The model of all servers behind real sockets, by a clock.
+ * The Aerospike cluster model, driven by a clock and shared by the TCP servers.
  *
- * <p>Nothing runs in it: whoever asks lets happen what is due by then. The simulated heartbeat
- * therefore costs no thread, and a clock of the test's own makes it exact. One at a time may ask.
+ * <p>It has no threads: each call first advances the model to the current time. Thread-safe.
  */
 public final class SimulatedFabric {
 
@@ -23,13 +22,17 @@ public final class SimulatedFabric {
   private final Mesh mesh;
   private final List<Membership> memberships = new ArrayList<>();
 
-  /** A fabric whose chance is the same for the same seed and order of events. */
+  /**
+   * Creates a model that is deterministic for a given seed and order of calls.
+   */
   public SimulatedFabric(FabricTiming timing, InstantSource clock, long seed) {
     this.clock = clock;
     this.mesh = new Mesh(timing.settings(), new Seed(seed).stream("mesh"));
   }
 
-  /** Starts the life of one server process in the cluster its profile names. */
+  /**
+   * Starts an Aerospike node.
+   */
   public synchronized Membership join(ServerProfile profile) {
     Server process = mesh.start(profile.order(), now());
     Membership membership = new Membership(this, profile, process);
@@ -37,7 +40,9 @@ public final class SimulatedFabric {
     return membership;
   }
 
-  /** The node ids of a cluster as its members report them now, the principal first. */
+  /**
+   * Returns the node ids that a cluster's members currently report, principal first.
+   */
   public synchronized List<String> members(String mesh, String clusterName) {
     this.mesh.advance(now());
     return memberships.stream()
@@ -50,12 +55,16 @@ public final class SimulatedFabric {
         .orElse(List.of());
   }
 
-  /** Everything on a volume is gone, as when its claim is deleted. */
+  /**
+   * Erases a volume, as deleting its PVC would.
+   */
   public synchronized void wipe(String volume) {
     mesh.wipe(volume);
   }
 
-  /** Uses the model, up to date and alone. */
+  /**
+   * Runs a function with exclusive access to the current model.
+   */
   public synchronized <T> T with(Function<Mesh, T> use) {
     mesh.advance(now());
     return use.apply(mesh);

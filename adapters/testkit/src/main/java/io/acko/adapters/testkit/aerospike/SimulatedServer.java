@@ -9,11 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP front that speaks the info protocol at one address and hands every command to the answers
- * behind it.
- *
- * <p>Its behaviour can be switched while it runs. One thread of the virtual kind serves each
- * connection, so a slow client never holds up another.
+ * A TCP server that speaks the Aerospike info protocol, with one virtual thread per connection.
  */
 public final class SimulatedServer implements AutoCloseable {
 
@@ -35,9 +31,9 @@ public final class SimulatedServer implements AutoCloseable {
   }
 
   /**
-   * Opens the port and starts to answer.
+   * Starts listening.
    *
-   * @throws IOException when the address is taken or does not belong to this machine
+   * @throws IOException if the address cannot be bound
    */
   public static SimulatedServer start(InetSocketAddress address, InfoAnswers answers)
       throws IOException {
@@ -45,7 +41,7 @@ public final class SimulatedServer implements AutoCloseable {
   }
 
   /**
-   * As {@link #start(InetSocketAddress, InfoAnswers)}, counting into a counter shared with them.
+   * Starts listening, and counts connections and requests in {@code traffic}.
    */
   public static SimulatedServer start(
       InetSocketAddress address, InfoAnswers answers, Traffic traffic) throws IOException {
@@ -54,25 +50,22 @@ public final class SimulatedServer implements AutoCloseable {
     return server;
   }
 
-  /** Where it was told to listen. */
   public InetSocketAddress address() {
     return address;
   }
 
-  /** What came over the wire so far. */
   public Traffic traffic() {
     return traffic;
   }
 
-  /** How it treats its clients now. */
   public ServerBehaviour behaviour() {
     return behaviour;
   }
 
   /**
-   * Switches the behaviour, from the next request on; refusing also resets what is open.
+   * Changes the behaviour for subsequent requests.
    *
-   * @throws IOException when the port cannot be opened again
+   * @throws IOException if the port cannot be reopened
    */
   public synchronized void behave(ServerBehaviour next) throws IOException {
     behaviour = next;
@@ -107,7 +100,7 @@ public final class SimulatedServer implements AutoCloseable {
       try {
         serve(socket.accept());
       } catch (IOException _) {
-        // Closed while waiting, which the loop condition sees; or one client that gave up early.
+        // The socket was closed, which ends the loop, or a client disconnected early.
       }
     }
   }
@@ -139,7 +132,9 @@ public final class SimulatedServer implements AutoCloseable {
     }
   }
 
-  /** The kernel keeps the port open, and takes clients, until the last call on it has returned. */
+  /**
+   * The kernel keeps accepting connections until the last accept call has returned.
+   */
   private void awaitAcceptor() {
     try {
       if (acceptor != null) {

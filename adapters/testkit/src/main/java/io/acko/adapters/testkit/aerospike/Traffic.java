@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.aerospike;
 import io.acko.adapters.simulation.aerospike.info.Connections;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what came over the wire to one server, for its own statistics and for tests. */
+/**
+ * Counts the connections and info requests of one server.
+ */
 public final class Traffic implements Connections {
 
   private final AtomicLong opened = new AtomicLong();
@@ -22,25 +24,24 @@ public final class Traffic implements Connections {
     requests.incrementAndGet();
   }
 
-  /** Connections accepted since the start. */
   @Override
   public long opened() {
     return opened.get();
   }
 
-  /** Connections ended by either side since the start. */
   @Override
   public long closed() {
     return closed.get();
   }
 
-  /** Connections open now. */
   @Override
   public long open() {
     return opened() - closed();
   }
 
-  /** Info requests read completely, answered or not. */
+  /**
+   * Returns the number of fully read info requests, whether answered or not.
+   */
   @Override
   public long requests() {
     return requests.get();

@@ -25,7 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers each request at once, on the thread that sends it. */
+/**
+ * An HTTP client that handles each request synchronously in the simulated API server.
+ */
 final class InProcessClient
     extends StandardHttpClient<
         InProcessClient,
@@ -55,8 +57,7 @@ final class InProcessClient
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     Request asked = read(request);
-    // Whether a kind is served is asked with a limit of one, and again only after a long, real
-    // time.
+    // Discovery probes use limit=1 and are repeated only after a long real-time delay.
     boolean list = !asked.query().getOrDefault("limit", "1").equals("1");
     if (list) {
       way.asked(asked);
@@ -78,7 +79,7 @@ final class InProcessClient
         .<CompletableFuture<HttpResponse<AsyncBody>>>map(
             response -> CompletableFuture.completedFuture(new Reply(request, response, consumer)))
         .orElseGet(
-            () -> CompletableFuture.failedFuture(new InterruptedIOException("no answer in time")));
+            () -> CompletableFuture.failedFuture(new InterruptedIOException("request timed out")));
   }
 
   @Override
@@ -95,7 +96,7 @@ final class InProcessClient
             CompletableFuture.completedFuture(
                 new WebSocketResponse(
                     new WebSocketUpgradeResponse(request, response.code(), Reply.headers(response)),
-                    new IOException("no upgrade: " + response.code())));
+                    new IOException("WebSocket upgrade failed: " + response.code())));
         case Weather.Trouble.Loss(String message) ->
             CompletableFuture.failedFuture(new IOException(message));
       };
@@ -117,10 +118,12 @@ final class InProcessClient
 
   @Override
   protected void doClose() {
-    // Nothing is held open but streams, which their watches close.
+    // Only watches hold resources, and they close them.
   }
 
-  /** A watch, seen from the client. */
+  /**
+   * The client side of a watch.
+   */
   private final class Stream implements WebSocket, WatchStreams.Sink {
     private final WebSocket.Listener listener;
     private final Request asked;
@@ -138,7 +141,7 @@ final class InProcessClient
 
     @Override
     public void event(JsonObject event) {
-      // After a 410 the client lists again by a real timer, during which hours would go by here.
+      // After a 410 the client relists on a real timer, while hours of virtual time could pass.
       if (!isClosed() && event.get("type").equals(Optional.of(JsonValue.of("ERROR")))) {
         way.owes(asked);
       }
@@ -151,7 +154,7 @@ final class InProcessClient
         way.owes(asked);
       }
       over = true;
-      listener.onClose(this, CUT_OFF, "cut off");
+      listener.onClose(this, CUT_OFF, "connection lost");
     }
 
     @Override
@@ -179,7 +182,7 @@ final class InProcessClient
 
     @Override
     public void request() {
-      // Whoever is told late here is told by the world.
+      // No flow control: the simulation schedules the events.
     }
   }
 }

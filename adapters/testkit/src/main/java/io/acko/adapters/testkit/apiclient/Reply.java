@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** An answer whose body is read at once when it is asked for. */
+/**
+ * An HTTP response whose body is delivered synchronously.
+ */
 final class Reply extends StandardHttpHeaders implements HttpResponse<AsyncBody>, AsyncBody {
   private final HttpRequest request;
   private final Response response;

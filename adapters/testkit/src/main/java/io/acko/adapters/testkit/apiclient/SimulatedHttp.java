@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The way from one client to the simulated API server. */
+/**
+ * Connects a fabric8 client to the simulated API server.
+ */
 public final class SimulatedHttp implements HttpClient.Factory {
   private static final int RECONNECT_MILLIS = 1;
 
@@ -30,12 +32,16 @@ public final class SimulatedHttp implements HttpClient.Factory {
     this.strand = strand;
   }
 
-  /** From now on requests meet this. */
+  /**
+   * Sets the faults for subsequent requests.
+   */
   public void weather(Weather now) {
     weather = now;
   }
 
-  /** A client that goes this way; as the operator makes its own, it never tries again by itself. */
+  /**
+   * Creates a client with retries disabled, like the operator's.
+   */
   public KubernetesClient client() {
     Config config =
         new ConfigBuilder(Config.empty())
@@ -50,7 +56,9 @@ public final class SimulatedHttp implements HttpClient.Factory {
         .build();
   }
 
-  /** Lets the client do what it has to, until it follows again whatever was cut off. */
+  /**
+   * Runs the client's tasks until it has reopened all interrupted watches.
+   */
   public void settle() {
     strand.runUntil(owed::isEmpty);
   }
@@ -67,17 +75,23 @@ public final class SimulatedHttp implements HttpClient.Factory {
     return weather;
   }
 
-  /** A list failed or a stream was cut off: the client will ask again. */
+  /**
+   * Records that the client will retry a failed list or watch.
+   */
   void owes(Request request) {
     owed.add(request.path());
   }
 
-  /** The client asked. */
+  /**
+   * Records that the client sent a request.
+   */
   void asked(Request request) {
     owed.remove(request.path());
   }
 
-  /** The client that was cut off is gone and will never ask. */
+  /**
+   * Stops waiting for retries, because the client was closed.
+   */
   public void forget() {
     owed.clear();
   }

@@ -6,7 +6,9 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Runs the client's tasks on the world's thread, when the world lets it. */
+/**
+ * Queues the client's tasks and runs them on the simulation thread.
+ */
 public final class Strand implements Executor {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -17,20 +19,24 @@ public final class Strand implements Executor {
     tasks.add(task);
   }
 
-  /** Runs what has come in, and what that brings. */
+  /**
+   * Runs tasks until the queue is empty.
+   */
   public void run() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
   }
 
-  /** Runs tasks, waiting for those of the client's timers, until something holds. */
+  /**
+   * Runs tasks, including those submitted by the client's timers, until the condition is true.
+   */
   public void runUntil(BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     run();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("the client does not come back");
+        throw new IllegalStateException("the client did not reconnect");
       }
       next();
       run();

@@ -4,20 +4,32 @@ import io.acko.adapters.testkit.apiserver.Request;
 import io.acko.adapters.testkit.apiserver.Response;
 import java.util.Optional;
 
-/** What goes wrong with requests on their way, whatever the store would have answered. */
+/**
+ * Injects faults between the client and the simulated API server.
+ */
 public interface Weather {
-  /** Nothing. */
+  /**
+   * No faults.
+   */
   Weather CLEAR = _ -> Optional.empty();
 
-  /** What meets a request instead of the API server's answer, if anything does. */
+  /**
+   * Returns the fault that replaces the response, if any.
+   */
   Optional<Trouble> met(Request request);
 
-  /** How a request fails. */
+  /**
+   * An injected fault.
+   */
   sealed interface Trouble {
-    /** Something on the way answers. */
+    /**
+     * A proxy returns this response.
+     */
     record Answer(Response response) implements Trouble {}
 
-    /** The connection breaks, or no answer comes in time. */
+    /**
+     * The connection breaks or times out.
+     */
     record Loss(String message) implements Trouble {}
   }
 }

@@ -1,13 +1,9 @@
 /**
- * A transport for fabric8's client that never leaves the process: requests are answered by a {@link
- * io.acko.adapters.testkit.apiserver.Desk}, watches by {@link
- * io.acko.adapters.testkit.apiserver.WatchStreams}.
+ * An in-process transport from the fabric8 client to the simulated API server.
  *
- * <p>Every request is answered on the thread that sends it, and tasks of the client run between two
- * events of the world ({@link Strand}). So a run is one thread's doing, with one exception: the
- * client waits by a timer of its own before it opens a lost watch again. The world stands still
- * until it has, so that wait takes no time in the world, but how often the timer fires before is
- * the client's affair.
+ * <p>Requests and client tasks run on the simulation thread. The exception is the real timer that
+ * the client uses to reopen a watch. Virtual time stops during that wait, but the number of
+ * attempts is not deterministic.
  */
 @NullMarked
 package io.acko.adapters.testkit.apiclient;

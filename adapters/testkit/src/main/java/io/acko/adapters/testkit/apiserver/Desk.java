@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Answers the requests of one user of the API server. */
+/**
+ * Handles the API requests of one user.
+ */
 public final class Desk {
   private final ObjectStore store;
   private final Printed printed;
@@ -21,10 +23,10 @@ public final class Desk {
   private final Gate gate;
 
   /**
-   * A desk.
+   * Creates a handler.
    *
-   * @param by who asks here
-   * @param gate what every write has to pass
+   * @param by the user who sends the requests
+   * @param gate intercepts every write
    */
   public Desk(ObjectStore store, StoreWriter by, Gate gate) {
     this.store = store;
@@ -33,16 +35,22 @@ public final class Desk {
     this.writes = new Writes(store, by, printed);
   }
 
-  /** What stands between a write and its effect. */
+  /**
+   * Intercepts a write before it takes effect.
+   */
   public interface Gate {
-    /** Everything passes. */
+    /**
+     * Allows all writes.
+     */
     Gate OPEN = (_, _, _, effect) -> effect.get();
 
     WriteResponse write(
         Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect);
   }
 
-  /** The answer; absent where none comes. */
+  /**
+   * Returns the response, or empty if it is lost.
+   */
   public Optional<Response> answer(Request request) {
     Optional<Target> found = Target.of(request.path());
     if (found.isEmpty()) {
@@ -115,7 +123,9 @@ public final class Desk {
     return answered(own, 201, write(request, Verb.CREATE, key, () -> writes.create(own, request)));
   }
 
-  /** A generated name need only be new. */
+  /**
+   * Generated names need only be unique.
+   */
   private String name(JsonObject body) {
     return body.text("metadata", "name")
         .orElseGet(() -> body.text("metadata", "generateName").orElse("") + store.version());

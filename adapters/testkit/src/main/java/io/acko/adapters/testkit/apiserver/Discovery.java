@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells clients that know only a kind which resource it is. */
+/**
+ * Serves API discovery.
+ */
 final class Discovery {
   private static final JsonArray VERBS =
       JsonArray.of(
@@ -21,7 +23,9 @@ final class Discovery {
 
   private Discovery() {}
 
-  /** The resources of the version that a path names; absent if it names none that is served. */
+  /**
+   * Lists the resources of the requested API version, or returns empty if it is not served.
+   */
   static Optional<Response> of(Request request) {
     List<String> path = request.path();
     String version =

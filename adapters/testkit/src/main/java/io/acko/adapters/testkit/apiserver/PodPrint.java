@@ -16,7 +16,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** The status of a pod as its kubelet would write it, and what a written one means. */
+/**
+ * Converts between a simulated pod's state and its Kubernetes status.
+ */
 final class PodPrint {
   private static final String READY = "Ready";
 
@@ -46,7 +48,7 @@ final class PodPrint {
     if (state.ready() || state.notReadySince().isPresent()) {
       conditions.add(condition(READY, state.ready(), state.notReadySince()));
     }
-    // Nobody who hears of a silent kubelet's pod takes anything but its readiness back.
+    // When a node is lost, Kubernetes changes only the pod's Ready condition.
     boolean containers = state.containersReady() || state.lost();
     if (state.running()) {
       conditions.add(condition("ContainersReady", containers, Optional.empty()));
@@ -117,7 +119,9 @@ final class PodPrint {
         JsonObject.build().put("exitCode", end.exitCode()).put("message", end.log()).build());
   }
 
-  /** What somebody who plays the kubelet writes. */
+  /**
+   * Parses a status written by a kubelet.
+   */
   static PodState read(PodState live, JsonObject status) {
     boolean running = status.text("phase").equals(Optional.of("Running"));
     boolean ready = running && isTrue(status, READY);
@@ -154,7 +158,9 @@ final class PodPrint {
         .findFirst();
   }
 
-  /** Kubernetes tells times in whole seconds. */
+  /**
+   * Kubernetes timestamps have a resolution of one second.
+   */
   static String time(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }

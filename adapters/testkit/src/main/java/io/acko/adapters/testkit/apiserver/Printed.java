@@ -15,7 +15,9 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints stored objects as they are on the wire, and takes off again what printing adds. */
+/**
+ * Converts between stored objects and their API representation.
+ */
 final class Printed {
   private static final List<String> GIVEN_BY_SERVER =
       List.of(
@@ -95,7 +97,9 @@ final class Printed {
     };
   }
 
-  /** What a writer means by a body: the fields that are stored as they were written. */
+  /**
+   * Returns the fields of a request body that are stored as written.
+   */
   static JsonObject meant(Resource resource, JsonObject body) {
     JsonObject metadata = body.map("metadata");
     for (String name : GIVEN_BY_SERVER) {
@@ -108,7 +112,9 @@ final class Printed {
     return decoded(resource, body).with("metadata", metadata).without("status");
   }
 
-  /** The body as it is to be stored in the place of an object. */
+  /**
+   * Returns the body that replaces an existing object.
+   */
   static JsonObject meant(Resource resource, StoredObject live, JsonObject body) {
     JsonObject meant = meant(resource, body);
     for (String name : List.of("apiVersion", "kind")) {
@@ -131,7 +137,9 @@ final class Printed {
         : pod.with("spec", spec);
   }
 
-  /** A Secret's {@code stringData} is for writing only. */
+  /**
+   * A Secret's {@code stringData} is write-only.
+   */
   private static JsonObject decoded(Resource resource, JsonObject body) {
     JsonObject texts = body.map("stringData");
     if (resource != Resource.SECRETS || texts.isEmpty()) {

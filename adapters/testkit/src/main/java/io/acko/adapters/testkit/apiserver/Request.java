@@ -12,10 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is asked of an API server.
+ * A request to the API server.
  *
- * @param path the parts of the path, decoded
- * @param mediaType that of the body
+ * @param path the decoded path segments
+ * @param mediaType the content type of the body
  */
 public record Request(
     String method,
@@ -28,7 +28,6 @@ public record Request(
     query = Collections.unmodifiableSortedMap(new TreeMap<>(query));
   }
 
-  /** The request of a method at an address. */
   public static Request of(String method, URI at, String mediaType, JsonValue body) {
     TreeMap<String, String> query = new TreeMap<>();
     for (String pair : Optional.ofNullable(at.getRawQuery()).orElse("").split("&")) {
@@ -49,13 +48,17 @@ public record Request(
     return Optional.ofNullable(query.get(name)).filter(text -> !text.isEmpty());
   }
 
-  /** The options of a deletion, where it brings any, are all that counts. */
+  /**
+   * If a delete request has options in its body, they override the query.
+   */
   boolean isDryRun() {
     boolean hasOptions = method.equals("DELETE") && !body.isEmpty();
     return hasOptions ? !body.asMap().list("dryRun").isEmpty() : parameter("dryRun").isPresent();
   }
 
-  /** Whose fields a write makes its own. */
+  /**
+   * Returns the field manager.
+   */
   String manager() {
     return parameter("fieldManager").orElse("unknown");
   }

@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The resources that the API server serves. */
+/**
+ * The resource types that the simulated API server serves.
+ */
 enum Resource {
   CLUSTERS(ObjectKind.AEROSPIKE_CLUSTER, Flag.VERSIONED_PUT),
   TEMPLATES(
@@ -59,15 +61,25 @@ enum Resource {
     this.returned = all.contains(Flag.RETURNED);
   }
 
-  /** In what resources differ. */
+  /**
+   * Behaviour that differs between resource types.
+   */
   enum Flag {
-    /** Its objects belong to no namespace. */
+    /**
+     * Cluster-scoped.
+     */
     GLOBAL,
-    /** A replacement must say which version it replaces. */
+    /**
+     * A PUT requires a resourceVersion.
+     */
     VERSIONED_PUT,
-    /** A replacement of what is not there makes it. */
+    /**
+     * A PUT creates a missing object.
+     */
     MADE_BY_PUT,
-    /** A deletion is answered with the object instead of a Status. */
+    /**
+     * A DELETE returns the object instead of a Status.
+     */
     RETURNED
   }
 
@@ -85,7 +97,9 @@ enum Resource {
     return apiVersion;
   }
 
-  /** The API group; empty for the oldest. */
+  /**
+   * Returns the API group, which is empty for the core group.
+   */
   String group() {
     return apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
   }

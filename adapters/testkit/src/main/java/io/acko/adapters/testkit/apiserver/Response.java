@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What an API server answers.
+ * A response of the API server.
  *
  * @param body an object, a list or a Status
  */

@@ -6,13 +6,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Which objects of a resource are meant: {@code labelSelector} and {@code fieldSelector}. */
+/**
+ * The {@code labelSelector} and {@code fieldSelector} of a request.
+ */
 record Selector(List<Term> terms) {
   Selector {
     terms = List.copyOf(terms);
   }
 
-  /** One condition; a term without a value wants the label, whatever it says. */
+  /**
+   * One requirement. Without a value, the label only has to exist.
+   */
   record Term(List<String> path, Optional<String> value) {
     boolean matches(JsonObject object) {
       Optional<String> found = object.text(path.toArray(String[]::new));

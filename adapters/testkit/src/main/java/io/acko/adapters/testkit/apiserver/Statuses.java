@@ -9,7 +9,9 @@ import io.acko.domain.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Says no, or that all is well, as a Status. */
+/**
+ * Builds Kubernetes Status responses.
+ */
 final class Statuses {
   private Statuses() {}
 
@@ -17,7 +19,6 @@ final class Statuses {
     return refused(Optional.empty(), refused);
   }
 
-  /** The refusal of what was asked of a target. */
   static Response refused(Target target, Rejected refused) {
     return refused(Optional.of(target), refused);
   }

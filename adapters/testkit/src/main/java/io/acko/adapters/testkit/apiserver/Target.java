@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a path leads to.
+ * A parsed request path.
  *
- * @param namespace empty for all of them, and for what belongs to none
- * @param name empty for all objects of the resource
- * @param below the subresource; empty for the object itself
+ * @param namespace empty for all namespaces or a cluster-scoped resource
+ * @param name empty for a collection
+ * @param below the subresource, or empty
  */
 record Target(Resource resource, String namespace, String name, String below) {
 
-  /** Where a path leads; nowhere if there is no such resource. */
+  /**
+   * Parses a path. Returns empty for an unknown resource.
+   */
   static Optional<Target> of(List<String> path) {
     boolean old = !path.isEmpty() && path.getFirst().equals("api");
     int head = old ? 2 : 3;

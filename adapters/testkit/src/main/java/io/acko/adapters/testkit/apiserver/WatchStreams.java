@@ -14,9 +14,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Tells watchers of changes, each stream in order and late.
- *
- * <p>What happened before the history kept is gone: a watch from there gets 410.
+ * Delivers watch events in order and with a delay. A watch from a compacted version gets a 410.
  */
 public final class WatchStreams implements StoreChange.Listener {
   private static final Duration BOOKMARKS_EVERY = Duration.ofMinutes(1);
@@ -40,26 +38,31 @@ public final class WatchStreams implements StoreChange.Listener {
     store.listen(this);
   }
 
-  /** Where a stream's events go. */
+  /**
+   * Receives the events of one watch.
+   */
   public interface Sink {
     void event(JsonObject event);
 
-    /** The server ends the stream. */
+    /**
+     * Called when the server closes the watch.
+     */
     void ended();
   }
 
-  /** How far watchers may be behind from now on. */
+  /**
+   * Sets the maximum delay of subsequent events.
+   */
   public void delayUpTo(Duration longest) {
     longestDelay = longest;
   }
 
-  /** Opens a stream as a request asks. */
   public Stream open(Request request, Sink sink) {
     Target target = Target.of(request.path()).orElseThrow();
     Stream stream = new Stream(target, Selector.of(request), sink);
     long from = request.parameter("resourceVersion").map(Long::parseLong).orElse(0L);
     if (from == 0) {
-      // Without a version a watch begins with what is there.
+      // A watch without a version starts with the existing objects.
       store.list(target.resource().kind()).forEach(one -> stream.tell("ADDED", printed.of(one)));
     } else if (from < forgotten) {
       stream.gone(from);
@@ -72,19 +75,25 @@ public final class WatchStreams implements StoreChange.Listener {
     return stream;
   }
 
-  /** Ends every stream; what was under way in them is lost. */
+  /**
+   * Closes all watches and discards their pending events.
+   */
   public void drop() {
     List.copyOf(open).forEach(Stream::end);
   }
 
-  /** Ends one stream of those there are. */
+  /**
+   * Closes one of the open watches.
+   */
   public void dropOne(int which) {
     if (!open.isEmpty()) {
       open.get(Math.floorMod(which, open.size())).end();
     }
   }
 
-  /** Forgets what happened so far, as a compaction does. */
+  /**
+   * Discards the history, like an etcd compaction.
+   */
   public void compact() {
     forgotten = store.version();
     history.clear();
@@ -99,7 +108,9 @@ public final class WatchStreams implements StoreChange.Listener {
     List.copyOf(open).forEach(stream -> stream.changed(change));
   }
 
-  /** One watch of one client. */
+  /**
+   * An open watch.
+   */
   public final class Stream {
     private final Target target;
     private final Selector selector;
@@ -113,7 +124,6 @@ public final class WatchStreams implements StoreChange.Listener {
       this.sink = sink;
     }
 
-    /** The client ends it. */
     public void close() {
       over = true;
       open.remove(this);
@@ -137,7 +147,9 @@ public final class WatchStreams implements StoreChange.Listener {
       deliver(event("ERROR", status));
     }
 
-    /** An object that a selector meets no more is deleted for those who select by it. */
+    /**
+     * An object that no longer matches the selector is reported as deleted.
+     */
     void changed(StoreChange change) {
       if (!change.isOf(target.resource().kind()) || !Desk.isIn(target, change.after())) {
         return;

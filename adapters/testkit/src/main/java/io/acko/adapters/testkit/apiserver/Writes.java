@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The effects of writes, as the store knows them. */
+/**
+ * Applies write requests to the simulated store.
+ */
 final class Writes {
   static final String APPLY = "application/apply-patch";
 
@@ -57,7 +59,9 @@ final class Writes {
         : meant.with("metadata", meant.map("metadata").with("name", JsonValue.of(target.name())));
   }
 
-  /** A pod that names its node is bound from the beginning. */
+  /**
+   * A pod created with a nodeName is bound immediately.
+   */
   private WriteResponse bound(Target target, WriteResponse answer) {
     return answer instanceof Accepted(StoredObject pod, boolean _)
             && target.resource() == Resource.PODS
@@ -102,7 +106,7 @@ final class Writes {
     }
     return expected(body.map("metadata")).uid().isEmpty()
         ? store.create(by, request.manager(), target.key(), meant(target, body))
-        : Rejected.because(409, "Conflict", target.key() + " is not there");
+        : Rejected.because(409, "Conflict", target.key() + " not found");
   }
 
   WriteResponse patch(Target target, Request request) {
@@ -158,7 +162,9 @@ final class Writes {
     return live.map(there -> told(there, body, answer)).orElseGet(() -> bound(target, answer));
   }
 
-  /** To an apply another uid is the change of a field that cannot change. */
+  /**
+   * Server-side apply reports a different UID as a change of an immutable field.
+   */
   private static WriteResponse told(StoredObject live, JsonObject body, WriteResponse answer) {
     WriteCondition expected = expected(body.map("metadata"));
     boolean conflict = answer instanceof Rejected refused && refused.reason().equals("Conflict");
@@ -188,7 +194,7 @@ final class Writes {
 
   private static WriteResponse otherUid(Target target, Request request) {
     return request.method().equals("PUT")
-        ? Rejected.because(409, "Conflict", target.key() + ": another uid")
+        ? Rejected.because(409, "Conflict", target.key() + ": UID mismatch")
         : OTHER_UID;
   }
 
@@ -207,7 +213,7 @@ final class Writes {
       return new ObjectStatus.OfCluster(StatusMapping.read(status));
     }
     if (kind.equals(Kinds.POD) && request.mediaType().startsWith(STRATEGIC)) {
-      // No kubelet writes so here: it is the word of whoever owns the readiness gate.
+      // This write comes from the owner of the readiness gate, not from a kubelet.
       return live.pod().gated(PodPrint.isGateOpen(status));
     }
     return kind.equals(Kinds.POD)
@@ -242,7 +248,9 @@ final class Writes {
         .orElseGet(() -> missing(target));
   }
 
-  /** What a request expects of its object, wherever it says so. */
+  /**
+   * Returns the preconditions of a request.
+   */
   static WriteCondition expected(Request request) {
     JsonObject body = request.body().asMap();
     JsonObject options = body.get("deleteOptions").isPresent() ? body.map("deleteOptions") : body;

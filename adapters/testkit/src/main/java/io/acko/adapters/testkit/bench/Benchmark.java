@@ -9,17 +9,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The measurement, from the operator's start to many idle clusters. */
+/**
+ * Measures the operator's startup, common operations and idle cost.
+ */
 public final class Benchmark {
   private static final String NAME = "bench";
   private static final int SIZE = 3;
 
-  /** The middle one counts: the first also meets an API server that has not warmed up. */
+  /**
+   * The median is reported, because the API server is cold on the first start.
+   */
   private static final int STARTS = 3;
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** After the last word of a status, details such as the settled ledger may still be told. */
+  /**
+   * The disruption state can still be written after the phase is Completed.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
   private final Path kubeconfig;
@@ -29,10 +35,12 @@ public final class Benchmark {
   private final Consumer<String> progress;
 
   /**
-   * @param quiet how long nobody wants anything while idle costs are taken
-   * @param fleets of how many clusters each
-   * @param options for the operator's virtual machine
-   * @param progress told a line at each step
+   * Creates a benchmark.
+   *
+   * @param quiet how long to measure idle cost
+   * @param fleets the numbers of clusters to measure
+   * @param options the operator's JVM options
+   * @param progress receives one line per step
    */
   public Benchmark(
       Path kubeconfig,
@@ -48,10 +56,9 @@ public final class Benchmark {
   }
 
   /**
-   * Measures.
+   * Runs the benchmark.
    *
-   * @throws IllegalStateException if the API server has machines, or something does not come in
-   *     time
+   * @throws IllegalStateException if the Kubernetes cluster has real nodes, or a step times out
    */
   public BenchmarkPage measure() {
     try (ProvingGround ground = ProvingGround.open(kubeconfig)) {
@@ -77,14 +84,16 @@ public final class Benchmark {
     return MeasuredOperator.start(kubeconfig, ground.namespace(), options);
   }
 
-  /** With a cluster that is there already, as after a node took the operator's pod away. */
+  /**
+   * Measures a start with an existing cluster, as after the operator's pod was rescheduled.
+   */
   private Figures.Start start(ProvingGround ground, String cluster) {
     ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
-      ProvingGround.await("a first status", PATIENCE, () -> ground.isReported(cluster));
+      ProvingGround.await("the first status", PATIENCE, () -> ground.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
-      // The next pass is a second away; should it have come, only the status is vouched for.
+      // If a second reconcile has already run, only the time to the first status is reliable.
       Cost first = operator.cost();
       ground.removeAll(PATIENCE);
       return new Figures.Start(first.passes() == 1 ? start.minus(first.passTime()) : start, start);
@@ -94,7 +103,7 @@ public final class Benchmark {
   private List<Job> jobs(ProvingGround ground, MeasuredOperator operator) {
     List<Job> jobs = new ArrayList<>();
     jobs.add(job(ground, operator, "create three nodes", one(SIZE, "a")));
-    jobs.add(job(ground, operator, "roll three nodes", one(SIZE, "b")));
+    jobs.add(job(ground, operator, "restart three nodes", one(SIZE, "b")));
     jobs.add(job(ground, operator, "scale from three to four", one(SIZE + 1, "b")));
     jobs.add(job(ground, operator, "scale from four to three", one(SIZE, "b")));
     jobs.add(idle(operator));
@@ -107,7 +116,7 @@ public final class Benchmark {
   }
 
   /**
-   * From the first spec's being applied to the completion of as many clusters as there are specs.
+   * Measures from applying the first spec until all clusters are Completed.
    */
   private Job job(
       ProvingGround ground, MeasuredOperator operator, String name, List<String> specs) {
@@ -148,11 +157,13 @@ public final class Benchmark {
     return fleet;
   }
 
-  /** Until the operator has forgotten them too: their passes are counted by cluster. */
+  /**
+   * Also waits for the per-cluster metrics to be removed, since they count the reconciles.
+   */
   private static void clear(ProvingGround ground, MeasuredOperator operator) {
     ground.removeAll(PATIENCE);
     ProvingGround.await(
-        "the end of the clusters' metrics", PATIENCE, () -> operator.cost().passes() == 0);
+        "removal of the cluster metrics", PATIENCE, () -> operator.cost().passes() == 0);
   }
 
   private static void rest(Duration time) {

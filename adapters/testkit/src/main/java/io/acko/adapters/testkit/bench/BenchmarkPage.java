@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The figures as tables that read well in a terminal and as Markdown. */
+/**
+ * Formats benchmark results as Markdown tables.
+ */
 public final class BenchmarkPage {
   private static final double MILLIS = 1000.0;
   private static final double MIB = 1024.0 * 1024;
@@ -27,23 +29,22 @@ public final class BenchmarkPage {
     return figures;
   }
 
-  /** The lines of the page. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "From the process's start to the first reconcile: %s, to its status: %s"
+        "Time to the first reconcile: %s, to the first status: %s"
             .formatted(
                 seconds(figures.start().firstPass()), seconds(figures.start().firstStatus())));
     lines.add("");
     lines.add(machine());
     lines.add("");
-    lines.add("| Job | Time | Writes | Reads | Passes | Mean pass | Processor |");
+    lines.add("| Operation | Time | Writes | Reads | Reconciles | Mean reconcile | CPU time |");
     lines.add("| --- | ---: | ---: | ---: | ---: | ---: | ---: |");
     figures.jobs().forEach(job -> lines.add(row(job)));
     figures.fleets().forEach(fleet -> lines.add(row(fleet.creation())));
     lines.add("");
     lines.add(
-        "| Clusters, idle | Writes | Reads | Passes | Mean pass | Share of a core | Memory |");
+        "| Idle clusters | Writes | Reads | Reconciles | Mean reconcile | Share of a " + "core | Memory |");
     lines.add("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     figures.fleets().forEach(fleet -> lines.add(row(fleet)));
     return lines;
@@ -59,9 +60,11 @@ public final class BenchmarkPage {
             options.isEmpty() ? "none" : String.join(" ", options));
   }
 
-  /** What is told of a job as soon as it is done. */
+  /**
+   * Returns a one-line summary for progress output.
+   */
   static String sentence(Job job) {
-    return "  %s, %d writes, %s of a processor"
+    return "  %s, %d writes, %s of CPU time"
         .formatted(seconds(job.took()), job.cost().writes(), seconds(job.cost().processor()));
   }
 
@@ -103,7 +106,7 @@ public final class BenchmarkPage {
             String.format(Locale.ROOT, "%.2f %%", fleet.idleShare() * PERCENT),
             fleet.residentBytes().isPresent()
                 ? String.format(Locale.ROOT, "%.0f MiB", fleet.residentBytes().getAsLong() / MIB)
-                : "not told");
+                : "unknown");
   }
 
   private static String seconds(Duration time) {

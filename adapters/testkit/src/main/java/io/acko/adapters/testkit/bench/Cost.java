@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the operator has spent since its start; two readings make what a job cost.
+ * The operator's cumulative resource usage.
  *
- * @param writes to the API server, its lease apart, whatever came of them
- * @param reads of the API server besides watches, its lease apart
- * @param passes that ended
- * @param passTime what all of them took together
- * @param processor time of all threads
+ * @param writes API writes, including failed ones and excluding the Lease
+ * @param reads API reads, excluding watches and the Lease
+ * @param passes completed reconciles
+ * @param passTime total duration of the reconciles
+ * @param processor CPU time of all threads
  */
 public record Cost(long writes, long reads, long passes, Duration passTime, Duration processor) {
   private static final String REQUESTS = "acko_api_requests_total";
@@ -50,7 +50,9 @@ public record Cost(long writes, long reads, long passes, Duration passTime, Dura
         processor.minus(before.processor));
   }
 
-  /** What a pass took on average; zero without any. */
+  /**
+   * Returns the mean duration of a reconcile, or zero if there was none.
+   */
   Duration meanPass() {
     return passes == 0 ? Duration.ZERO : passTime.dividedBy(passes);
   }

@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.bench;
 import java.time.Duration;
 import java.util.List;
 
-/** Everything that was measured. */
+/**
+ * The results of a benchmark.
+ */
 public record Figures(Start start, List<Job> jobs, List<Fleet> fleets) {
   public Figures {
     jobs = List.copyOf(jobs);
@@ -11,10 +13,10 @@ public record Figures(Start start, List<Job> jobs, List<Fleet> fleets) {
   }
 
   /**
-   * From the start of the process.
+   * Startup times, measured from the start of the process.
    *
-   * @param firstPass until it leads, has listed everything and begins to reconcile
-   * @param firstStatus until that pass has created a cluster and its status is seen
+   * @param firstPass until the first reconcile begins
+   * @param firstStatus until its status is visible
    */
   public record Start(Duration firstPass, Duration firstStatus) {}
 }

@@ -3,16 +3,15 @@ package io.acko.adapters.testkit.bench;
 import java.util.OptionalLong;
 
 /**
- * What many clusters of one node cost at once.
+ * The cost of creating and then running many single-node clusters.
  *
- * @param clusters how many
- * @param creation of all of them
- * @param idle while nobody wanted anything
- * @param residentBytes at its end
+ * @param residentBytes resident memory at the end of the idle period
  */
 public record Fleet(int clusters, Job creation, Job idle, OptionalLong residentBytes) {
 
-  /** The share of one processor that an idle operator takes, 1 for all of it. */
+  /**
+   * Returns the idle CPU usage as a fraction of one core.
+   */
   double idleShare() {
     return (double) idle.cost().processor().toNanos() / idle.took().toNanos();
   }

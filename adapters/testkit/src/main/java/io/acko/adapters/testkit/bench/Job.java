@@ -3,9 +3,8 @@ package io.acko.adapters.testkit.bench;
 import java.time.Duration;
 
 /**
- * What one job cost.
+ * The cost of one operation.
  *
- * @param name for a person
- * @param took from the user's word to the cluster's completion
+ * @param took the time from applying the spec to the phase Completed
  */
 public record Job(String name, Duration took, Cost cost) {}

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** The operator in a process of its own, started as its launcher starts it. */
+/**
+ * The operator running in a separate JVM.
+ */
 final class MeasuredOperator implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long LEAVING_SECONDS = 20;
@@ -35,9 +37,7 @@ final class MeasuredOperator implements AutoCloseable {
   }
 
   /**
-   * Starts one and returns at once.
-   *
-   * @param options of the virtual machine, before the class path
+   * Starts the process with the given JVM options and returns immediately.
    */
   static MeasuredOperator start(Path kubeconfig, String namespace, List<String> options) {
     int port = freePort();
@@ -71,19 +71,17 @@ final class MeasuredOperator implements AutoCloseable {
     }
   }
 
-  /** How long ago it was started. */
   Duration age() {
     return Duration.ofNanos(System.nanoTime() - startedNanos);
   }
 
-  /** Until it serves its metrics. */
   void awaitMetrics() {
     ProvingGround.await("the operator's metrics", PATIENCE, this::answers);
   }
 
   private boolean answers() {
     if (!process.isAlive()) {
-      throw new IllegalStateException("the operator ended with " + process.exitValue());
+      throw new IllegalStateException("the operator exited with code " + process.exitValue());
     }
     try {
       return get("/metrics").statusCode() == FINE;
@@ -104,7 +102,9 @@ final class MeasuredOperator implements AutoCloseable {
     return Cost.of(scrape(), process.info().totalCpuDuration().orElse(Duration.ZERO));
   }
 
-  /** Resident memory in bytes; absent where the system does not tell as Linux does. */
+  /**
+   * Returns the resident memory in bytes, or empty if the system is not Linux.
+   */
   OptionalLong residentBytes() {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");
     if (!Files.isReadable(status)) {
@@ -131,7 +131,9 @@ final class MeasuredOperator implements AutoCloseable {
     }
   }
 
-  /** Ends it as Kubernetes ends a pod, and kills it if it stays. */
+  /**
+   * Sends SIGTERM, and SIGKILL if the process does not exit.
+   */
   @Override
   public void close() {
     http.close();

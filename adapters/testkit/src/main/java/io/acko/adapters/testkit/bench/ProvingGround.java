@@ -22,10 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * An API server without machines, on which nodes, kubelets and database servers are played, and a
- * namespace of its own that goes with everything in it.
- *
- * <p>It is not for a cluster with machines: pods would be started there in earnest.
+ * A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server.
  */
 public final class ProvingGround implements AutoCloseable {
   private static final String PLAYED = "sim-";
@@ -37,7 +34,9 @@ public final class ProvingGround implements AutoCloseable {
   private final WireSimulation machines;
   private final String namespace;
 
-  /** Watched, since to list hundreds again and again would take the cores that are measured. */
+  /**
+   * Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement.
+   */
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
 
   private ProvingGround(KubernetesClient client, WireSimulation machines, String namespace) {
@@ -48,9 +47,10 @@ public final class ProvingGround implements AutoCloseable {
   }
 
   /**
-   * Opens one.
+   * Creates the environment.
    *
-   * @throws IllegalStateException if the API server has machines of its own
+   * @throws IllegalStateException if the Kubernetes cluster has real nodes, which would run the
+   * pods
    */
   public static ProvingGround open(Path kubeconfig) {
     KubernetesClient client =
@@ -61,7 +61,7 @@ public final class ProvingGround implements AutoCloseable {
       refuseMachines(client);
       CustomResourceDefinitions.all()
           .forEach(ours -> client.resource(ours.parsed()).forceConflicts().serverSideApply());
-      await("our definitions", SERVED_WITHIN, () -> areServed(client));
+      await("the CRDs", SERVED_WITHIN, () -> areServed(client));
       String namespace =
           client
               .resource(
@@ -99,41 +99,45 @@ public final class ProvingGround implements AutoCloseable {
             .toList();
     if (!real.isEmpty()) {
       throw new IllegalStateException(
-          "this API server has machines ("
+          "the Kubernetes cluster has real nodes ("
               + String.join(", ", real)
-              + "), and a benchmark plays its own: name one without any, such as the control plane"
-              + " that the tests build");
+              + "). Use a control plane without nodes, such as the one that the tests build.");
     }
   }
 
-  /** The namespace that everything is in. */
   public String namespace() {
     return namespace;
   }
 
-  /** Applies a cluster as a user would; its namespace is ours. */
+  /**
+   * Applies a cluster in the benchmark's namespace.
+   */
   public void apply(String yaml) {
     Clusters.apply(client, namespace, yaml);
   }
 
-  /** Deletes every cluster and waits for the end of its pods. */
-  public void removeAll(Duration patience) {
+  /**
+   * Deletes all clusters and waits until their pods are gone.
+   */
+  public void removeAll(Duration timeout) {
     Clusters.of(client).inNamespace(namespace).delete();
     ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
     await(
-        "the end of all clusters",
-        patience,
+        "deletion of all clusters",
+        timeout,
         () ->
             clusters.getStore().list().isEmpty()
                 && client.pods().inNamespace(namespace).list(one).getItems().isEmpty());
   }
 
-  /** Until so many clusters are complete in the generation that is wanted now. */
-  public void awaitComplete(int number, Duration patience) {
+  /**
+   * Waits until {@code number} clusters are Completed at their current generation.
+   */
+  public void awaitComplete(int number, Duration timeout) {
     await(
         number + " complete clusters",
-        patience,
-        // The watch may not have told of the last wish yet.
+        timeout,
+        // The watch may not have delivered the latest spec yet.
         () ->
             complete(clusters.getStore().list()) >= number
                 && complete(Clusters.of(client).inNamespace(namespace).list().getItems())
@@ -144,20 +148,24 @@ public final class ProvingGround implements AutoCloseable {
     return all.stream().filter(Clusters::isSettled).count();
   }
 
-  /** Whether the operator has said anything about a cluster yet. */
+  /**
+   * Returns whether the cluster has a status.
+   */
   public boolean isReported(String name) {
     return Optional.ofNullable(clusters.getStore().getByKey(namespace + "/" + name))
         .map(found -> found.<Object>get("status", "phase"))
         .isPresent();
   }
 
-  /** Waits for something to hold. */
-  public static void await(String what, Duration patience, BooleanSupplier holds) {
-    long end = System.nanoTime() + patience.toNanos();
-    while (!holds.getAsBoolean()) {
+  /**
+   * Polls until the condition is true.
+   */
+  public static void await(String what, Duration timeout, BooleanSupplier condition) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException(
-            what + " did not come within " + patience.toSeconds() + " s");
+            "timed out waiting for " + what + " after " + timeout.toSeconds() + " s");
       }
       try {
         TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MILLIS);

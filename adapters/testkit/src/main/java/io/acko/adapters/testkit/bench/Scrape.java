@@ -7,7 +7,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One reading of the operator's metrics in Prometheus' text format. */
+/**
+ * A parsed Prometheus scrape of the operator.
+ */
 final class Scrape {
   private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:]\\w*)(?:\\{(.*)})? (\\S+)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -44,10 +46,12 @@ final class Scrape {
     return labels;
   }
 
-  /** The sum of every sample of a name whose labels are wanted. */
-  double sum(String name, Predicate<Map<String, String>> wanted) {
+  /**
+   * Sums the samples of a metric whose labels match.
+   */
+  double sum(String name, Predicate<Map<String, String>> filter) {
     return samples.stream()
-        .filter(sample -> sample.name().equals(name) && wanted.test(sample.labels()))
+        .filter(sample -> sample.name().equals(name) && filter.test(sample.labels()))
         .mapToDouble(Sample::value)
         .sum();
   }

@@ -1,10 +1,14 @@
 package io.acko.adapters.testkit.bench;
 
-/** The clusters that are measured. */
+/**
+ * The cluster specs used by the benchmark.
+ */
 final class Specs {
   private Specs() {}
 
-  /** Its records are on two nodes, where there are two. */
+  /**
+   * Returns an in-memory cluster with replication factor 2, or 1 for a single node.
+   */
   static String memory(String name, int size, String round) {
     return """
           apiVersion: acko.io/v1alpha1

@@ -1,2 +1,4 @@
-/** A bare control plane turned into a place to measure the operator on. */
+/**
+ * Benchmarks the operator against a real control plane.
+ */
 package io.acko.adapters.testkit.bench;

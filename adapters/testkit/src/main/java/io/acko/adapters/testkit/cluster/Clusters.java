@@ -6,11 +6,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 
-/** AerospikeClusters as a user of an API server deals with them. */
+/**
+ * Client helpers for AerospikeCluster resources.
+ */
 public final class Clusters {
   private Clusters() {}
 
-  /** Those of every namespace. */
+  /**
+   * Returns the client for clusters in all namespaces.
+   */
   public static MixedOperation<
           GenericKubernetesResource,
           GenericKubernetesResourceList,
@@ -19,7 +23,9 @@ public final class Clusters {
     return client.genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster");
   }
 
-  /** Applies one to a namespace, whatever namespace the text names. */
+  /**
+   * Applies a cluster to {@code namespace}, ignoring the namespace in the YAML.
+   */
   public static void apply(KubernetesClient client, String namespace, String yaml) {
     GenericKubernetesResource cluster =
         client.getKubernetesSerialization().unmarshal(yaml, GenericKubernetesResource.class);
@@ -27,7 +33,9 @@ public final class Clusters {
     client.resource(cluster).fieldManager("user").forceConflicts().serverSideApply();
   }
 
-  /** Whether the status tells that what is wanted now has been reached. */
+  /**
+   * Returns whether the status reports that the current spec is fully applied.
+   */
   public static boolean isSettled(GenericKubernetesResource cluster) {
     return cluster.get("status", "observedGeneration") instanceof Number observed
         && cluster.getMetadata().getGeneration().equals(observed.longValue())

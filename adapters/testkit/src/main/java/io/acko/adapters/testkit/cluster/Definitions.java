@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an API server says of the definitions it was given. */
+/**
+ * Client helpers for CRDs.
+ */
 public final class Definitions {
   private Definitions() {}
 
-  /** Whether objects of this kind can be stored; one that was made just now has no status yet. */
+  /**
+   * Returns whether the CRD is established. A new CRD has no status yet.
+   */
   public static boolean isServed(@Nullable CustomResourceDefinition found) {
     return Optional.ofNullable(found)
         .map(CustomResourceDefinition::getStatus)

@@ -6,11 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** What tests need on the PATH. */
+/**
+ * Checks for external programs on the PATH.
+ */
 public final class Programs {
   private Programs() {}
 
-  /** Without one of them the test is skipped loudly, or fails where real things are required. */
+  /**
+   * Skips the test if none of the programs is found, or fails it if a control plane is required.
+   */
   public static void need(String otherwise, String... programs) {
     if (!Arrays.stream(programs).allMatch(Programs::isThere)) {
       String lacking = String.join(" or ", programs) + " is missing: " + otherwise;

@@ -11,10 +11,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.InstantSource;
 
 /**
- * Turns a bare control plane into a cluster that runs databases: nodes, a kubelet, volumes, and a
- * server on TCP for every database pod.
+ * Adds simulated Kubernetes nodes, volumes and Aerospike servers to a real control plane.
  *
- * <p>It needs a machine on which every 127.x.y.z address can be bound, which Linux is.
+ * <p>Requires Linux, where every 127.x.y.z address can be bound.
  */
 public final class WireSimulation implements AutoCloseable {
 
@@ -30,9 +29,9 @@ public final class WireSimulation implements AutoCloseable {
   }
 
   /**
-   * Starts to play.
+   * Starts the simulation.
    *
-   * @param credentials a client whose settings are used for one of our own, with our user agent
+   * @param credentials a client whose configuration is copied, with a different user agent
    */
   public static WireSimulation start(
       KubernetesClient credentials, KubeletSettings settings, FabricTiming timing) {
@@ -49,12 +48,10 @@ public final class WireSimulation implements AutoCloseable {
     return simulation;
   }
 
-  /** To crash pods, lose nodes and look at servers. */
   public SimulatedKubelet kubelet() {
     return kubelet;
   }
 
-  /** What the servers know of each other. */
   public SimulatedFabric fabric() {
     return fabric;
   }

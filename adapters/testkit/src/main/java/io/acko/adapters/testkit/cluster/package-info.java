@@ -1,2 +1,4 @@
-/** The wire side of the simulation: a real control plane, played nodes, and servers on TCP. */
+/**
+ * A real control plane with simulated Kubernetes nodes and Aerospike servers on TCP.
+ */
 package io.acko.adapters.testkit.cluster;

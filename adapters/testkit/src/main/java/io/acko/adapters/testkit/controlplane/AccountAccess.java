@@ -12,13 +12,17 @@ import java.nio.file.Path;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Credentials of service accounts, as a pod that runs under one would have them. */
+/**
+ * Creates kubeconfig files for service accounts.
+ */
 final class AccountAccess {
   private static final long SECONDS = 24 * 60 * 60;
 
   private AccountAccess() {}
 
-  /** A kubeconfig for an account that exists; it is removed when the JVM ends. */
+  /**
+   * Returns a kubeconfig for an existing account. The file is deleted when the JVM exits.
+   */
   static Path kubeconfig(ControlPlane controlPlane, String namespace, String account) {
     try (KubernetesClient client = controlPlane.newClient()) {
       TokenRequest request =

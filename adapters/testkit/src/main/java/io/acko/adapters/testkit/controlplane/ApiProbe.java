@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Asks an API server something, impatiently and without trying again. */
+/**
+ * Sends requests to an API server with a short timeout and no retries.
+ */
 final class ApiProbe implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 5_000;
 
@@ -18,10 +20,12 @@ final class ApiProbe implements AutoCloseable {
     this.kubeconfig = kubeconfig;
   }
 
-  /** Throws unless the API server answers with a success. */
+  /**
+   * Throws unless the request succeeds.
+   */
   void get(String path) {
     if (client().raw(path) == null) {
-      throw new IllegalStateException(path + " is not there");
+      throw new IllegalStateException(path + " not found");
     }
   }
 
@@ -34,7 +38,9 @@ final class ApiProbe implements AutoCloseable {
     }
   }
 
-  /** Made at first use, since the certificate of the server may not be there earlier. */
+  /**
+   * Created lazily, because the server's certificate may not exist yet.
+   */
   private synchronized KubernetesClient client() {
     if (client == null) {
       Config config =

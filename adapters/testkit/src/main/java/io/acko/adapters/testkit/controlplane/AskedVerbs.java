@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps what operators asked of an API server beyond its end, so that after all tests the role can
- * be held against what anybody needed of it.
+ * Records the API verbs that the operator used, so that a later test can find unused RBAC rules.
  */
 public final class AskedVerbs {
-  /** A file for each API server, beside the classes of the module whose tests ran on it. */
+  /**
+   * Holds one file per API server.
+   */
   public static final Path FOLDER = Path.of("target", "asked-verbs");
 
   private static final int CREATED = 201;
@@ -22,7 +23,9 @@ public final class AskedVerbs {
 
   private AskedVerbs() {}
 
-  /** Notes each verb once, as {@code patch apps/statefulsets}. */
+  /**
+   * Records each verb once, in the form {@code patch apps/statefulsets}.
+   */
   static void note(Path auditLog) {
     if (!Files.isDirectory(Path.of("target"))) {
       return;
@@ -32,7 +35,7 @@ public final class AskedVerbs {
           lines
               .filter(line -> line.contains(OPERATOR) && line.endsWith("}"))
               .map(line -> AuditLog.entry(AuditLog.parse(line)))
-              // The command line has the same agent, and the rights of a person.
+              // The CLI has the same user agent but uses the user's credentials.
               .filter(entry -> entry.user().startsWith("system:serviceaccount:"))
               .flatMap(AskedVerbs::texts)
               .collect(Collectors.toCollection(TreeSet::new));
@@ -43,7 +46,9 @@ public final class AskedVerbs {
     }
   }
 
-  /** Who applies what is not there yet has to be allowed to create it, too. */
+  /**
+   * Applying a missing object also needs the create verb.
+   */
   private static Stream<String> texts(AuditEntry entry) {
     String part = entry.subresource().isEmpty() ? "" : "/" + entry.subresource();
     String kind = " " + entry.apiGroup() + "/" + entry.resource() + part;

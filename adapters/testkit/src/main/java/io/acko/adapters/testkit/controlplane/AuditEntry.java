@@ -3,8 +3,8 @@ package io.acko.adapters.testkit.controlplane;
 import java.time.Instant;
 
 /**
- * One answered request. Texts that a request does not have are empty; {@code user} is the one who
- * was impersonated, where somebody was. A watch appears when it ends.
+ * One request in the audit log. Absent fields are empty, and {@code user} is the impersonated user
+ * if there is one. A watch is logged when it ends.
  */
 public record AuditEntry(
     String verb,
@@ -19,7 +19,9 @@ public record AuditEntry(
     int responseCode,
     Instant at) {
 
-  /** Whether the request could have changed something. */
+  /**
+   * Returns whether the request could have changed an object.
+   */
   public boolean isWrite() {
     return switch (verb) {
       case "create", "update", "patch", "delete", "deletecollection" -> !dryRun;
@@ -27,7 +29,9 @@ public record AuditEntry(
     };
   }
 
-  /** Whether it took a pod away, by an eviction or by a deletion. */
+  /**
+   * Returns whether the request evicted or deleted a pod.
+   */
   public boolean takesAPod() {
     boolean evicts = subresource.equals("eviction");
     boolean deletes = resource.equals("pods") && subresource.isEmpty() && verb.equals("delete");

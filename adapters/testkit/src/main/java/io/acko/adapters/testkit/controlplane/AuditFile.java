@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An audit log in a file of this machine. */
+/**
+ * An audit log in a local file.
+ */
 record AuditFile(Path file) implements AuditLog.Content {
   @Override
   public long size() {

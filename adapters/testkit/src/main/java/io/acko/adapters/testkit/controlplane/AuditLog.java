@@ -9,9 +9,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the audit log of an API server. Before it reads, it sends a request of its own and waits
- * for that to appear: requests answered before the call are therefore seen, as long as the API
- * server runs.
+ * Reads an API server's audit log.
+ *
+ * <p>Each read first sends a marker request and waits for it to be logged, so that earlier
+ * requests are included.
  */
 public final class AuditLog {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -26,24 +27,34 @@ public final class AuditLog {
     this.get = get;
   }
 
-  /** A place in the log. */
+  /**
+   * A position in the log.
+   */
   public record Mark(long position) {}
 
-  /** The text of the log, as it grows. */
+  /**
+   * The raw text of the log.
+   */
   interface Content {
     long size();
 
-    /** Everything from the given byte on. */
+    /**
+     * Returns the text from a byte offset.
+     */
     String from(long position);
   }
 
-  /** The present end of the log: requests answered before now lie before it. */
+  /**
+   * Returns the current end of the log.
+   */
   public Mark mark() {
     catchUp();
     return new Mark(content.size());
   }
 
-  /** The requests that were answered after the mark, oldest first. */
+  /**
+   * Returns the requests logged after the mark, oldest first.
+   */
   public List<AuditEntry> entriesAfter(Mark mark) {
     catchUp();
     String text = content.from(mark.position());
@@ -62,12 +73,12 @@ public final class AuditLog {
     try {
       get.accept(probe);
     } catch (RuntimeException unreachable) {
-      return; // A stopped API server writes no more: what is there is all there is.
+      return; // The API server is stopped, so the log is complete.
     }
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!content.from(from).contains(probe)) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("The audit log does not show a request after " + PATIENCE);
+        throw new IllegalStateException("The marker request is not in the audit log after " + PATIENCE);
       }
       Pause.of(Duration.ofMillis(10));
     }

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The control plane made of the programs that the script {@code control-plane/build} builds. */
+/**
+ * A control plane that runs the binaries built by {@code control-plane/build}.
+ */
 final class BuiltControlPlane implements ControlPlane {
   private static final String API_SERVER = "kube-apiserver";
 
@@ -17,7 +19,7 @@ final class BuiltControlPlane implements ControlPlane {
   private final Path kubeconfig = files.writeKubeconfig("admin", address, files.adminToken());
   private final ApiProbe probe = new ApiProbe(kubeconfig);
   private final Processes processes = new Processes(files.folder());
-  private final Thread lastResort = new Thread(this::remove, "end of the control plane");
+  private final Thread shutdownHook = new Thread(this::remove, "control plane shutdown");
   private boolean closed;
 
   private BuiltControlPlane(Path programs) {
@@ -30,15 +32,15 @@ final class BuiltControlPlane implements ControlPlane {
       controlPlane.startAll();
       return controlPlane;
     } catch (RuntimeException failure) {
-      // The folder stays: its logs tell more than the failure does.
-      Runtime.getRuntime().removeShutdownHook(controlPlane.lastResort);
+      // Keep the directory, because its logs explain the failure.
+      Runtime.getRuntime().removeShutdownHook(controlPlane.shutdownHook);
       controlPlane.release();
       throw failure;
     }
   }
 
   private void startAll() {
-    Runtime.getRuntime().addShutdownHook(lastResort);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
     List<String> flags = Flags.etcd(files.folder().resolve("etcd"), etcdPort, FreePort.next());
     processes.start(programs.resolve("etcd"), flags);
     processes.awaitPort("etcd", etcdPort);
@@ -48,7 +50,7 @@ final class BuiltControlPlane implements ControlPlane {
     processes.start(programs.resolve("kube-scheduler"), Flags.scheduler(kubeconfig));
     processes.await(
         "kube-controller-manager",
-        "the namespace default",
+        "the default namespace",
         () -> probe.isThere("/api/v1/namespaces/default"));
   }
 
@@ -117,7 +119,7 @@ final class BuiltControlPlane implements ControlPlane {
     if (!closed) {
       closed = true;
       remove();
-      Runtime.getRuntime().removeShutdownHook(lastResort);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
   }
 

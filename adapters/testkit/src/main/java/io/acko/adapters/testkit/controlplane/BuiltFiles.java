@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The folder of one control plane: its data, its logs and the files its programs read. */
+/**
+ * The directory with a control plane's data, logs and configuration.
+ */
 record BuiltFiles(Path folder, String adminToken) {
   static final String AUDIT_POLICY =
       """
@@ -67,7 +69,9 @@ record BuiltFiles(Path folder, String adminToken) {
     return folder.resolve("certificates");
   }
 
-  /** The API server writes it at its first start: its certificate and the one that signed it. */
+  /**
+   * Returns the certificate chain, which the API server writes at its first start.
+   */
   Path servingCertificate() {
     return certificates().resolve("apiserver.crt");
   }
@@ -82,7 +86,9 @@ record BuiltFiles(Path folder, String adminToken) {
     }
   }
 
-  /** Removes everything; what cannot be removed stays, since it harms nobody. */
+  /**
+   * Deletes the directory. Failures are only logged.
+   */
   void delete() {
     try (Stream<Path> files = Files.walk(folder)) {
       List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();

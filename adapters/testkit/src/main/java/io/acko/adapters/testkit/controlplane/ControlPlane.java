@@ -7,69 +7,88 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A running control plane. Not every source offers everything: a method that cannot be served
- * aborts the test and says so.
+ * A running Kubernetes control plane. A method that the implementation does not support skips the
+ * test.
  */
 public interface ControlPlane extends AutoCloseable {
 
-  /** Where this control plane comes from, in words. */
   String description();
 
-  /** Credentials of a member of {@code system:masters}. */
+  /**
+   * Returns a kubeconfig for a member of {@code system:masters}.
+   */
   Path kubeconfig();
 
-  /** Credentials of a service account that exists, which may do nothing but what it is allowed. */
+  /**
+   * Returns a kubeconfig for an existing service account.
+   */
   default Path kubeconfigForAccount(String namespace, String account) {
     return AccountAccess.kubeconfig(this, namespace, account);
   }
 
-  /** Credentials of a user who may do nothing but what its roles allow. */
+  /**
+   * Returns a kubeconfig for a user who has only the permissions of its RBAC bindings.
+   */
   default Path kubeconfigFor(String user, String... groups) {
-    throw Missing.feature("users of their own", this);
+    throw Missing.feature("custom users", this);
   }
 
-  /** The command line client, where one is at hand. */
+  /**
+   * Returns the path of kubectl, if available.
+   */
   Optional<Path> kubectl();
 
-  /** An empty one, to be closed by the caller: for a test that destroys what others need. */
+  /**
+   * Starts a separate control plane for a destructive test. The caller must close it.
+   */
   default ControlPlane another() {
     throw Missing.feature("a second control plane", this);
   }
 
-  /** Every request the API server has answered. */
   default AuditLog auditLog() {
     throw Missing.feature("an audit log", this);
   }
 
-  /** Makes the API server leave and waits for its end: connections are refused from then on. */
+  /**
+   * Stops the API server and waits for it to exit.
+   */
   default void stopApiServer() {
     throw Missing.feature("stopping the API server", this);
   }
 
-  /** Starts a stopped API server on its old address and waits until it is ready. */
+  /**
+   * Restarts the API server on the same address and waits until it is ready.
+   */
   default void startApiServer() {
     throw Missing.feature("starting the API server", this);
   }
 
-  /** Freezes the API server: connections stay open, but nobody answers. */
+  /**
+   * Suspends the API server. Connections stay open but get no response.
+   */
   default void pauseApiServer() {
     throw Missing.feature("pausing the API server", this);
   }
 
-  /** Lets a frozen API server go on. */
   default void resumeApiServer() {
     throw Missing.feature("resuming the API server", this);
   }
 
-  /** Brings back an API server that was left stopped or paused; otherwise does nothing. */
+  /**
+   * Restarts or resumes the API server if a test left it stopped or paused.
+   */
   default void restore() {}
 
-  /** A new client for {@link #kubeconfig()}, to be closed by the caller. */
+  /**
+   * Creates an administrator client. The caller must close it.
+   */
   default KubernetesClient newClient() {
     return newClient(kubeconfig());
   }
 
-  /** A new client for the given credentials, to be closed by the caller. */
+  /**
+   * Creates a client. The caller must close it.
+   */
   default KubernetesClient newClient(Path kubeconfig) {
     return new KubernetesClientBuilder()
         .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))

@@ -5,11 +5,15 @@ import ch.qos.logback.classic.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 
-/** Whether Docker runs here. */
+/**
+ * Detects Docker.
+ */
 final class DockerCheck {
   private DockerCheck() {}
 
-  /** Asks Testcontainers, which would otherwise report every way in which Docker is not there. */
+  /**
+   * Asks Testcontainers, with its verbose failure logging suppressed.
+   */
   static boolean isDockerRunning() {
     if (!(LoggerFactory.getLogger("org.testcontainers") instanceof Logger logger)) {
       return DockerClientFactory.instance().isDockerAvailable();

@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The command lines of the programs. Everything listens on the loopback address only. */
+/**
+ * The command-line flags of the control plane binaries. All listen on the loopback address.
+ */
 final class Flags {
   private static final String HOST = "127.0.0.1";
   private static final int AUDIT_LOG_MEGABYTES = 4_096;
@@ -48,22 +50,23 @@ final class Flags {
         "--service-account-key-file=" + files.accountPublicKey(),
         "--service-account-signing-key-file=" + files.accountPrivateKey(),
         "--disable-admission-plugins=ServiceAccount",
-        // Stricter than most: who owns an object in somebody's name has to have a say in it (B173).
+        // Stricter than the default: setting an owner reference needs permission on the owner
+        // (B173).
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         "--endpoint-reconciler-type=none",
-        // Otherwise open watches keep a server that is asked to leave for a minute.
+        // Otherwise open watches delay the shutdown by a minute.
         "--shutdown-watch-termination-grace-period=2s",
         "--audit-policy-file=" + files.auditPolicy(),
         "--audit-log-path=" + files.auditLog(),
         "--audit-log-mode=blocking",
-        // A log that starts anew in another file would lose the place of every mark.
+        // Log rotation would invalidate saved positions.
         "--audit-log-maxsize=" + AUDIT_LOG_MEGABYTES);
   }
 
   static List<String> controllers(BuiltFiles files, Path kubeconfig) {
     return List.of(
         "--kubeconfig=" + kubeconfig,
-        // Without kubelets every node would be taken for lost.
+        // Without kubelets, the node lifecycle controller would mark every node unreachable.
         "--controllers=*,-nodelifecycle,-nodeipam",
         "--service-account-private-key-file=" + files.accountPrivateKey(),
         "--leader-elect=false",

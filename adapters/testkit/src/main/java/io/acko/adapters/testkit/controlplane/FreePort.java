@@ -9,8 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Free ports below the range from which systems take the ports of outgoing connections, so that a
- * server which is away for a while finds its port free again.
+ * Finds free ports below the ephemeral range, so that a stopped server can bind its port again.
  */
 final class FreePort {
   private static final int LOWEST = 20_000;

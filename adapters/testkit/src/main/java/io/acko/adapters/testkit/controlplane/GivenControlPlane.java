@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A control plane that somebody else runs: it is used, never stopped. */
+/**
+ * An existing cluster given by a kubeconfig. Tests never stop it.
+ */
 record GivenControlPlane(Path kubeconfig) implements ControlPlane {
   @Override
   public String description() {

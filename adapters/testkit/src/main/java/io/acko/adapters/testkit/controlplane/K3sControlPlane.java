@@ -14,8 +14,7 @@ import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A K3s in a container, with a node of its own. Its API server cannot leave alone: stopping it
- * stops the container, which keeps its port.
+ * K3s in a container. Stopping the API server stops the whole container.
  */
 final class K3sControlPlane implements ControlPlane {
   private static final int API_PORT = K3sContainer.KUBE_SECURE_PORT;
@@ -35,7 +34,7 @@ final class K3sControlPlane implements ControlPlane {
 
   static K3sControlPlane start() {
     int port = FreePort.next();
-    @SuppressWarnings("resource") // Closed by close(), or by Testcontainers' own reaper.
+    @SuppressWarnings("resource") // Closed by close(), or by the Testcontainers reaper.
     K3sContainer container = new K3sContainer(DockerImageName.parse(Settings.k3sImage()));
     List<String> command = new ArrayList<>(List.of(container.getCommandParts()));
     command.add("--kube-apiserver-arg=audit-policy-file=" + POLICY);
@@ -43,7 +42,7 @@ final class K3sControlPlane implements ControlPlane {
     command.add("--kube-apiserver-arg=audit-log-maxsize=4096");
     container.setCommandParts(command.toArray(String[]::new));
     container.withCopyToContainer(Transferable.of(BuiltFiles.AUDIT_POLICY), POLICY);
-    // A port that Docker chooses would be another one after a stop.
+    // A port chosen by Docker would change on restart.
     container.setPortBindings(List.of(port + ":" + API_PORT));
     container.start();
     try {
@@ -89,7 +88,7 @@ final class K3sControlPlane implements ControlPlane {
     long deadline = System.nanoTime() + RESTART_PATIENCE.toNanos();
     while (!probe.isThere("/readyz")) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException(description() + " is not ready again");
+        throw new IllegalStateException(description() + " did not become ready after the restart");
       }
       Pause.of(Duration.ofMillis(200));
     }

@@ -3,18 +3,24 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The text of kubeconfig files. */
+/**
+ * Renders kubeconfig files.
+ */
 final class Kubeconfig {
   private Kubeconfig() {}
 
-  /** For a client with a token, which trusts what the certificates in the file have signed. */
+  /**
+   * Renders a kubeconfig with a bearer token and a CA file.
+   */
   static String withToken(String server, Path authority, String token) {
     return render(
         "server: \"%s\", certificate-authority: \"%s\"".formatted(server, authority),
         "token: \"%s\"".formatted(token));
   }
 
-  /** For a client with a token, which trusts what the given certificates have signed. */
+  /**
+   * Renders a kubeconfig with a bearer token and inline CA data.
+   */
   static String withToken(String server, byte[] authority, String token) {
     String encoded = Base64.getEncoder().encodeToString(authority);
     return render(
@@ -22,7 +28,9 @@ final class Kubeconfig {
         "token: \"%s\"".formatted(token));
   }
 
-  /** For a client that neither encrypts nor says who it is. */
+  /**
+   * Renders a kubeconfig without TLS or credentials.
+   */
   static String plain(String server) {
     return render("server: \"%s\"".formatted(server), "");
   }

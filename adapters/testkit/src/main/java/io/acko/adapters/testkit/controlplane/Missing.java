@@ -4,14 +4,14 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /**
- * What a test meets when it needs something that is not there: a skip, or a failure where a control
- * plane is required and there is none at all.
+ * Creates the exceptions that skip a test with a missing prerequisite, or fail it if a control
+ * plane is required.
  */
 final class Missing {
   private Missing() {}
 
   static RuntimeException feature(String feature, ControlPlane controlPlane) {
-    return new TestAbortedException(controlPlane.description() + " does not offer " + feature);
+    return new TestAbortedException(controlPlane.description() + " does not support " + feature);
   }
 
   static RuntimeException controlPlane(String reason) {

@@ -2,7 +2,9 @@ package io.acko.adapters.testkit.controlplane;
 
 import java.time.Duration;
 
-/** Waiting, with an interruption turned into a failure that keeps the flag. */
+/**
+ * Sleeps. On interruption, restores the flag and throws an unchecked exception.
+ */
 final class Pause {
   private Pause() {}
 

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 
-/** The running programs of one control plane, by name. */
+/**
+ * The running processes of a control plane, by name.
+ */
 final class Processes {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration STEP = Duration.ofMillis(50);
@@ -41,22 +43,26 @@ final class Processes {
     forget(name);
   }
 
-  /** Kills in the reverse order of the starts; nothing starts afterwards. */
+  /**
+   * Kills all processes in reverse start order and prevents further starts.
+   */
   synchronized void killAll() {
     over = true;
     running.sequencedValues().reversed().forEach(Program::kill);
     running.clear();
   }
 
-  /** Waits until something holds, and fails early when a program ends meanwhile. */
+  /**
+   * Waits for a condition, and fails early if a process exits.
+   */
   void await(String name, String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       checkAll();
       if (System.nanoTime() > deadline) {
         throw find(name)
-            .map(program -> program.failure("does not offer " + what, folder))
-            .orElseGet(() -> new IllegalStateException(name + " does not run"));
+            .map(program -> program.failure("did not provide " + what, folder))
+            .orElseGet(() -> new IllegalStateException(name + " is not running"));
       }
       Pause.of(STEP);
     }

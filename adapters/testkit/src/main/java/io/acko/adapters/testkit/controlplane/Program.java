@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One running program with its log file. It does not outlive this JVM: a watchdog, whose input ends
- * with the JVM, kills it even when no shutdown hook runs.
+ * A child process with a log file. A watchdog kills it when this JVM exits, even if no shutdown
+ * hook runs.
  */
 final class Program {
   private static final Duration GRACE = Duration.ofSeconds(30);
@@ -59,16 +59,18 @@ final class Program {
     return process.isAlive();
   }
 
-  /** Throws, with the end of the log, when the program has ended. */
+  /**
+   * Throws an exception with the end of the log if the process has exited.
+   */
   void check(Path folder) {
     if (!isAlive()) {
-      throw failure("ended with code " + process.exitValue(), folder);
+      throw failure("exited with code " + process.exitValue(), folder);
     }
   }
 
   IllegalStateException failure(String what, Path folder) {
     return new IllegalStateException(
-        name + " " + what + "; the end of its log (more in " + folder + "):\n" + logTail());
+        name + " " + what + "; last log lines (full log in " + folder + "):\n" + logTail());
   }
 
   String logTail() {
@@ -80,7 +82,9 @@ final class Program {
     }
   }
 
-  /** Returns when no thread of it runs any more: the signal reaches them one by one. */
+  /**
+   * Suspends the process and waits until the signal has reached all its threads.
+   */
   void pause() {
     signal("STOP");
     long patience = System.nanoTime() + GRACE.toNanos();
@@ -93,7 +97,9 @@ final class Program {
     signal("CONT");
   }
 
-  /** Asks the program to leave and waits for its end. */
+  /**
+   * Sends SIGTERM and waits for the exit.
+   */
   void stop() {
     watchdog.destroyForcibly();
     process.destroy();
@@ -102,7 +108,9 @@ final class Program {
     }
   }
 
-  /** Ends the program at once and waits for its end. */
+  /**
+   * Sends SIGKILL and waits for the exit.
+   */
   void kill() {
     watchdog.destroyForcibly();
     process.destroyForcibly();
@@ -114,7 +122,7 @@ final class Program {
   private boolean anyThreadRuns() {
     Path threads = Path.of("/proc", String.valueOf(process.pid()), "task");
     if (!Files.isDirectory(threads)) {
-      return false; // No Linux: there is nowhere to look.
+      return false; // No /proc file system.
     }
     try (Stream<Path> all = Files.list(threads)) {
       return all.anyMatch(thread -> !isStopped(thread.resolve("stat")));
@@ -123,7 +131,9 @@ final class Program {
     }
   }
 
-  /** The state is the letter behind the name, which is in brackets and may hold any other. */
+  /**
+   * The state follows the command name, which is in parentheses and may itself contain them.
+   */
   private static boolean isStopped(Path stat) {
     try {
       String text = Files.readString(stat);
@@ -139,7 +149,7 @@ final class Program {
     } catch (InterruptedException interruption) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while " + name + " ends", interruption);
+      throw new IllegalStateException("Interrupted while waiting for " + name + " to exit", interruption);
     }
   }
 

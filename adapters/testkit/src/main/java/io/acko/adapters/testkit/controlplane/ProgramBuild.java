@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the programs of a control plane, and has them built where that is allowed. */
+/**
+ * Locates the control plane binaries, and builds them if allowed.
+ */
 final class ProgramBuild {
   private static final Path SCRIPT = Path.of("adapters/testkit/control-plane/build");
   private static final int NO_GO = 3;
@@ -17,7 +19,9 @@ final class ProgramBuild {
 
   private ProgramBuild() {}
 
-  /** Either the folder of the programs, or why there is none. */
+  /**
+   * The directory of the binaries, or the reason why they are unavailable.
+   */
   sealed interface Outcome {
     record Built(Path folder) implements Outcome {}
 
@@ -27,13 +31,15 @@ final class ProgramBuild {
   static Outcome programs(boolean mayBuild) {
     Optional<Path> script = projectRoot().map(root -> root.resolve(SCRIPT));
     if (script.filter(Files::isExecutable).isEmpty()) {
-      return new Outcome.Absent("the script " + SCRIPT + " is not to be found");
+      return new Outcome.Absent("the script " + SCRIPT + " was not found");
     }
     String path = script.get().toString();
     return run(mayBuild ? List.of(path) : List.of(path, "--if-built"));
   }
 
-  /** The folder that holds the whole project, seen from the folder the tests run in. */
+  /**
+   * Finds the project root from the working directory.
+   */
   static Optional<Path> projectRoot() {
     return Stream.iterate(
             Optional.of(Path.of("").toAbsolutePath()),
@@ -55,9 +61,9 @@ final class ProgramBuild {
       int code = process.waitFor();
       return switch (code) {
         case 0 -> new Outcome.Built(Path.of(output.substring(output.lastIndexOf('\n') + 1)));
-        case NO_GO -> new Outcome.Absent("the go tool that would build it is missing or too old");
-        case NOT_BUILT -> new Outcome.Absent("its programs are not built and may not be built");
-        default -> new Outcome.Absent("building its programs failed with code " + code);
+        case NO_GO -> new Outcome.Absent("Go is missing or too old");
+        case NOT_BUILT -> new Outcome.Absent("the binaries are not built, and building is disabled");
+        default -> new Outcome.Absent("the build failed with exit code " + code);
       };
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.controlplane;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** A namespace for one test, with a name nobody else has, deleted with everything in it. */
+/**
+ * A uniquely named Kubernetes namespace for one test.
+ */
 public final class ScratchNamespace implements AutoCloseable {
   private final KubernetesClient client;
   private final String name;
@@ -13,7 +15,9 @@ public final class ScratchNamespace implements AutoCloseable {
     this.name = name;
   }
 
-  /** Creates the namespace; the client stays the caller's. */
+  /**
+   * Creates the namespace. The caller remains responsible for closing the client.
+   */
   public static ScratchNamespace create(KubernetesClient client, String prefix) {
     var wanted =
         new NamespaceBuilder()
@@ -24,12 +28,13 @@ public final class ScratchNamespace implements AutoCloseable {
     return new ScratchNamespace(client, client.resource(wanted).create().getMetadata().getName());
   }
 
-  /** Its name. */
   public String name() {
     return name;
   }
 
-  /** Asks for the deletion and does not wait for its end. */
+  /**
+   * Deletes the namespace without waiting.
+   */
   @Override
   public void close() {
     client.namespaces().withName(name).delete();

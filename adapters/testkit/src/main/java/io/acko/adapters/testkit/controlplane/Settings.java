@@ -7,13 +7,17 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the person who runs the tests may choose, as system properties. */
+/**
+ * The {@code control-plane.*} system properties.
+ */
 final class Settings {
   private static final String DEFAULT_K3S_IMAGE = "rancher/k3s:v1.35.4-k3s1";
 
   private Settings() {}
 
-  /** The places a control plane can come from. */
+  /**
+   * The kinds of control plane.
+   */
   enum Source {
     KUBECONFIG,
     K3S,
@@ -24,7 +28,9 @@ final class Settings {
     return text("control-plane.kubeconfig").map(Path::of);
   }
 
-  /** The only source to be tried, where one is named. */
+  /**
+   * Returns the only source to try, if one is set.
+   */
   static Optional<Source> source() {
     return text("control-plane.source").map(name -> Source.valueOf(name.toUpperCase(Locale.ROOT)));
   }
@@ -41,7 +47,9 @@ final class Settings {
     return Boolean.getBoolean("control-plane.required");
   }
 
-  /** Whether logs and data stay after a clean end. */
+  /**
+   * Returns whether to keep logs and data after a clean shutdown.
+   */
   static boolean keep() {
     return Boolean.getBoolean("control-plane.keep");
   }

@@ -2,12 +2,16 @@ package io.acko.adapters.testkit.controlplane;
 
 import org.jspecify.annotations.Nullable;
 
-/** The one control plane of this JVM: tried once, and what came of it is remembered. */
+/**
+ * The control plane shared by all tests in this JVM. Startup is attempted only once.
+ */
 final class SharedControlPlane implements AutoCloseable {
   private Sources.@Nullable Outcome outcome;
   private @Nullable RuntimeException failure;
 
-  /** The control plane; skips or fails the test when there is none. */
+  /**
+   * Returns the control plane, or skips or fails the test if there is none.
+   */
   synchronized ControlPlane require() {
     return switch (outcome()) {
       case Sources.Outcome.Running(ControlPlane controlPlane) -> controlPlane;
@@ -23,7 +27,7 @@ final class SharedControlPlane implements AutoCloseable {
 
   private Sources.Outcome outcome() {
     if (failure != null) {
-      throw new IllegalStateException("The control plane did not start before", failure);
+      throw new IllegalStateException("The control plane failed to start in an earlier test", failure);
     }
     if (outcome == null) {
       outcome = tryToStart();

@@ -5,13 +5,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a control plane may come from, in this order: a kubeconfig that the user gives, K3s where
- * Docker runs, the built programs.
+ * Selects the first available control plane: a given kubeconfig, K3s in Docker, or the built
+ * binaries.
  */
 final class Sources {
   private Sources() {}
 
-  /** Either a running control plane, or why there is none. */
+  /**
+   * A running control plane, or the reason why there is none.
+   */
   sealed interface Outcome {
     record Running(ControlPlane controlPlane) implements Outcome {}
 
@@ -31,7 +33,7 @@ final class Sources {
     }
     return Settings.allows(Settings.Source.BUILT)
         ? built()
-        : new Outcome.Absent("the only source that was asked for offers none");
+        : new Outcome.Absent("the selected source is unavailable");
   }
 
   private static Outcome given(Path kubeconfig) {
@@ -40,20 +42,22 @@ final class Sources {
         : new Outcome.Absent("the kubeconfig " + kubeconfig + " cannot be read");
   }
 
-  /** Maven runs tests in the folder of their module, but the user speaks of the whole project. */
+  /**
+   * Maven runs tests in the module directory, but the path is relative to the project root.
+   */
   private static Path seenFromRoot(Path file) {
     return ProgramBuild.projectRoot().map(root -> root.resolve(file)).orElse(file);
   }
 
   private static Optional<ControlPlane> k3s() {
     if (!DockerCheck.isDockerRunning()) {
-      say("Docker does not run here, so no K3s");
+      log("Docker is not running, skipping K3s");
       return Optional.empty();
     }
     try {
       return Optional.of(K3sControlPlane.start());
     } catch (RuntimeException failure) {
-      say("K3s did not start: " + failure.getMessage());
+      log("K3s did not start: " + failure.getMessage());
       return Optional.empty();
     }
   }
@@ -66,7 +70,7 @@ final class Sources {
     };
   }
 
-  private static void say(String line) {
+  private static void log(String line) {
     System.err.println("control plane: " + line);
   }
 }

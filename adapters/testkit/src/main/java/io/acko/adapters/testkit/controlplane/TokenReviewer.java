@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tells the API server whose a token is, so that users can be added while it runs. The API server
- * asks it about every token that its own file does not hold.
+ * A token authentication webhook, so that tests can add users to a running API server.
  */
 final class TokenReviewer implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
@@ -50,7 +49,9 @@ final class TokenReviewer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
   }
 
-  /** A new token for the user. */
+  /**
+   * Issues a token for the user.
+   */
   String issue(String username, List<String> groups) {
     String token = UUID.randomUUID().toString();
     identities.put(token, new Identity(username, groups));

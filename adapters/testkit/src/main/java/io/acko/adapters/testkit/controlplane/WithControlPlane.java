@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests that need a real control plane: parameters of type {@link ControlPlane} get the one that
- * all tests of this JVM share. Where none can be had the tests are skipped, or fail under {@code
+ * Marks tests that need a real control plane, and injects the shared {@link ControlPlane} into
+ * their parameters. Without one, the tests are skipped, or fail with {@code
  * -Dcontrol-plane.required=true}.
  */
 @Documented

@@ -1,9 +1,8 @@
 /**
- * A real Kubernetes control plane for tests: etcd, API server, controllers and scheduler.
+ * A real Kubernetes control plane for tests: etcd, API server, controller manager and scheduler.
  *
- * <p>There is no kubelet and there are no nodes. Owner references cascade, because the garbage
- * collector of the controller-manager runs; it looks for kinds that were added since its start
- * every 30 seconds, so an owner of a freshly installed kind may keep its dependents that long.
+ * <p>The garbage collector discovers new CRDs every 30 seconds, so cascading deletion can take
+ * that long at first.
  */
 @NullMarked
 package io.acko.adapters.testkit.controlplane;

@@ -3,8 +3,7 @@ package io.acko.adapters.testkit.kubelet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Hands out loopback addresses of one block, each only once: an address that comes back would hide
- * whether somebody still talks to the pod that had it before.
+ * Allocates loopback pod IPs. Addresses are never reused, so that requests to a deleted pod fail.
  */
 final class Addresses {
 

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The conditions a kubelet puts on a pod; those of others it only reads. */
+/**
+ * Builds the pod conditions that a kubelet owns.
+ */
 final class Conditions {
 
   private final Pod pod;
@@ -19,8 +21,8 @@ final class Conditions {
   }
 
   /**
-   * A pod is ready when its containers are and every gate it names has a true condition; on a lost
-   * node somebody else says that it is not.
+   * A pod is ready if its containers are ready, its readiness gates are true and its node is
+   * reachable.
    */
   static List<PodCondition> of(Pod pod, Progress progress, List<String> unready) {
     Conditions list = new Conditions(pod);
@@ -33,9 +35,9 @@ final class Conditions {
     list.put("ContainersReady", unready.isEmpty(), "ContainersNotReady", message);
     List<String> shut = list.shutGates();
     if (progress.nodeLost()) {
-      list.put("Ready", false, "NodeNotReady", "the node is lost");
+      list.put("Ready", false, "NodeNotReady", "the node is unreachable");
     } else if (unready.isEmpty() && !shut.isEmpty()) {
-      list.put("Ready", false, "ReadinessGatesNotReady", "gates not true: " + shut);
+      list.put("Ready", false, "ReadinessGatesNotReady", "readiness gates not true: " + shut);
     } else {
       list.put("Ready", unready.isEmpty(), "ContainersNotReady", message);
     }

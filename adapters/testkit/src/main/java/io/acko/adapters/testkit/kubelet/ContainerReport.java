@@ -10,13 +10,19 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down how one container of a pod is. */
+/**
+ * Builds the status of one container.
+ */
 final class ContainerReport {
 
-  /** The container that a simulated server stands for; all others only pretend. */
+  /**
+   * The only container that is backed by a simulated process.
+   */
   static final String SERVER = "aerospike-server";
 
-  /** The init container that empties volumes. */
+  /**
+   * The init container that initializes volumes.
+   */
   private static final String VOLUMES = "aerospike-volumes";
 
   private static final String INITIALIZING = "PodInitializing";
@@ -103,8 +109,10 @@ final class ContainerReport {
     return new ContainerStateBuilder().withNewWaiting(message, reason).build();
   }
 
-  /** A container's log gets into its status only if its maker asked for that. */
-  private @Nullable String lastWords(Stage.End end, Container container) {
+  /**
+   * The log appears in the status only with {@code FallbackToLogsOnError}.
+   */
+  private @Nullable String terminationMessage(Stage.End end, Container container) {
     if (ObjectNames.INIT_CONTAINER.equals(container.getName())) {
       return progress.copiedHash();
     }
@@ -120,7 +128,7 @@ final class ContainerReport {
         .withContainerID(id(container, restarts))
         .withExitCode(end.exitCode())
         .withReason(end.reason())
-        .withMessage(lastWords(end, container))
+        .withMessage(terminationMessage(end, container))
         .withStartedAt(Times.text(end.started()))
         .withFinishedAt(Times.text(end.at()))
         .endTerminated()

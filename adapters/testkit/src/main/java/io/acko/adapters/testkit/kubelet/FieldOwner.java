@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.kubelet;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/** The name under which the simulation writes, and how. */
+/**
+ * The field manager of the simulated kubelet.
+ */
 public final class FieldOwner {
 
   /** Field manager and user agent. */
@@ -11,7 +13,9 @@ public final class FieldOwner {
 
   private FieldOwner() {}
 
-  /** Forced, since nobody else has a claim to what a kubelet says. */
+  /**
+   * Forces conflicts, because the kubelet owns these fields.
+   */
   static PatchContext apply() {
     return new PatchContext.Builder()
         .withPatchType(PatchType.SERVER_SIDE_APPLY)

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of the ConfigMaps that a pod mounts, {@code aerospike.conf} among them. */
+/**
+ * Reads the ConfigMap files that a pod mounts.
+ */
 final class MountedConf {
 
   static final String FILE = "aerospike.conf";
@@ -22,7 +24,9 @@ final class MountedConf {
     this.client = client;
   }
 
-  /** The files as they are now, by name; empty while there is none of the pod's ConfigMaps. */
+  /**
+   * Returns the files by name, or empty if none of the pod's ConfigMaps exists.
+   */
   Optional<Map<String, String>> files(Pod pod) {
     List<ConfigMap> maps = maps(pod);
     Map<String, String> files = new TreeMap<>();

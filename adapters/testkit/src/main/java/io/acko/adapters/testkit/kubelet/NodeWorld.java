@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.kubelet;
 import io.acko.adapters.testkit.aerospike.SimulatedFabric;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** What every pod of a simulation shares. */
+/**
+ * The state shared by all simulated pods.
+ */
 record NodeWorld(
     KubernetesClient client,
     KubeletSettings settings,

@@ -8,12 +8,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Where a test decides how the world misbehaves.
+ * Fault injection hooks for simulated pods.
  *
- * @param behaviour how the server of a pod treats its clients; asked again about every second
- * @param refusal why a server would not start with this {@code aerospike.conf}, if so
- * @param pullable whether an image can be had
- * @param machine what servers find on a node, by its name
+ * @param behaviour the network behaviour of a pod's server, polled about every second
+ * @param refusal the startup error for an {@code aerospike.conf}, if any
+ * @param pullable whether an image can be pulled
+ * @param machine the host properties of a Kubernetes node, by name
  */
 public record PodHooks(
     Function<Pod, ServerBehaviour> behaviour,
@@ -21,7 +21,9 @@ public record PodHooks(
     Predicate<String> pullable,
     Function<String, HostEnvironment> machine) {
 
-  /** Hooks on machines that lack nothing. */
+  /**
+   * Creates hooks for healthy hosts.
+   */
   public PodHooks(
       Function<Pod, ServerBehaviour> behaviour,
       Function<String, Optional<String>> refusal,
@@ -29,12 +31,13 @@ public record PodHooks(
     this(behaviour, refusal, pullable, _ -> HostEnvironment.GOOD);
   }
 
-  /** Nothing misbehaves. */
+  /**
+   * Returns hooks that inject no faults.
+   */
   public static PodHooks none() {
     return new PodHooks(_ -> new ServerBehaviour.Normal(), _ -> Optional.empty(), _ -> true);
   }
 
-  /** The same on other machines. */
   public PodHooks withMachines(Function<String, HostEnvironment> byNode) {
     return new PodHooks(behaviour, refusal, pullable, byNode);
   }

@@ -16,7 +16,9 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The containers of one pod through time, without a word to the API server. */
+/**
+ * The lifecycle of one pod's containers. It does not write to the API server.
+ */
 final class PodLife {
 
   private static final Stage.Creating INITIALIZING = new Stage.Creating("PodInitializing", "");
@@ -45,7 +47,9 @@ final class PodLife {
             : world.addresses().nextPod();
   }
 
-  /** Goes as far as time and the pod's surroundings allow. */
+  /**
+   * Advances the lifecycle to {@code now}.
+   */
   void advance(Pod pod, Instant now) throws IOException {
     if (powerLost) {
       regainPower(now);
@@ -65,7 +69,9 @@ final class PodLife {
     }
   }
 
-  /** The database container ends by itself or by somebody's hand; it will be started again. */
+  /**
+   * Terminates the Aerospike container and schedules its restart.
+   */
   void crash(Instant now, int exitCode, String reason, String message) throws IOException {
     Instant started = stage instanceof Stage.Running(var since) ? since : now;
     Stage.End end = new Stage.End(started, now, exitCode, reason, message);
@@ -74,7 +80,9 @@ final class PodLife {
     stage = new Stage.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
   }
 
-  /** The containers end and stay so. */
+  /**
+   * Terminates the containers permanently.
+   */
   void stop(Instant now) throws IOException {
     stopServer();
     if (!(stage instanceof Stage.Ended)) {
@@ -83,7 +91,9 @@ final class PodLife {
     }
   }
 
-  /** The power goes: the server is gone, but nobody on the node is left to say so. */
+  /**
+   * Kills the server without a status update, as a node failure does.
+   */
   void losePower() throws IOException {
     killServer();
     powerLost = true;
@@ -143,12 +153,14 @@ final class PodLife {
       stage = INITIALIZING;
       return;
     }
-    // An init container runs once: a server that is started again has the same file.
+    // The init container runs once, so a restarted server reads the same file.
     copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
     startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
   }
 
-  /** Once in a life of a pod, as its script keeps in mind. */
+  /**
+   * Initializes the volumes once per pod, like the real script.
+   */
   private void prepare(Pod pod) {
     if (!prepared && VolumeOrders.areToPrepare(pod)) {
       new VolumeOrders(world.client()).volumes(pod).forEach(world.fabric()::wipe);
@@ -158,11 +170,13 @@ final class PodLife {
   }
 
   private PodConf placeholders(Pod pod) {
-    return new PodConf(pod.getMetadata().getName(), address, nodeAddress, told(pod));
+    return new PodConf(pod.getMetadata().getName(), address, nodeAddress, mountedAnnotation(pod));
   }
 
-  /** What it sees of its own annotation, if it has a volume for that. */
-  private static String told(Pod pod) {
+  /**
+   * Returns the annotation as seen through the downward API, if it is mounted.
+   */
+  private static String mountedAnnotation(Pod pod) {
     return pod.getSpec().getVolumes().stream()
         .filter(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()))
         .findFirst()

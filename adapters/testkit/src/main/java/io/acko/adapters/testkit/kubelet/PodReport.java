@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.util.List;
 
-/** Writes down how a pod is, as a kubelet would; a pure function of pod and progress. */
+/**
+ * Builds the status that a kubelet would report for a pod.
+ */
 final class PodReport {
 
   private PodReport() {}

@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the status of one pod when it differs from what was written or from what is seen. */
+/**
+ * Writes a pod's status when it differs from the last written or observed one.
+ */
 final class PodStatusWriter {
 
   private final KubernetesClient client;
@@ -22,7 +24,7 @@ final class PodStatusWriter {
 
   void write(Pod pod, Progress progress) {
     PodStatus status = PodReport.of(pod, progress);
-    // Else a watch that is behind brings more writes, which put it further behind.
+    // Otherwise a lagging watch causes more writes, which increase the lag.
     boolean unseen = !version(pod).isAtLeast(writtenIn);
     if (status.equals(written) && (unseen || stillThere(pod, status))) {
       return;
@@ -41,7 +43,9 @@ final class PodStatusWriter {
     written = status;
   }
 
-  /** Ends the pod for the API server, unless it is another one of the same name by now. */
+  /**
+   * Deletes the pod with a UID precondition.
+   */
   void delete(Pod pod) {
     ObjectMeta meta = pod.getMetadata();
     client.raw(
@@ -57,7 +61,9 @@ final class PodStatusWriter {
             .build());
   }
 
-  /** Somebody who replaces the whole list of conditions takes ours with it. */
+  /**
+   * Another client can remove our conditions by replacing the whole list.
+   */
   private static boolean stillThere(Pod pod, PodStatus status) {
     return status.getConditions().stream()
         .allMatch(

@@ -8,10 +8,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the storage of a pod is known by: a claim that is made again is another one. */
+/**
+ * Identifies a pod's storage. A recreated PVC is different storage.
+ */
 record PodStorage(KubernetesClient client) {
 
-  /** Claims and directories of the host stay when the pod goes; all else goes with it. */
+  /**
+   * PVCs and hostPath volumes outlive the pod; other volumes do not.
+   */
   VolumeMounts of(Pod pod, Container server) {
     String passing = pod.getMetadata().getUid();
     TreeMap<String, String> names = new TreeMap<>();

@@ -3,19 +3,20 @@ package io.acko.adapters.testkit.kubelet;
 import java.time.Duration;
 
 /**
- * How long things take on a simulated node.
+ * The delays of a simulated Kubernetes node.
  *
  * @param start from binding until the containers run
- * @param ready from a running container until it counts as ready
- * @param longestGrace the most a pod is allowed to spend terminating, whatever it asks for
- * @param backoff wait before the second restart of a container; the first comes at once, each
- *     further one doubles the wait up to thirty-two times
+ * @param ready from running until ready
+ * @param longestGrace the upper limit of the termination grace period
+ * @param backoff the delay before the second container restart; it doubles up to a factor of 32
  */
 public record PodTiming(Duration start, Duration ready, Duration longestGrace, Duration backoff) {
 
   private static final int MOST_DOUBLINGS = 5;
 
-  /** Fast, but not so fast that intermediate states cannot be seen. */
+  /**
+   * Returns short delays that still let tests observe intermediate states.
+   */
   public static PodTiming quick() {
     return new PodTiming(
         Duration.ofMillis(200),

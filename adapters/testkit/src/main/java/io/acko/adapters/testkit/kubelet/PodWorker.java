@@ -18,10 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cares for one pod from its binding to its end, on a thread of its own.
- *
- * <p>It looks at the whole state each time it wakes, so a lost event or a refused write costs a
- * moment and nothing else.
+ * Runs one pod on its own thread, from binding to deletion. It is level-triggered, so it tolerates
+ * lost events and failed writes.
  */
 final class PodWorker implements Runnable {
 
@@ -54,7 +52,9 @@ final class PodWorker implements Runnable {
     signals.release();
   }
 
-  /** The object is gone; the process follows after its grace, as on a node that heard too late. */
+  /**
+   * Handles a force-deleted pod, whose process keeps running for its grace period.
+   */
   void objectGone() {
     gone = true;
     signals.release();
@@ -76,11 +76,13 @@ final class PodWorker implements Runnable {
     signals.release();
   }
 
-  /** Waits until the port is free again, but not for ever. */
+  /**
+   * Waits, with a timeout, until the port is released.
+   */
   void awaitEnd() {
     try {
       if (!ended.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("{} still runs", pod.getMetadata().getName());
+        LOG.warn("{} is still running", pod.getMetadata().getName());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -92,7 +94,9 @@ final class PodWorker implements Runnable {
     return Optional.ofNullable(running).map(ServerProcess::server);
   }
 
-  /** Its pod's name and the part its server plays in the fabric, while the server runs. */
+  /**
+   * Returns the pod name and its Aerospike node, if the server is running.
+   */
   Optional<Map.Entry<String, Membership>> membership(String namespace) {
     ServerProcess running = process;
     return running == null || !pod.getMetadata().getNamespace().equals(namespace)
@@ -112,7 +116,7 @@ final class PodWorker implements Runnable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      LOG.warn("{} did not end cleanly", pod.getMetadata().getName(), e);
+      LOG.warn("{} did not stop cleanly", pod.getMetadata().getName(), e);
     } finally {
       ended.countDown();
     }
@@ -121,11 +125,11 @@ final class PodWorker implements Runnable {
   private boolean step() throws InterruptedException {
     Duration wait = TICK;
     try {
-      if (!care(pod, Instant.now())) {
+      if (!sync(pod, Instant.now())) {
         return false;
       }
     } catch (KubernetesClientException | IOException e) {
-      LOG.debug("{} has to wait: {}", pod.getMetadata().getName(), e.getMessage());
+      LOG.debug("Will retry {}: {}", pod.getMetadata().getName(), e.getMessage());
       wait = PAUSE_AFTER_ERROR;
     }
     if (signals.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -134,8 +138,10 @@ final class PodWorker implements Runnable {
     return true;
   }
 
-  /** One look at everything. False when there is nothing left to care for. */
-  private boolean care(Pod now, Instant at) throws IOException {
+  /**
+   * Synchronizes the pod once. Returns false when the pod is finished.
+   */
+  private boolean sync(Pod now, Instant at) throws IOException {
     boolean nodeLost = world.nodes().isLost(now.getSpec().getNodeName());
     if (nodeLost) {
       life.losePower();

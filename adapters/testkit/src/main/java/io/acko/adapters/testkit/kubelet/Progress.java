@@ -2,7 +2,9 @@ package io.acko.adapters.testkit.kubelet;
 
 import java.util.Optional;
 
-/** What a kubelet knows of a pod at one moment, enough to write its status. */
+/**
+ * The kubelet's view of a pod, from which its status is built.
+ */
 record Progress(
     Stage stage,
     boolean ready,

@@ -9,10 +9,14 @@ import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.acko.adapters.testkit.aerospike.Traffic;
 import java.io.IOException;
 
-/** A running database server of a pod: its port and its place in the cluster. */
+/**
+ * A pod's running Aerospike server: the TCP listener and the simulated node.
+ */
 record ServerProcess(SimulatedServer server, Membership membership) {
 
-  /** Starts one; the cluster hears of it only when its port is open. */
+  /**
+   * Opens the port and then joins the cluster.
+   */
   static ServerProcess start(ServerProfile profile, SimulatedFabric fabric) throws IOException {
     Membership membership = fabric.join(profile);
     Traffic traffic = new Traffic();
@@ -32,7 +36,9 @@ record ServerProcess(SimulatedServer server, Membership membership) {
     }
   }
 
-  /** Ends at once, with no time to write anything down. */
+  /**
+   * Kills the server without flushing its write buffers.
+   */
   void kill() throws IOException {
     membership.kill();
     server.close();

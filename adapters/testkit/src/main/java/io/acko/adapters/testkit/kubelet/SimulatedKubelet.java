@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Plays the nodes of a cluster: runs the pods that the scheduler binds to them. */
+/**
+ * Simulates the kubelets of all nodes, and runs the pods that the scheduler binds to them.
+ */
 public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandler<Pod> {
 
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedKubelet.class);
@@ -28,7 +30,6 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
   private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
   private @Nullable SharedIndexInformer<Pod> informer;
 
-  /** A kubelet that does nothing until it is started. */
   public SimulatedKubelet(
       KubernetesClient client, KubeletSettings settings, SimulatedFabric fabric) {
     Addresses addresses = new Addresses(settings.addressBlock());
@@ -37,7 +38,9 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     this.volumes = new VolumeProvisioner(client, settings.storageClass());
   }
 
-  /** Creates the nodes and begins to care for pods and claims. */
+  /**
+   * Creates the nodes and starts handling pods and PVCs.
+   */
   public void start() {
     world.nodes().create();
     volumes.start();
@@ -52,32 +55,41 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     informer.start();
   }
 
-  /** The names of the nodes. */
   public List<String> nodes() {
     return world.nodes().names();
   }
 
-  /** Kills the database container of a pod; it comes back, later each time. */
+  /**
+   * Kills a pod's Aerospike container, which restarts with backoff.
+   */
   public void crash(String namespace, String name) {
     worker(namespace, name).ifPresent(PodWorker::crash);
   }
 
-  /** Cuts a node off: its servers are gone, its pods not ready, and nobody ends their deletion. */
+  /**
+   * Fails a node. Its servers stop, its pods become unready, and their deletion never completes.
+   */
   public void loseNode(String name) {
     world.nodes().lose(name);
   }
 
-  /** Brings a lost node back; its pods start anew. */
+  /**
+   * Restores a failed node and restarts its pods.
+   */
   public void giveBackNode(String name) {
     world.nodes().giveBack(name);
   }
 
-  /** The running server of a pod, to look at its traffic. */
+  /**
+   * Returns a pod's server, if it is running.
+   */
   public Optional<SimulatedServer> server(String namespace, String name) {
     return worker(namespace, name).flatMap(PodWorker::server);
   }
 
-  /** What every server that runs in a namespace plays in the fabric, by the name of its pod. */
+  /**
+   * Returns the running Aerospike nodes in a Kubernetes namespace, by pod name.
+   */
   public SortedMap<String, Membership> memberships(String namespace) {
     SortedMap<String, Membership> found = new TreeMap<>();
     for (PodWorker worker : workers.values()) {
@@ -104,7 +116,9 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     }
   }
 
-  /** Stops every server and takes the nodes away; pods bound to them are left to the garbage. */
+  /**
+   * Stops all servers and deletes the nodes. Their pods are left to the garbage collector.
+   */
   @Override
   public void close() {
     if (informer != null) {
@@ -117,7 +131,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     try {
       world.nodes().delete();
     } catch (KubernetesClientException e) {
-      LOG.warn("The nodes stay: {}", e.getMessage());
+      LOG.warn("Cannot delete the nodes: {}", e.getMessage());
     }
   }
 

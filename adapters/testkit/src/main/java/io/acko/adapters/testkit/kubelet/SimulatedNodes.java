@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The Node objects: ready from the start, or lost. */
+/**
+ * Creates and updates the Node objects.
+ */
 final class SimulatedNodes {
 
   private static final Map<String, Quantity> RESOURCES =
@@ -54,7 +56,9 @@ final class SimulatedNodes {
     return lost.contains(name);
   }
 
-  /** Creates the nodes; the taint that admission puts on new ones has nobody else to remove it. */
+  /**
+   * Creates the nodes and removes the not-ready taint, since no controller does so here.
+   */
   void create() {
     int index = 0;
     for (Map.Entry<String, String> entry : addresses.entrySet()) {
@@ -88,7 +92,9 @@ final class SimulatedNodes {
         .patch(FieldOwner.apply());
   }
 
-  /** Controllers write to new nodes at the same time, so a lost race is tried again. */
+  /**
+   * Retries on conflict, because controllers also write to new nodes.
+   */
   private void taint(String name, List<Taint> taints) {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -124,7 +130,9 @@ final class SimulatedNodes {
         .build();
   }
 
-  /** An address from which nobody answers, and that is another than the one inside. */
+  /**
+   * Returns an unreachable external address that differs from the internal one.
+   */
   private static String outside(String address) {
     return address.replaceFirst("^[0-9]+[.]", "203.");
   }

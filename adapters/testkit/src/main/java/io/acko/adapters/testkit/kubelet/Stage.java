@@ -2,21 +2,33 @@ package io.acko.adapters.testkit.kubelet;
 
 import java.time.Instant;
 
-/** How far the containers of a pod have come. */
+/**
+ * The state of a pod's containers.
+ */
 sealed interface Stage {
 
-  /** Nothing runs yet; the reason is what a container says it waits for. */
+  /**
+   * The containers are waiting to start.
+   */
   record Creating(String reason, String message) implements Stage {}
 
-  /** Everything runs. */
+  /**
+   * All containers are running.
+   */
   record Running(Instant since) implements Stage {}
 
-  /** The database container ended and waits for its next start. */
+  /**
+   * The Aerospike container has terminated and will restart.
+   */
   record Crashed(End end, Instant retryAt) implements Stage {}
 
-  /** The pod is over. */
+  /**
+   * The pod has terminated.
+   */
   record Ended(End end) implements Stage {}
 
-  /** How a container ended. */
+  /**
+   * The termination of a container.
+   */
   record End(Instant started, Instant at, int exitCode, String reason, String message) {}
 }

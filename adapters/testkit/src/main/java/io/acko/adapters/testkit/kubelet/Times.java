@@ -3,7 +3,9 @@ package io.acko.adapters.testkit.kubelet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Writes moments as the API server keeps them: whole seconds, UTC. */
+/**
+ * Formats Kubernetes timestamps: UTC, in whole seconds.
+ */
 final class Times {
 
   private Times() {}

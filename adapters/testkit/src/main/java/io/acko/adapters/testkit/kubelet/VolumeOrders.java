@@ -10,23 +10,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a pod's init containers are told of its volumes, as the script in its ConfigMap takes it.
+ * Interprets the volume initialization annotation like the init container's script.
  */
 record VolumeOrders(KubernetesClient client) {
   private static final String MARK = "acko.io/volume-init-id";
   private static final String ORDER = "acko.io/volume-init-command";
 
-  /** Whether the server may start as far as volumes go. */
+  /**
+   * Returns whether volume initialization allows the server to start.
+   */
   static boolean letStart(Pod pod) {
     return annotation(pod, MARK).isEmpty() || order(pod).equals("start");
   }
 
-  /** Whether volumes are to be emptied. */
+  /**
+   * Returns whether volumes must be cleared.
+   */
   static boolean areToPrepare(Pod pod) {
     return annotation(pod, MARK).isPresent() && order(pod).startsWith("prepare ");
   }
 
-  /** The claims that are to be emptied, by the names that their storage has here. */
+  /**
+   * Returns the simulated storage names of the PVCs to clear.
+   */
   List<String> volumes(Pod pod) {
     return Arrays.stream(order(pod).split(" "))
         .filter(word -> word.contains("="))

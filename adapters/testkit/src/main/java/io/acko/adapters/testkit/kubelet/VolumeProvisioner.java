@@ -15,11 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives every pending claim whose class exists a volume of the size it asks for, and removes the
- * volume when its claim is gone.
+ * Provisions a PV for each pending PVC whose StorageClass exists, and deletes it with the PVC.
  *
- * <p>Binding is at once, also where a class waits for the first consumer: the volumes belong to no
- * node, so the scheduler's choice makes no difference.
+ * <p>Binding is immediate even with WaitForFirstConsumer, because the PVs have no node affinity.
  */
 final class VolumeProvisioner implements AutoCloseable {
 
@@ -92,7 +90,7 @@ final class VolumeProvisioner implements AutoCloseable {
         client.resource(volume(claim)).patch(FieldOwner.apply());
       }
     } catch (KubernetesClientException e) {
-      LOG.debug("{} has to wait: {}", claim.getMetadata().getName(), e.getMessage());
+      LOG.debug("Will retry {}: {}", claim.getMetadata().getName(), e.getMessage());
     }
   }
 
@@ -108,7 +106,7 @@ final class VolumeProvisioner implements AutoCloseable {
     try {
       client.resource(volume).delete();
     } catch (KubernetesClientException e) {
-      LOG.debug("{} has to wait: {}", volume.getMetadata().getName(), e.getMessage());
+      LOG.debug("Will retry {}: {}", volume.getMetadata().getName(), e.getMessage());
     }
   }
 
@@ -138,7 +136,7 @@ final class VolumeProvisioner implements AutoCloseable {
         .withAccessModes(claim.getSpec().getAccessModes())
         .withVolumeMode(claim.getSpec().getVolumeMode())
         .withStorageClassName(claim.getSpec().getStorageClassName())
-        // With Delete the controller would look for a plugin that can, and mark the volume failed.
+        // With Delete, the controller would find no plugin and mark the PV as failed.
         .withPersistentVolumeReclaimPolicy("Retain")
         .withNewClaimRef()
         .withKind("PersistentVolumeClaim")

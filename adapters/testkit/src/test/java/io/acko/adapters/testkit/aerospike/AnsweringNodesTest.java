@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Servers of the simulation without a wire keep the contract of the port. */
+/**
+ * Runs the port contract against in-memory simulated nodes.
+ */
 class AnsweringNodesTest extends AerospikeCommanderContract {
   private static final ServerConf CONF =
       ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");

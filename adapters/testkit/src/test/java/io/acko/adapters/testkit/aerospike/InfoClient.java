@@ -8,7 +8,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** A client that sends exactly the bytes it is told to, right or wrong. */
+/**
+ * An info client that can also send malformed requests.
+ */
 public final class InfoClient implements AutoCloseable {
 
   private final Socket socket = new Socket();
@@ -20,7 +22,9 @@ public final class InfoClient implements AutoCloseable {
     in = new DataInputStream(socket.getInputStream());
   }
 
-  /** The value of one command, without the echo in front of it. */
+  /**
+   * Returns the response to one command, without the echoed command.
+   */
   public static String ask(InetSocketAddress address, String command) throws IOException {
     try (InfoClient client = new InfoClient(address)) {
       String answer = client.exchange(command + "\n");

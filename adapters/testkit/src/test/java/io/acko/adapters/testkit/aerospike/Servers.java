@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Starts servers of one fabric, each at an address of its own, and ends them all. */
+/**
+ * Starts simulated servers on separate addresses, and stops them on close.
+ */
 final class Servers implements AutoCloseable {
 
   private static final AtomicInteger NEXT = new AtomicInteger(1);
@@ -54,7 +56,9 @@ final class Servers implements AutoCloseable {
     }
   }
 
-  /** Another for each process, so that two builds on one machine keep apart. */
+  /**
+   * Differs per process, so that concurrent builds do not collide.
+   */
   private static final long BLOCK = 8 + ProcessHandle.current().pid() % 90;
 
   private final SimulatedFabric fabric;

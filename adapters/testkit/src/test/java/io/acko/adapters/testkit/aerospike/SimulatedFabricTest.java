@@ -43,7 +43,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void aNewProcessBelongsToNoCluster() {
+  void newNodeStartsWithoutCluster() {
     Membership one = join("A1");
     assertThat(ask(one, "statistics"))
         .contains("cluster_size=0;cluster_key=0;cluster_generation=0;cluster_principal=0")
@@ -53,7 +53,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void membersShareOneKeyAndTheHighestIdIsPrincipal() {
+  void membersShareKeyAndHighestIdIsPrincipal() {
     List<Membership> three = List.of(join("A1"), join("A3"), join("A2"));
     pass(3_200);
     String key = ask(three.getFirst(), "cluster-stable:size=3");
@@ -70,7 +70,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void aDepartureIsNoticedLateAndChangesTheKey() {
+  void nodeLossChangesKeyAfterDelay() {
     Membership one = join("A1");
     Membership two = join("A2");
     pass(4_000);
@@ -84,7 +84,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void countersReadZeroInTheGapAlthoughWorkIsDue() {
+  void migrationCountersAreBrieflyZeroAfterClusterChange() {
     Membership one = join("A1");
     join("A2");
     pass(4_000);
@@ -105,7 +105,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void peersGrowByTwoAndShrinkByOne() {
+  void peerListFollowsJoinsAndDepartures() {
     Membership one = join("A1");
     Membership two = join("A2");
     Membership three = join("A3");
@@ -123,7 +123,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void clustersOfOtherNamesAndMeshesNeverMeet() {
+  void differentNamesOrMeshesFormSeparateClusters() {
     Membership one = join("A1");
     Membership otherName = join("A2", "one", "other");
     Membership otherMesh = join("A3", "two", "lab");
@@ -134,7 +134,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void theNinthIsIgnoredUntilOneOfTheEightIsGone() {
+  void ninthNodeJoinsOnlyAfterAnotherLeaves() {
     List<Membership> nine = new ArrayList<>();
     for (int i = 1; i <= 8; i++) {
       nine.add(join("A" + i));
@@ -151,7 +151,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void aSharedNodeIdMakesOrphansOfBoth() {
+  void duplicateNodeIdOrphansBothNodes() {
     Membership one = join("A1");
     pass(3_000);
     Membership same = join("A1");
@@ -164,7 +164,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void aProcessThatEndsBeforeItIsSeenNeverJoins() {
+  void nodeStoppedBeforeDiscoveryNeverJoins() {
     Membership one = join("A1");
     join("A2").close();
     pass(6_000);
@@ -172,7 +172,7 @@ class SimulatedFabricTest {
   }
 
   @Test
-  void immediateTimesMakeAClusterBeforeTheFirstQuestion() {
+  void zeroDelaysFormClusterImmediately() {
     SimulatedFabric quick = new SimulatedFabric(FabricTiming.immediate(), () -> now, 1);
     List<Membership> three = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {

@@ -76,12 +76,12 @@ class SimulatedServerTest {
           cluster-stable:size=2;ignore-migrations=yes       | ERROR:7:cluster not specified size
           cluster-stable:size=1;namespace=no                | ERROR:20:namespace not found on node
           """)
-  void answersAsMeasured(String command, String answer) throws IOException {
+  void respondsLikeRealServer(String command, String answer) throws IOException {
     assertThat(one.ask(command.strip())).isEqualTo(answer);
   }
 
   @Test
-  void stableAnswersTheKeyOfTheStatistics() throws IOException {
+  void clusterStableReturnsKeyFromStatistics() throws IOException {
     String key = one.ask("cluster-stable:size=1;ignore-migrations=false;namespace=test");
     assertThat(key).matches("[1-9A-F][0-9A-F]{1,11}");
     assertThat(one.ask("statistics").split(";"))
@@ -140,14 +140,14 @@ class SimulatedServerTest {
   }
 
   @Test
-  void muteReadsAndNeverAnswers() throws IOException {
+  void muteServerNeverResponds() throws IOException {
     one.server().behave(new ServerBehaviour.Mute());
     assertThatThrownBy(() -> one.ask("build")).isInstanceOf(SocketTimeoutException.class);
     assertThat(one.server().traffic().requests()).isEqualTo(1);
   }
 
   @Test
-  void refusingListensNoMoreUntilItIsNormalAgain() throws IOException {
+  void refusesConnectionsUntilResetToNormal() throws IOException {
     try (InfoClient open = new InfoClient(one.address())) {
       open.exchange("build\n");
       one.server().behave(new ServerBehaviour.Refusing());
@@ -159,13 +159,13 @@ class SimulatedServerTest {
   }
 
   @RepeatedTest(300)
-  void refusingTurnsTheVeryNextClientAway() throws IOException {
+  void refusingTakesEffectImmediately() throws IOException {
     one.server().behave(new ServerBehaviour.Refusing());
     assertThatThrownBy(() -> one.ask("build")).isInstanceOf(ConnectException.class);
   }
 
   @Test
-  void otherBehavioursShowOnTheWire() throws IOException {
+  void injectedBehavioursAreVisibleToClients() throws IOException {
     one.server().behave(new ServerBehaviour.Failing("ERROR:9:timeout"));
     assertThat(one.ask("statistics")).isEqualTo("ERROR:9:timeout");
     one.server().behave(new ServerBehaviour.Slow(Duration.ofMillis(300)));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * In the deterministic world an acknowledged write is found later, or the ledger says it is not.
+ * Checks that the simulation tracks acknowledged writes and detects their loss.
  */
 class AckedWritesTest {
   private static final List<String> FOUR = List.of("A1", "A2", "A3", "A4");
@@ -46,7 +46,9 @@ class AckedWritesTest {
     }
   }
 
-  /** Waits as a careful operator does: every server says the same stable key for all. */
+  /**
+   * Waits until all nodes report the same stable cluster key.
+   */
   private void untilStable() {
     for (int i = 0; i < 600 && !isStable(); i++) {
       body.pass(200);
@@ -69,7 +71,7 @@ class AckedWritesTest {
   }
 
   @Test
-  void aPatientRollingRestartInMemoryLosesNothing() {
+  void restartThatWaitsForMigrationsLosesNothing() {
     four(false);
     for (String id : FOUR) {
       stop(id);
@@ -83,7 +85,7 @@ class AckedWritesTest {
   }
 
   @Test
-  void aHastyOneLosesRecordsAndOnlyTheLedgerKnows() {
+  void restartDuringMigrationsLosesRecordsSilently() {
     four(false);
     for (String id : FOUR) {
       stop(id);
@@ -103,7 +105,7 @@ class AckedWritesTest {
   }
 
   @Test
-  void filesKeepEverythingThroughAStopOfAllAtOnce() {
+  void fileStorageSurvivesFullShutdown() {
     four(true);
     FOUR.forEach(this::stop);
     assertThat(client.audit()).hasSize(KEYS).allMatch(Verdict.Unknown.class::isInstance);
@@ -115,7 +117,7 @@ class AckedWritesTest {
   }
 
   @Test
-  void whileAServerIsGoneUnnoticedWritesToItAreInDoubtAndNeverAcknowledgedInVain() {
+  void writesToUndetectedDeadNodeAreInDoubt() {
     four(false);
     stop("A2");
     body.pass(400);
@@ -129,10 +131,9 @@ class AckedWritesTest {
     assertThat(client.lost()).isEmpty();
   }
 
-  /** One at a time, whoever it is and however it goes: two copies are enough. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void withOneDownAtATimeEveryAcknowledgedWriteIsKept(long seed) {
+  void singleNodeFailuresLoseNoAcknowledgedWrite(long seed) {
     RandomStream chance = new Seed(seed).stream("losses");
     four(chance.happens(0.5));
     for (int round = 0; round < 6; round++) {

@@ -5,27 +5,43 @@ import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.Locale;
 
-/** A body of the model: servers that can be started, stopped, asked and written to. */
+/**
+ * Drives the Aerospike model in tests, either over TCP or in virtual time.
+ */
 public interface Body extends AutoCloseable {
-  /** What stands for an answer where nobody listens. */
+  /**
+   * The response returned when the server is not listening.
+   */
   String REFUSED = "connection refused";
 
-  /** Starts a server with its storage; one that is stopped may be started again. */
+  /**
+   * Starts or restarts a server with its storage.
+   */
   void start(String id, String conf);
 
-  /** What servers that are started from now on find on their machine. */
+  /**
+   * Sets the host properties for servers started later.
+   */
   void machine(HostEnvironment facts);
 
-  /** How long each request to a server waits in its queue from now on. */
+  /**
+   * Sets how long each request to a server is queued.
+   */
   void queue(String id, long millis);
 
-  /** As SIGTERM does. */
+  /**
+   * Stops a server as SIGTERM does.
+   */
   void stop(String id);
 
-  /** As SIGKILL does. */
+  /**
+   * Stops a server as SIGKILL does.
+   */
   void kill(String id);
 
-  /** Takes away what a stopped server has stored. */
+  /**
+   * Erases the storage of a stopped server.
+   */
   void wipe(String id);
 
   void pass(long millis);
@@ -43,12 +59,16 @@ public interface Body extends AutoCloseable {
   @Override
   void close();
 
-  /** The address of a server; another for each process, so that two builds keep apart. */
+  /**
+   * Returns a server's address. It differs per process, so that concurrent builds do not collide.
+   */
   static String address(String id) {
     return "127." + (8 + ProcessHandle.current().pid() % 90) + ".77." + Integer.parseInt(id, 16);
   }
 
-  /** A complete file with one namespace, and the first three servers as seeds. */
+  /**
+   * Returns a configuration with one namespace and the first three servers as seeds.
+   */
   static String conf(String id, int replicationFactor, boolean onFile) {
     String storage =
         onFile ? "device {\n file /data/test\n filesize 1G" : "memory {\n data-size 1G";

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every body of the model shows, whatever the time is that it runs in. */
+/**
+ * Cluster behaviour that must be the same over TCP and in virtual time.
+ */
 abstract class BodyContract {
   private Body body;
 
@@ -53,7 +55,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void nobodyAnswersBeforeAStartAndAfterAStop() {
+  void refusesConnectionsUnlessRunning() {
     assertThat(body.ask("A1", "status")).isEqualTo(Body.REFUSED);
     start(false, "A1");
     body.pass(300);
@@ -63,7 +65,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void aServerThatSaysOkMayHaveNoClusterAndTakeNoClients() {
+  void statusIsOkBeforeClientsAreServed() {
     start(false, "A1");
     body.pass(300);
     assertThat(body.ask("A1", "partition-generation")).isEqualTo("-1");
@@ -83,7 +85,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void aStopIsNotSeenForAWhileAndThenMovesTheMeasuredPartitions() {
+  void stopIsDetectedLateAndTriggersMigrations() {
     start(false, "A1", "A2", "A3");
     body.pass(3_200);
     String before = body.ask("A2", "cluster-stable:size=3");
@@ -99,7 +101,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void recordsOnFilesComeBackAndThoseInMemoryDoNot() {
+  void onlyFileStorageSurvivesRestart() {
     start(true, "A1");
     body.pass(3_000);
     fill("A1", 50);
@@ -116,7 +118,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void aKilledServerLosesWhatItHadNotWrittenDown() {
+  void killedServerLosesUnflushedWrites() {
     start(true, "A1");
     body.pass(3_000);
     fill("A1", 50);
@@ -131,7 +133,7 @@ abstract class BodyContract {
   }
 
   @Test
-  void twoLossesInSequenceLoseRecordsAndEveryCounterStaysClean() {
+  void consecutiveNodeLossesLoseRecordsSilently() {
     start(false, "A1", "A2", "A3");
     body.pass(3_200);
     fill("A3", 600);

@@ -11,24 +11,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How a container whose server does not start is shown, whoever plays its kubelet. A server that is
- * the first process of its container ends with code 1 each time (CE 8.1.2).
+ * How a simulated kubelet must report a server that fails to start. As PID 1, server 8.1.2 exits
+ * with code 1.
  */
 public abstract class RefusedStartContract {
-  /** How the server's container of a pod ended. */
+  /**
+   * The termination of the Aerospike container.
+   */
   public record End(int exitCode, String log) {}
 
-  /** A file that starts on a machine that lacks nothing. */
+  /**
+   * A configuration that starts on a healthy host.
+   */
   protected static final String GOOD = Body.conf("A1", 2, false);
 
-  /** The names of two nodes. */
+  /**
+   * Returns the name of Kubernetes node 0 or 1.
+   */
   protected abstract String node(int index);
 
   /**
-   * Runs a pod on a node for a while.
+   * Runs a pod on a Kubernetes node.
    *
-   * @param conf the file of its server, if there is one
-   * @return how its container ended, if it did not stay up
+   * @param conf the server's configuration, if any
+   * @return the termination of the container, or empty if it kept running
    */
   protected abstract Optional<End> run(
       Function<String, HostEnvironment> machines, String node, Optional<String> conf);
@@ -38,7 +44,7 @@ public abstract class RefusedStartContract {
   }
 
   @Test
-  void aGoodFileOnAGoodMachineStarts() {
+  void validConfigurationStarts() {
     assertThat(run(HostEnvironment.GOOD, GOOD)).isEmpty();
   }
 
@@ -60,7 +66,7 @@ public abstract class RefusedStartContract {
           /data | memory {%n data-size 1G | device {%n file /data/x%n filesize 1G | unable to open file /data/x: No such file or directory
           nothing | lab | lab%n stay-quiesced true | line 3 :: 'stay-quiesced' is enterprise-only
           """)
-  void whatTheMachineLacksEndsTheContainerWithItsText(
+  void hostProblemTerminatesContainerWithServerError(
       String lacking, String what, String instead, String log) {
     String conf = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
@@ -68,7 +74,7 @@ public abstract class RefusedStartContract {
   }
 
   @Test
-  void withoutItsFileAServerSaysWhichOneItMisses() {
+  void reportsMissingConfigurationFile() {
     assertThat(run(_ -> HostEnvironment.GOOD, node(0), Optional.empty()))
         .contains(
             new End(
@@ -78,7 +84,7 @@ public abstract class RefusedStartContract {
   }
 
   @Test
-  void onlyPodsOnTheNodeThatLacksSomethingEnd() {
+  void hostProblemAffectsOnlyPodsOnThatNode() {
     Function<String, HostEnvironment> machines =
         name -> name.equals(node(0)) ? new Lacking("/opt/aerospike") : HostEnvironment.GOOD;
 

@@ -9,9 +9,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What servers report of their machine, their records and their clients (CE 8.1.2). */
+/**
+ * The host, record and client statistics that server 8.1.2 reports.
+ */
 abstract class ReportContract {
-  /** A machine as the one that was measured first. */
+  /**
+   * The host of the original measurements.
+   */
   private static final HostEnvironment SMALL =
       new HostEnvironment() {
         @Override
@@ -46,7 +50,7 @@ abstract class ReportContract {
   }
 
   @Test
-  void whatTheMachineFailsIsListed() {
+  void listsFailedBestPractices() {
     body.start("A2", Body.conf("A2", 2, false).replace("  fabric {", ADMIN));
     body.machine(SMALL);
     body.start("A1", Body.conf("A1", 2, false).replace("  fabric {", ADMIN));
@@ -59,7 +63,7 @@ abstract class ReportContract {
   }
 
   @Test
-  void threadsFollowTheProcessorsUnlessTheFileSetsThem() {
+  void threadCountDefaultsFromCpuCount() {
     body.machine(SMALL);
     body.start("A1", Body.conf("A1", 2, false));
     body.start("A2", Body.conf("A2", 2, true));
@@ -71,7 +75,7 @@ abstract class ReportContract {
   }
 
   @Test
-  void anAdminSectionAndAddressesAreOnlyToldWhereTheyAreConfigured() {
+  void reportsAdminPortAndAddressesOnlyIfConfigured() {
     body.start("A1", Body.conf("A1", 2, false));
     String full =
         Body.conf("A2", 2, false)
@@ -93,7 +97,7 @@ abstract class ReportContract {
   }
 
   @Test
-  void aRequestThatWaitsTooLongInTheQueueIsTimedOut() {
+  void queuedRequestTimesOut() {
     body.start("A1", Body.conf("A1", 2, false));
     body.pass(300);
     assertThat(body.ask("A1", "set-config:context=service;info-max-ms=500")).isEqualTo("ok");
@@ -129,7 +133,7 @@ abstract class ReportContract {
   }
 
   @Test
-  void latenciesAreKnownAfterTwoTicksWithTraffic() {
+  void reportsLatenciesAfterTwoTicksWithTraffic() {
     body.start("A1", Body.conf("A1", 1, false));
     body.pass(10_500);
     write(100);

@@ -8,21 +8,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is done to a body, a line each, and what it answers.
+ * A sequence of commands for simulated servers, one per line.
  *
  * <pre>
- * memory ID…      file ID…        start servers with this kind of storage
- * third ID        the same with a replication factor of 3
- * stop ID…        kill ID…        wipe ID…
- * pass MILLIS
- * write ID N TEXT                 N records through one server
- * read ID N                       what is found of them
- * look ID…                        everything a server says of itself
- * ask ID COMMAND
+ * memory ID, file ID  start a server with this storage
+ * third ID            start a server with replication factor 3
+ * stop ID, kill ID, wipe ID
+ * pass MILLIS         advance the time
+ * write ID N TEXT     write N records through a server
+ * read ID N           read them
+ * look ID             query the server's full state
+ * ask ID COMMAND      send an info command
  * </pre>
  */
 record Script(List<String> lines) {
-  /** What differs by how a server is asked, and not by what it is. */
+  /**
+   * Statistics that depend on the transport.
+   */
   private static final String CONNECTIONS = "(client_connections\\w*|info_complete)=[0-9]+";
 
   private static final List<String> EVERYTHING =
@@ -45,7 +47,9 @@ record Script(List<String> lines) {
     return new Script(text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
   }
 
-  /** Twenty things that may happen to four servers, with looks at them in between. */
+  /**
+   * Generates twenty random actions on four servers, with queries in between.
+   */
   static Script random(long seed) {
     RandomStream chance = new Seed(seed).stream("script");
     List<String> ids = List.of("A1", "A2", "A3", "A4");
@@ -90,7 +94,9 @@ record Script(List<String> lines) {
     };
   }
 
-  /** Plays it, and tells every answer with the line that asked for it. */
+  /**
+   * Runs the script and returns each response with its command.
+   */
   List<String> playOn(Body body) {
     List<String> answers = new ArrayList<>();
     for (String line : lines) {

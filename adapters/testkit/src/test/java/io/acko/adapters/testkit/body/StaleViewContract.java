@@ -7,15 +7,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * For how long survivors go on with the size and the key of a cluster that is no more (CE 8.1.2,
- * measured from the stop): until 1.8 to 2.4 s for a member, 1.9 to 2.9 s for the principal.
+ * How long the other nodes report the old cluster size and key after a node stops. Measured on
+ * 8.1.2: 1.8 to 2.4 s for a member, 1.9 to 2.9 s for the principal.
  */
 abstract class StaleViewContract {
   private static final long STEP = 50;
 
   abstract Body body(long seed);
 
-  /** What one server says at one moment. */
+  /**
+   * One node's view of the cluster.
+   */
   private record View(String size, String key, String stable) {
     static View of(Body body, String id) {
       String told = body.ask(id, "statistics");
@@ -30,15 +32,17 @@ abstract class StaleViewContract {
     }
   }
 
-  /** Ten seeds begin at ten phases of the pulse; each moment is one of the old view or the new. */
+  /**
+   * The ten seeds start at different phases of the heartbeat.
+   */
   @ParameterizedTest
   @CsvSource({
-    // stopped, survivors, stale at least until, new at last by (and how far apart they may agree)
+    // stopped node, two survivors, minimum and maximum milliseconds until the view changes
     "A1,A2,A3,1750,2450",
     "A2,A1,A3,1750,2450",
     "A3,A1,A2,1850,2950",
   })
-  void sizeAndKeyStayTheOldOnesForAsLongAsMeasured(
+  void sizeAndKeyStayStaleForMeasuredTime(
       String stopped, String one, String other, long least, long most) {
     for (long seed = 1; seed <= 10; seed++) {
       try (Body body = body(seed)) {
@@ -58,7 +62,9 @@ abstract class StaleViewContract {
     }
   }
 
-  /** The view may become unstable while it is still old; it never mixes an old and a new part. */
+  /**
+   * The old view may become unstable, but size and key always change together.
+   */
   private static void follow(
       Body body, List<String> survivors, View before, long least, long most) {
     for (long at = STEP; at <= most; at += STEP) {
@@ -72,7 +78,7 @@ abstract class StaleViewContract {
           assertThat(old).as("still the old size after %d ms", at).isTrue();
         }
         if (at < 1_350) {
-          assertThat(view).as("nothing is noticed after %d ms", at).isEqualTo(before);
+          assertThat(view).as("unchanged view after %d ms", at).isEqualTo(before);
         }
       }
     }

@@ -26,7 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Servers behind sockets, asked over TCP, by a clock that this moves. */
+/**
+ * Runs servers over TCP with a manual clock.
+ */
 final class TcpBody implements Body {
   private record Process(Membership membership, SimulatedServer server) {}
 

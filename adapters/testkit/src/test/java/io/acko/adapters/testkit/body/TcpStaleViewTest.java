@@ -1,6 +1,5 @@
 package io.acko.adapters.testkit.body;
 
-/** Over TCP. */
 class TcpStaleViewTest extends StaleViewContract {
   @Override
   Body body(long seed) {

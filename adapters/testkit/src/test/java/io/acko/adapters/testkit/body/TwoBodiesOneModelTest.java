@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The same script gives the same answers in virtual time and over TCP, word for word. */
+/**
+ * Checks that the model responds identically over TCP and in virtual time.
+ */
 class TwoBodiesOneModelTest {
   private static final long SEED = 23;
 
@@ -91,7 +93,7 @@ class TwoBodiesOneModelTest {
 
   @ParameterizedTest
   @MethodSource({"told", "drawn"})
-  void theSameScriptGivesTheSameAnswers(Script script) {
+  void sameScriptGivesSameResponses(Script script) {
     List<String> virtual = virtual(script);
     List<String> overTcp = overTcp(script);
 
@@ -101,9 +103,11 @@ class TwoBodiesOneModelTest {
     }
   }
 
-  /** Scripts that meet nothing would prove nothing. */
+  /**
+   * Guards against random scripts that are too trivial to find a difference.
+   */
   @Test
-  void theDrawnScriptsMeetWhatMatters() {
+  void randomScriptsCoverRelevantStates() {
     Set<String> missing =
         new TreeSet<>(
             Set.of("cluster_size=3", "NotFound", "InDoubt", "Acked", "Found[", "ERROR:7:unstable"));

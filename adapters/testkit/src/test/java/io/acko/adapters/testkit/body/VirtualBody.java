@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Servers in the pods of the deterministic world, which this plays the kubelet of. */
+/**
+ * Runs servers in simulated pods in virtual time, acting as their kubelet.
+ */
 final class VirtualBody implements Body {
   private static final JsonObject NO_FINALIZERS = JsonObject.EMPTY;
 
@@ -82,7 +84,9 @@ final class VirtualBody implements Body {
     return JsonObject.build().put("name", name).put(kind, source.build()).build();
   }
 
-  /** Held by a finalizer, so that a deletion is first announced, as a kubelet needs it. */
+  /**
+   * The finalizer makes a deletion graceful, as the kubelet expects.
+   */
   private void put(ObjectKey key, String part, JsonObjectBuilder content) {
     JsonObject metadata =
         key.kind().equals(Kinds.POD)
@@ -166,6 +170,6 @@ final class VirtualBody implements Body {
 
   @Override
   public void close() {
-    // Nothing outlives the object.
+    // Nothing to release.
   }
 }

@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The kubelet of the deterministic world. */
+/**
+ * Runs the contract against the virtual-time kubelet.
+ */
 class VirtualRefusedStartTest extends RefusedStartContract {
   private static final ObjectKey POD = new ObjectKey(Kinds.POD, "lab", "db-0-0");
 
@@ -70,7 +72,9 @@ class VirtualRefusedStartTest extends RefusedStartContract {
             JsonArray.of(JsonObject.build().put("name", "conf").put("configMap", source).build()));
   }
 
-  /** Before the scheduler has looked at it. */
+  /**
+   * Binds the pod before the scheduler does.
+   */
   private void bind(String node) {
     PodState bound = new PodState(node, "", false, false, false, false, Optional.empty(), "");
     var _ = kubernetes.store().updateStatus(StoreWriter.SCHEDULER, POD, WriteCondition.ANY, bound);
@@ -81,7 +85,7 @@ class VirtualRefusedStartTest extends RefusedStartContract {
   }
 
   @Test
-  void thePodSaysSoAndStartsOnceTheMachineIsMended() {
+  void podCrashLoopsUntilHostIsFixed() {
     var _ = run(_ -> new Lacking("/opt/aerospike"), node(0), Optional.of(GOOD));
     assertThat(state().trouble())
         .matches("CrashLoopBackOff: aerospike-server, exit code 1: back-off [0-9]+s restarting");
@@ -91,6 +95,6 @@ class VirtualRefusedStartTest extends RefusedStartContract {
 
     assertThat(state().running()).isTrue();
     assertThat(state().trouble()).isEmpty();
-    assertThat(state().lastEnd()).as("the last end stays to be read").isPresent();
+    assertThat(state().lastEnd()).as("last termination state").isPresent();
   }
 }

@@ -44,7 +44,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void theAuditLogShowsWhoAskedForWhatAfterTheMark() {
+  void auditLogListsRequestsAfterMark() {
     AuditLog log = controlPlane.auditLog();
     create("before");
     AuditLog.Mark mark = log.mark();
@@ -77,7 +77,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void aRestartedApiServerKeepsWhatItHadAndItsAddress() {
+  void restartedApiServerKeepsDataAndAddress() {
     create("kept");
     controlPlane.stopApiServer();
     assertThatThrownBy(() -> get("kept")).isInstanceOf(KubernetesClientException.class);
@@ -88,7 +88,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void aPausedApiServerLeavesRequestsUnansweredUntilItGoesOn() {
+  void pausedApiServerRespondsOnlyAfterResume() {
     create("slow");
     controlPlane.pauseApiServer();
     assertThatThrownBy(() -> get("slow")).isInstanceOf(KubernetesClientException.class);
@@ -99,7 +99,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void theGarbageCollectorRemovesWhatBelongsToADeletedOwner() {
+  void garbageCollectorDeletesDependents() {
     ConfigMap owner = create("owner");
     ConfigMap dependent =
         new ConfigMapBuilder(configMap("dependent"))

@@ -40,14 +40,14 @@ class LimitedAccessTest {
   }
 
   @Test
-  void aUserMayDoWhatItsRoleAllowsAndNothingElse() {
+  void userIsLimitedToItsRole() {
     Path limited = controlPlane.kubeconfigFor("reader", "readers");
     bindReader(new Subject("rbac.authorization.k8s.io", "Group", "readers", null));
     checkReader(limited);
   }
 
   @Test
-  void aServiceAccountMayDoWhatItsRoleAllowsAndNothingElse() {
+  void serviceAccountIsLimitedToItsRole() {
     client
         .resource(
             new ServiceAccountBuilder()
@@ -73,7 +73,7 @@ class LimitedAccessTest {
         .create();
     try (KubernetesClient reader = controlPlane.newClient(limited)) {
       var maps = reader.configMaps().inNamespace(namespace.name());
-      // The authorizer learns of a new binding by a watch, so a moment later.
+      // The authorizer sees a new binding after a short delay.
       await()
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(maps.withName("readable").get()).isNotNull());

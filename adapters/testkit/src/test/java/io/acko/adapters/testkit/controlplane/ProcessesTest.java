@@ -14,18 +14,18 @@ class ProcessesTest {
   @TempDir private Path folder;
 
   @Test
-  void aProgramThatEndsWhileItIsAwaitedIsReportedWithTheEndOfItsLog() {
+  void earlyExitIsReportedWithLogTail() {
     Processes processes = new Processes(folder);
     processes.start(SHELL, List.of("-c", "echo no room; exit 7"));
 
     assertThatThrownBy(() -> processes.await("sh", "anything", () -> false))
-        .hasMessageContaining("sh ended with code 7")
+        .hasMessageContaining("sh exited with code 7")
         .hasMessageContaining("no room")
         .hasMessageContaining(folder.toString());
   }
 
   @Test
-  void nothingRunsAndNothingStartsAfterAllWereKilled() {
+  void killAllStopsProcessesAndPreventsStarts() {
     Processes processes = new Processes(folder);
     processes.start(SHELL, List.of("-c", "exec sleep 600"));
     Program program = processes.find("sh").orElseThrow();

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Where a control plane is looked for, as far as nothing has to be started to see it. */
+/**
+ * Tests source selection without starting a control plane.
+ */
 class SourcesTest {
   private final Map<String, Optional<String>> before = new HashMap<>();
 
@@ -28,7 +30,7 @@ class SourcesTest {
   }
 
   @Test
-  void aGivenKubeconfigComesBeforeAllElse(@TempDir Path folder) throws IOException {
+  void prefersGivenKubeconfig(@TempDir Path folder) throws IOException {
     Path file = Files.createFile(folder.resolve("config"));
     set("control-plane.source", "");
     set("control-plane.kubeconfig", file.toString());
@@ -38,7 +40,7 @@ class SourcesTest {
   }
 
   @Test
-  void aGivenKubeconfigThatCannotBeReadIsNotReplacedByAnotherSource(@TempDir Path folder) {
+  void unreadableKubeconfigHasNoFallback(@TempDir Path folder) {
     set("control-plane.source", "");
     set("control-plane.kubeconfig", folder.resolve("missing").toString());
 
@@ -46,14 +48,14 @@ class SourcesTest {
   }
 
   @Test
-  void whereThereIsNoneTestsAreSkipped() {
+  void skipsTestsWithoutControlPlane() {
     set("control-plane.required", "false");
 
     assertThat(Missing.controlPlane("no Go")).isInstanceOf(TestAbortedException.class);
   }
 
   @Test
-  void whereOneIsRequiredTheSkipIsAFailure() {
+  void failsIfRequiredControlPlaneIsMissing() {
     set("control-plane.required", "true");
 
     try {
@@ -62,7 +64,7 @@ class SourcesTest {
       assertThat(failure).hasMessageContaining("required").hasMessageContaining("no Go");
       return;
     }
-    throw new AssertionError("a skip although a control plane is required");
+    throw new AssertionError("expected a failure, because a control plane is required");
   }
 
   private void set(String name, String value) {

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The kubelet on TCP, with an API server that knows one ConfigMap or none. */
+/**
+ * Runs the contract against the TCP kubelet, with a stub API server that serves one ConfigMap.
+ */
 class PodLifeTest extends RefusedStartContract {
   private static final KubeletSettings SETTINGS = KubeletSettings.standard();
   private static final Instant BORN = Instant.parse("2026-01-01T00:00:00Z");
@@ -89,7 +91,9 @@ class PodLifeTest extends RefusedStartContract {
             });
   }
 
-  /** The server's container once it had its time to start. */
+  /**
+   * Returns the Aerospike container's status after its start delay.
+   */
   private ContainerStatus look(Function<String, HostEnvironment> machines, Pod pod) {
     KubeletSettings settings = SETTINGS.withHooks(PodHooks.none().withMachines(machines));
     NodeWorld world =
@@ -135,9 +139,8 @@ class PodLifeTest extends RefusedStartContract {
         .build();
   }
 
-  /** Its volume cannot be mounted, so that no process begins that could miss anything. */
   @Test
-  void withoutTheConfigMapNothingBegins() {
+  void podDoesNotStartWithoutConfigMap() {
     known = Optional.empty();
 
     ContainerStatus server = look(_ -> HostEnvironment.GOOD, pod(node(0), "File"));
@@ -146,9 +149,8 @@ class PodLifeTest extends RefusedStartContract {
     assertThat(server.getLastState()).isNull();
   }
 
-  /** As a container's log stays on its node unless its maker asked for the end of it. */
   @Test
-  void theLastWordsOfAServerAreNotShownUnasked() {
+  void logIsNotInTerminationMessageByDefault() {
     known =
         Optional.of(
             new ConfigMapBuilder()
