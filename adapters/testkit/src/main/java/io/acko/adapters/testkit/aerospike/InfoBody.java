@@ -10,9 +10,7 @@ import java.util.List;
  */
 final class InfoBody {
 
-  /**
-   * The commands that answer an empty request, in the real server's order.
-   */
+  /** The commands that answer an empty request, in the real server's order. */
   private static final List<String> SUMMARY =
       List.of(
           "features",

@@ -6,25 +6,19 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/**
- * The eight-byte header of an info message: version, type and a six-byte big-endian length.
- */
+/** The eight-byte header of an info message: version, type and a six-byte big-endian length. */
 record InfoFrame(int version, int type, long length) {
 
   static final int VERSION = 2;
   static final int INFO = 1;
 
-  /**
-   * The maximum body size in bytes. The server closes the connection on a larger one.
-   */
+  /** The maximum body size in bytes. The server closes the connection on a larger one. */
   static final long LONGEST = 128L * 1024 * 1024;
 
   private static final int HEADER_BYTES = 8;
   private static final int LENGTH_BITS = 48;
 
-  /**
-   * Reads a header. Throws {@link EOFException} at the end of the stream.
-   */
+  /** Reads a header. Throws {@link EOFException} at the end of the stream. */
   static InfoFrame read(DataInputStream in) throws IOException {
     long header = in.readLong();
     return new InfoFrame(

@@ -5,9 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * A handle on one running Aerospike node of the simulated cluster.
- */
+/** A handle on one running Aerospike node of the simulated cluster. */
 public final class Membership implements AutoCloseable {
 
   private final SimulatedFabric fabric;
@@ -24,9 +22,7 @@ public final class Membership implements AutoCloseable {
     return profile;
   }
 
-  /**
-   * Reads or writes as a client of this node. Returns empty if the node accepts no clients.
-   */
+  /** Reads or writes as a client of this node. Returns empty if the node accepts no clients. */
   public <T> Optional<T> through(String namespace, Function<DataPath, T> use) {
     return fabric.with(mesh -> mesh.through(process, namespace, mesh.time().now()).map(use));
   }
@@ -39,17 +35,13 @@ public final class Membership implements AutoCloseable {
     return process;
   }
 
-  /**
-   * Shuts the node down cleanly. The other nodes notice only after the heartbeat timeout.
-   */
+  /** Shuts the node down cleanly. The other nodes notice only after the heartbeat timeout. */
   @Override
   public void close() {
     fabric.end(process, true);
   }
 
-  /**
-   * Kills the node without flushing its write buffers.
-   */
+  /** Kills the node without flushing its write buffers. */
   public void kill() {
     fabric.end(process, false);
   }

@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.aerospike;
 import io.acko.adapters.simulation.aerospike.info.InfoHandler;
 import java.time.Duration;
 
-/**
- * Answers info commands from the current state of a simulated Aerospike node.
- */
+/** Answers info commands from the current state of a simulated Aerospike node. */
 public final class ServerAnswers implements InfoAnswers {
 
   private final SimulatedFabric fabric;

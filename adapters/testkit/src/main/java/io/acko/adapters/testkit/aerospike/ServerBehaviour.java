@@ -2,34 +2,22 @@ package io.acko.adapters.testkit.aerospike;
 
 import java.time.Duration;
 
-/**
- * The network behaviour of a simulated server, for fault injection.
- */
+/** The network behaviour of a simulated server, for fault injection. */
 public sealed interface ServerBehaviour {
 
-  /**
-   * Responds normally.
-   */
+  /** Responds normally. */
   record Normal() implements ServerBehaviour {}
 
-  /**
-   * Accepts connections and reads requests, but never responds.
-   */
+  /** Accepts connections and reads requests, but never responds. */
   record Mute() implements ServerBehaviour {}
 
-  /**
-   * Refuses new connections and resets open ones.
-   */
+  /** Refuses new connections and resets open ones. */
   record Refusing() implements ServerBehaviour {}
 
-  /**
-   * Queues each request, and times it out if the delay exceeds the server's limit.
-   */
+  /** Queues each request, and times it out if the delay exceeds the server's limit. */
   record Slow(Duration delay) implements ServerBehaviour {}
 
-  /**
-   * Returns the same text, usually an error, for every command.
-   */
+  /** Returns the same text, usually an error, for every command. */
   record Failing(String answer) implements ServerBehaviour {}
 
   /**

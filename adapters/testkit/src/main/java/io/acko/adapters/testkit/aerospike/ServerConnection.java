@@ -11,9 +11,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.function.Supplier;
 
-/**
- * Serves one client connection until either side closes it.
- */
+/** Serves one client connection until either side closes it. */
 final class ServerConnection implements Runnable, Closeable {
 
   private static final byte[] NOT_A_FRAME =

@@ -26,19 +26,13 @@ public record ServerProfile(
     VolumeMounts mounts,
     HostEnvironment host) {
 
-  /**
-   * The server version that the model was measured on.
-   */
+  /** The server version that the model was measured on. */
   public static final String MEASURED_BUILD = ServerStartParameters.MEASURED_BUILD;
 
-  /**
-   * The default service port, which peer lists omit.
-   */
+  /** The default service port, which peer lists omit. */
   public static final int CONVENTIONAL_PORT = 3000;
 
-  /**
-   * Creates the parameters for a healthy host, with storage named after the node id.
-   */
+  /** Creates the parameters for a healthy host, with storage named after the node id. */
   public ServerProfile(
       String nodeId, String build, InetSocketAddress address, String mesh, ServerConf conf) {
     this(

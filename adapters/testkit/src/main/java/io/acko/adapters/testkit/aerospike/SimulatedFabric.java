@@ -22,17 +22,13 @@ public final class SimulatedFabric {
   private final Mesh mesh;
   private final List<Membership> memberships = new ArrayList<>();
 
-  /**
-   * Creates a model that is deterministic for a given seed and order of calls.
-   */
+  /** Creates a model that is deterministic for a given seed and order of calls. */
   public SimulatedFabric(FabricTiming timing, InstantSource clock, long seed) {
     this.clock = clock;
     this.mesh = new Mesh(timing.settings(), new Seed(seed).stream("mesh"));
   }
 
-  /**
-   * Starts an Aerospike node.
-   */
+  /** Starts an Aerospike node. */
   public synchronized Membership join(ServerProfile profile) {
     Server process = mesh.start(profile.order(), now());
     Membership membership = new Membership(this, profile, process);
@@ -40,9 +36,7 @@ public final class SimulatedFabric {
     return membership;
   }
 
-  /**
-   * Returns the node ids that a cluster's members currently report, principal first.
-   */
+  /** Returns the node ids that a cluster's members currently report, principal first. */
   public synchronized List<String> members(String mesh, String clusterName) {
     this.mesh.advance(now());
     return memberships.stream()
@@ -55,16 +49,12 @@ public final class SimulatedFabric {
         .orElse(List.of());
   }
 
-  /**
-   * Erases a volume, as deleting its PVC would.
-   */
+  /** Erases a volume, as deleting its PVC would. */
   public synchronized void wipe(String volume) {
     mesh.wipe(volume);
   }
 
-  /**
-   * Runs a function with exclusive access to the current model.
-   */
+  /** Runs a function with exclusive access to the current model. */
   public synchronized <T> T with(Function<Mesh, T> use) {
     mesh.advance(now());
     return use.apply(mesh);

@@ -8,9 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A TCP server that speaks the Aerospike info protocol, with one virtual thread per connection.
- */
+/** A TCP server that speaks the Aerospike info protocol, with one virtual thread per connection. */
 public final class SimulatedServer implements AutoCloseable {
 
   private static final int BACKLOG = 128;
@@ -40,9 +38,7 @@ public final class SimulatedServer implements AutoCloseable {
     return start(address, answers, new Traffic());
   }
 
-  /**
-   * Starts listening, and counts connections and requests in {@code traffic}.
-   */
+  /** Starts listening, and counts connections and requests in {@code traffic}. */
   public static SimulatedServer start(
       InetSocketAddress address, InfoAnswers answers, Traffic traffic) throws IOException {
     SimulatedServer server = new SimulatedServer(address, answers, traffic);
@@ -132,9 +128,7 @@ public final class SimulatedServer implements AutoCloseable {
     }
   }
 
-  /**
-   * The kernel keeps accepting connections until the last accept call has returned.
-   */
+  /** The kernel keeps accepting connections until the last accept call has returned. */
   private void awaitAcceptor() {
     try {
       if (acceptor != null) {

@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.aerospike;
 import io.acko.adapters.simulation.aerospike.info.Connections;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Counts the connections and info requests of one server.
- */
+/** Counts the connections and info requests of one server. */
 public final class Traffic implements Connections {
 
   private final AtomicLong opened = new AtomicLong();
@@ -39,9 +37,7 @@ public final class Traffic implements Connections {
     return opened() - closed();
   }
 
-  /**
-   * Returns the number of fully read info requests, whether answered or not.
-   */
+  /** Returns the number of fully read info requests, whether answered or not. */
   @Override
   public long requests() {
     return requests.get();

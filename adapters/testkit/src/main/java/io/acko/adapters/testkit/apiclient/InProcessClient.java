@@ -25,9 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * An HTTP client that handles each request synchronously in the simulated API server.
- */
+/** An HTTP client that handles each request synchronously in the simulated API server. */
 final class InProcessClient
     extends StandardHttpClient<
         InProcessClient,
@@ -121,9 +119,7 @@ final class InProcessClient
     // Only watches hold resources, and they close them.
   }
 
-  /**
-   * The client side of a watch.
-   */
+  /** The client side of a watch. */
   private final class Stream implements WebSocket, WatchStreams.Sink {
     private final WebSocket.Listener listener;
     private final Request asked;

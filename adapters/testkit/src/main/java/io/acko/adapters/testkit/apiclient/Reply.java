@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * An HTTP response whose body is delivered synchronously.
- */
+/** An HTTP response whose body is delivered synchronously. */
 final class Reply extends StandardHttpHeaders implements HttpResponse<AsyncBody>, AsyncBody {
   private final HttpRequest request;
   private final Response response;

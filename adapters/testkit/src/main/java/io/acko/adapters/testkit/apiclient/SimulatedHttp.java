@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Connects a fabric8 client to the simulated API server.
- */
+/** Connects a fabric8 client to the simulated API server. */
 public final class SimulatedHttp implements HttpClient.Factory {
   private static final int RECONNECT_MILLIS = 1;
 
@@ -32,16 +30,12 @@ public final class SimulatedHttp implements HttpClient.Factory {
     this.strand = strand;
   }
 
-  /**
-   * Sets the faults for subsequent requests.
-   */
+  /** Sets the faults for subsequent requests. */
   public void weather(Weather now) {
     weather = now;
   }
 
-  /**
-   * Creates a client with retries disabled, like the operator's.
-   */
+  /** Creates a client with retries disabled, like the operator's. */
   public KubernetesClient client() {
     Config config =
         new ConfigBuilder(Config.empty())
@@ -56,9 +50,7 @@ public final class SimulatedHttp implements HttpClient.Factory {
         .build();
   }
 
-  /**
-   * Runs the client's tasks until it has reopened all interrupted watches.
-   */
+  /** Runs the client's tasks until it has reopened all interrupted watches. */
   public void settle() {
     strand.runUntil(owed::isEmpty);
   }
@@ -75,23 +67,17 @@ public final class SimulatedHttp implements HttpClient.Factory {
     return weather;
   }
 
-  /**
-   * Records that the client will retry a failed list or watch.
-   */
+  /** Records that the client will retry a failed list or watch. */
   void owes(Request request) {
     owed.add(request.path());
   }
 
-  /**
-   * Records that the client sent a request.
-   */
+  /** Records that the client sent a request. */
   void asked(Request request) {
     owed.remove(request.path());
   }
 
-  /**
-   * Stops waiting for retries, because the client was closed.
-   */
+  /** Stops waiting for retries, because the client was closed. */
   public void forget() {
     owed.clear();
   }

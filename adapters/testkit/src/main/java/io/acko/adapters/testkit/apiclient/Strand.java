@@ -6,9 +6,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Queues the client's tasks and runs them on the simulation thread.
- */
+/** Queues the client's tasks and runs them on the simulation thread. */
 public final class Strand implements Executor {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -19,18 +17,14 @@ public final class Strand implements Executor {
     tasks.add(task);
   }
 
-  /**
-   * Runs tasks until the queue is empty.
-   */
+  /** Runs tasks until the queue is empty. */
   public void run() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
   }
 
-  /**
-   * Runs tasks, including those submitted by the client's timers, until the condition is true.
-   */
+  /** Runs tasks, including those submitted by the client's timers, until the condition is true. */
   public void runUntil(BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     run();

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Handles the API requests of one user.
- */
+/** Handles the API requests of one user. */
 public final class Desk {
   private final ObjectStore store;
   private final Printed printed;
@@ -35,22 +33,16 @@ public final class Desk {
     this.writes = new Writes(store, by, printed);
   }
 
-  /**
-   * Intercepts a write before it takes effect.
-   */
+  /** Intercepts a write before it takes effect. */
   public interface Gate {
-    /**
-     * Allows all writes.
-     */
+    /** Allows all writes. */
     Gate OPEN = (_, _, _, effect) -> effect.get();
 
     WriteResponse write(
         Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect);
   }
 
-  /**
-   * Returns the response, or empty if it is lost.
-   */
+  /** Returns the response, or empty if it is lost. */
   public Optional<Response> answer(Request request) {
     Optional<Target> found = Target.of(request.path());
     if (found.isEmpty()) {
@@ -123,9 +115,7 @@ public final class Desk {
     return answered(own, 201, write(request, Verb.CREATE, key, () -> writes.create(own, request)));
   }
 
-  /**
-   * Generated names need only be unique.
-   */
+  /** Generated names need only be unique. */
   private String name(JsonObject body) {
     return body.text("metadata", "name")
         .orElseGet(() -> body.text("metadata", "generateName").orElse("") + store.version());

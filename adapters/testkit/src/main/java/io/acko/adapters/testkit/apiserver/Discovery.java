@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Serves API discovery.
- */
+/** Serves API discovery. */
 final class Discovery {
   private static final JsonArray VERBS =
       JsonArray.of(
@@ -23,9 +21,7 @@ final class Discovery {
 
   private Discovery() {}
 
-  /**
-   * Lists the resources of the requested API version, or returns empty if it is not served.
-   */
+  /** Lists the resources of the requested API version, or returns empty if it is not served. */
   static Optional<Response> of(Request request) {
     List<String> path = request.path();
     String version =

@@ -16,9 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Converts between a simulated pod's state and its Kubernetes status.
- */
+/** Converts between a simulated pod's state and its Kubernetes status. */
 final class PodPrint {
   private static final String READY = "Ready";
 
@@ -119,9 +117,7 @@ final class PodPrint {
         JsonObject.build().put("exitCode", end.exitCode()).put("message", end.log()).build());
   }
 
-  /**
-   * Parses a status written by a kubelet.
-   */
+  /** Parses a status written by a kubelet. */
   static PodState read(PodState live, JsonObject status) {
     boolean running = status.text("phase").equals(Optional.of("Running"));
     boolean ready = running && isTrue(status, READY);
@@ -158,9 +154,7 @@ final class PodPrint {
         .findFirst();
   }
 
-  /**
-   * Kubernetes timestamps have a resolution of one second.
-   */
+  /** Kubernetes timestamps have a resolution of one second. */
   static String time(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }

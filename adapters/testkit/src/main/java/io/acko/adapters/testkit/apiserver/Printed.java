@@ -15,9 +15,7 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Converts between stored objects and their API representation.
- */
+/** Converts between stored objects and their API representation. */
 final class Printed {
   private static final List<String> GIVEN_BY_SERVER =
       List.of(
@@ -97,9 +95,7 @@ final class Printed {
     };
   }
 
-  /**
-   * Returns the fields of a request body that are stored as written.
-   */
+  /** Returns the fields of a request body that are stored as written. */
   static JsonObject meant(Resource resource, JsonObject body) {
     JsonObject metadata = body.map("metadata");
     for (String name : GIVEN_BY_SERVER) {
@@ -112,9 +108,7 @@ final class Printed {
     return decoded(resource, body).with("metadata", metadata).without("status");
   }
 
-  /**
-   * Returns the body that replaces an existing object.
-   */
+  /** Returns the body that replaces an existing object. */
   static JsonObject meant(Resource resource, StoredObject live, JsonObject body) {
     JsonObject meant = meant(resource, body);
     for (String name : List.of("apiVersion", "kind")) {
@@ -137,9 +131,7 @@ final class Printed {
         : pod.with("spec", spec);
   }
 
-  /**
-   * A Secret's {@code stringData} is write-only.
-   */
+  /** A Secret's {@code stringData} is write-only. */
   private static JsonObject decoded(Resource resource, JsonObject body) {
     JsonObject texts = body.map("stringData");
     if (resource != Resource.SECRETS || texts.isEmpty()) {

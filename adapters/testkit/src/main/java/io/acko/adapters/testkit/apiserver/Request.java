@@ -48,17 +48,13 @@ public record Request(
     return Optional.ofNullable(query.get(name)).filter(text -> !text.isEmpty());
   }
 
-  /**
-   * If a delete request has options in its body, they override the query.
-   */
+  /** If a delete request has options in its body, they override the query. */
   boolean isDryRun() {
     boolean hasOptions = method.equals("DELETE") && !body.isEmpty();
     return hasOptions ? !body.asMap().list("dryRun").isEmpty() : parameter("dryRun").isPresent();
   }
 
-  /**
-   * Returns the field manager.
-   */
+  /** Returns the field manager. */
   String manager() {
     return parameter("fieldManager").orElse("unknown");
   }

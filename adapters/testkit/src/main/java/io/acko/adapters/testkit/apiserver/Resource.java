@@ -6,9 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The resource types that the simulated API server serves.
- */
+/** The resource types that the simulated API server serves. */
 enum Resource {
   CLUSTERS(ObjectKind.AEROSPIKE_CLUSTER, Flag.VERSIONED_PUT),
   TEMPLATES(
@@ -61,25 +59,15 @@ enum Resource {
     this.returned = all.contains(Flag.RETURNED);
   }
 
-  /**
-   * Behaviour that differs between resource types.
-   */
+  /** Behaviour that differs between resource types. */
   enum Flag {
-    /**
-     * Cluster-scoped.
-     */
+    /** Cluster-scoped. */
     GLOBAL,
-    /**
-     * A PUT requires a resourceVersion.
-     */
+    /** A PUT requires a resourceVersion. */
     VERSIONED_PUT,
-    /**
-     * A PUT creates a missing object.
-     */
+    /** A PUT creates a missing object. */
     MADE_BY_PUT,
-    /**
-     * A DELETE returns the object instead of a Status.
-     */
+    /** A DELETE returns the object instead of a Status. */
     RETURNED
   }
 
@@ -97,9 +85,7 @@ enum Resource {
     return apiVersion;
   }
 
-  /**
-   * Returns the API group, which is empty for the core group.
-   */
+  /** Returns the API group, which is empty for the core group. */
   String group() {
     return apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
   }

@@ -6,17 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The {@code labelSelector} and {@code fieldSelector} of a request.
- */
+/** The {@code labelSelector} and {@code fieldSelector} of a request. */
 record Selector(List<Term> terms) {
   Selector {
     terms = List.copyOf(terms);
   }
 
-  /**
-   * One requirement. Without a value, the label only has to exist.
-   */
+  /** One requirement. Without a value, the label only has to exist. */
   record Term(List<String> path, Optional<String> value) {
     boolean matches(JsonObject object) {
       Optional<String> found = object.text(path.toArray(String[]::new));

@@ -9,9 +9,7 @@ import io.acko.domain.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Builds Kubernetes Status responses.
- */
+/** Builds Kubernetes Status responses. */
 final class Statuses {
   private Statuses() {}
 

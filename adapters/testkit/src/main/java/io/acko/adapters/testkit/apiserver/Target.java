@@ -13,9 +13,7 @@ import java.util.Optional;
  */
 record Target(Resource resource, String namespace, String name, String below) {
 
-  /**
-   * Parses a path. Returns empty for an unknown resource.
-   */
+  /** Parses a path. Returns empty for an unknown resource. */
   static Optional<Target> of(List<String> path) {
     boolean old = !path.isEmpty() && path.getFirst().equals("api");
     int head = old ? 2 : 3;

@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Delivers watch events in order and with a delay. A watch from a compacted version gets a 410.
- */
+/** Delivers watch events in order and with a delay. A watch from a compacted version gets a 410. */
 public final class WatchStreams implements StoreChange.Listener {
   private static final Duration BOOKMARKS_EVERY = Duration.ofMinutes(1);
   private static final int KEPT = 400;
@@ -38,21 +36,15 @@ public final class WatchStreams implements StoreChange.Listener {
     store.listen(this);
   }
 
-  /**
-   * Receives the events of one watch.
-   */
+  /** Receives the events of one watch. */
   public interface Sink {
     void event(JsonObject event);
 
-    /**
-     * Called when the server closes the watch.
-     */
+    /** Called when the server closes the watch. */
     void ended();
   }
 
-  /**
-   * Sets the maximum delay of subsequent events.
-   */
+  /** Sets the maximum delay of subsequent events. */
   public void delayUpTo(Duration longest) {
     longestDelay = longest;
   }
@@ -75,25 +67,19 @@ public final class WatchStreams implements StoreChange.Listener {
     return stream;
   }
 
-  /**
-   * Closes all watches and discards their pending events.
-   */
+  /** Closes all watches and discards their pending events. */
   public void drop() {
     List.copyOf(open).forEach(Stream::end);
   }
 
-  /**
-   * Closes one of the open watches.
-   */
+  /** Closes one of the open watches. */
   public void dropOne(int which) {
     if (!open.isEmpty()) {
       open.get(Math.floorMod(which, open.size())).end();
     }
   }
 
-  /**
-   * Discards the history, like an etcd compaction.
-   */
+  /** Discards the history, like an etcd compaction. */
   public void compact() {
     forgotten = store.version();
     history.clear();
@@ -108,9 +94,7 @@ public final class WatchStreams implements StoreChange.Listener {
     List.copyOf(open).forEach(stream -> stream.changed(change));
   }
 
-  /**
-   * An open watch.
-   */
+  /** An open watch. */
   public final class Stream {
     private final Target target;
     private final Selector selector;
@@ -147,9 +131,7 @@ public final class WatchStreams implements StoreChange.Listener {
       deliver(event("ERROR", status));
     }
 
-    /**
-     * An object that no longer matches the selector is reported as deleted.
-     */
+    /** An object that no longer matches the selector is reported as deleted. */
     void changed(StoreChange change) {
       if (!change.isOf(target.resource().kind()) || !Desk.isIn(target, change.after())) {
         return;

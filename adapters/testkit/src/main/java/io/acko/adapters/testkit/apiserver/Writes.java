@@ -22,9 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Applies write requests to the simulated store.
- */
+/** Applies write requests to the simulated store. */
 final class Writes {
   static final String APPLY = "application/apply-patch";
 
@@ -59,9 +57,7 @@ final class Writes {
         : meant.with("metadata", meant.map("metadata").with("name", JsonValue.of(target.name())));
   }
 
-  /**
-   * A pod created with a nodeName is bound immediately.
-   */
+  /** A pod created with a nodeName is bound immediately. */
   private WriteResponse bound(Target target, WriteResponse answer) {
     return answer instanceof Accepted(StoredObject pod, boolean _)
             && target.resource() == Resource.PODS
@@ -162,9 +158,7 @@ final class Writes {
     return live.map(there -> told(there, body, answer)).orElseGet(() -> bound(target, answer));
   }
 
-  /**
-   * Server-side apply reports a different UID as a change of an immutable field.
-   */
+  /** Server-side apply reports a different UID as a change of an immutable field. */
   private static WriteResponse told(StoredObject live, JsonObject body, WriteResponse answer) {
     WriteCondition expected = expected(body.map("metadata"));
     boolean conflict = answer instanceof Rejected refused && refused.reason().equals("Conflict");
@@ -248,9 +242,7 @@ final class Writes {
         .orElseGet(() -> missing(target));
   }
 
-  /**
-   * Returns the preconditions of a request.
-   */
+  /** Returns the preconditions of a request. */
   static WriteCondition expected(Request request) {
     JsonObject body = request.body().asMap();
     JsonObject options = body.get("deleteOptions").isPresent() ? body.map("deleteOptions") : body;

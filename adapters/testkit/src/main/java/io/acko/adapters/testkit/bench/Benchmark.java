@@ -9,23 +9,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/**
- * Measures the operator's startup, common operations and idle cost.
- */
+/** Measures the operator's startup, common operations and idle cost. */
 public final class Benchmark {
   private static final String NAME = "bench";
   private static final int SIZE = 3;
 
-  /**
-   * The median is reported, because the API server is cold on the first start.
-   */
+  /** The median is reported, because the API server is cold on the first start. */
   private static final int STARTS = 3;
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /**
-   * The disruption state can still be written after the phase is Completed.
-   */
+  /** The disruption state can still be written after the phase is Completed. */
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
   private final Path kubeconfig;
@@ -84,9 +78,7 @@ public final class Benchmark {
     return MeasuredOperator.start(kubeconfig, ground.namespace(), options);
   }
 
-  /**
-   * Measures a start with an existing cluster, as after the operator's pod was rescheduled.
-   */
+  /** Measures a start with an existing cluster, as after the operator's pod was rescheduled. */
   private Figures.Start start(ProvingGround ground, String cluster) {
     ground.apply(Specs.memory(cluster, 1, "a"));
     try (MeasuredOperator operator = operator(ground)) {
@@ -115,9 +107,7 @@ public final class Benchmark {
     return List.of(Specs.memory(NAME, size, round));
   }
 
-  /**
-   * Measures from applying the first spec until all clusters are Completed.
-   */
+  /** Measures from applying the first spec until all clusters are Completed. */
   private Job job(
       ProvingGround ground, MeasuredOperator operator, String name, List<String> specs) {
     progress.accept(name);
@@ -157,9 +147,7 @@ public final class Benchmark {
     return fleet;
   }
 
-  /**
-   * Also waits for the per-cluster metrics to be removed, since they count the reconciles.
-   */
+  /** Also waits for the per-cluster metrics to be removed, since they count the reconciles. */
   private static void clear(ProvingGround ground, MeasuredOperator operator) {
     ground.removeAll(PATIENCE);
     ProvingGround.await(

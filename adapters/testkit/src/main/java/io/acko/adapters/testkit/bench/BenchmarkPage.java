@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/**
- * Formats benchmark results as Markdown tables.
- */
+/** Formats benchmark results as Markdown tables. */
 public final class BenchmarkPage {
   private static final double MILLIS = 1000.0;
   private static final double MIB = 1024.0 * 1024;
@@ -44,7 +42,8 @@ public final class BenchmarkPage {
     figures.fleets().forEach(fleet -> lines.add(row(fleet.creation())));
     lines.add("");
     lines.add(
-        "| Idle clusters | Writes | Reads | Reconciles | Mean reconcile | Share of a " + "core | Memory |");
+        "| Idle clusters | Writes | Reads | Reconciles | Mean reconcile | Share of a "
+            + "core | Memory |");
     lines.add("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     figures.fleets().forEach(fleet -> lines.add(row(fleet)));
     return lines;
@@ -60,9 +59,7 @@ public final class BenchmarkPage {
             options.isEmpty() ? "none" : String.join(" ", options));
   }
 
-  /**
-   * Returns a one-line summary for progress output.
-   */
+  /** Returns a one-line summary for progress output. */
   static String sentence(Job job) {
     return "  %s, %d writes, %s of CPU time"
         .formatted(seconds(job.took()), job.cost().writes(), seconds(job.cost().processor()));

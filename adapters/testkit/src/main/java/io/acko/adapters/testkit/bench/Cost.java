@@ -50,9 +50,7 @@ public record Cost(long writes, long reads, long passes, Duration passTime, Dura
         processor.minus(before.processor));
   }
 
-  /**
-   * Returns the mean duration of a reconcile, or zero if there was none.
-   */
+  /** Returns the mean duration of a reconcile, or zero if there was none. */
   Duration meanPass() {
     return passes == 0 ? Duration.ZERO : passTime.dividedBy(passes);
   }

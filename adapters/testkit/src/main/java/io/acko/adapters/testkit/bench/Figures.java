@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.bench;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The results of a benchmark.
- */
+/** The results of a benchmark. */
 public record Figures(Start start, List<Job> jobs, List<Fleet> fleets) {
   public Figures {
     jobs = List.copyOf(jobs);

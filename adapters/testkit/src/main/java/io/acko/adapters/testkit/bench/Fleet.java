@@ -9,9 +9,7 @@ import java.util.OptionalLong;
  */
 public record Fleet(int clusters, Job creation, Job idle, OptionalLong residentBytes) {
 
-  /**
-   * Returns the idle CPU usage as a fraction of one core.
-   */
+  /** Returns the idle CPU usage as a fraction of one core. */
   double idleShare() {
     return (double) idle.cost().processor().toNanos() / idle.took().toNanos();
   }

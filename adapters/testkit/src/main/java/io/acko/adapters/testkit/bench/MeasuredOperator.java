@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The operator running in a separate JVM.
- */
+/** The operator running in a separate JVM. */
 final class MeasuredOperator implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long LEAVING_SECONDS = 20;
@@ -36,9 +34,7 @@ final class MeasuredOperator implements AutoCloseable {
     this.http = HttpClient.newHttpClient();
   }
 
-  /**
-   * Starts the process with the given JVM options and returns immediately.
-   */
+  /** Starts the process with the given JVM options and returns immediately. */
   static MeasuredOperator start(Path kubeconfig, String namespace, List<String> options) {
     int port = freePort();
     List<String> command = new ArrayList<>();
@@ -102,9 +98,7 @@ final class MeasuredOperator implements AutoCloseable {
     return Cost.of(scrape(), process.info().totalCpuDuration().orElse(Duration.ZERO));
   }
 
-  /**
-   * Returns the resident memory in bytes, or empty if the system is not Linux.
-   */
+  /** Returns the resident memory in bytes, or empty if the system is not Linux. */
   OptionalLong residentBytes() {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");
     if (!Files.isReadable(status)) {
@@ -131,9 +125,7 @@ final class MeasuredOperator implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends SIGTERM, and SIGKILL if the process does not exit.
-   */
+  /** Sends SIGTERM, and SIGKILL if the process does not exit. */
   @Override
   public void close() {
     http.close();

@@ -21,9 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server.
- */
+/** A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server. */
 public final class ProvingGround implements AutoCloseable {
   private static final String PLAYED = "sim-";
   private static final long BETWEEN_LOOKS_MILLIS = 20;
@@ -34,9 +32,7 @@ public final class ProvingGround implements AutoCloseable {
   private final WireSimulation machines;
   private final String namespace;
 
-  /**
-   * Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement.
-   */
+  /** Watched, because repeatedly listing hundreds of clusters would distort the CPU measurement. */
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
 
   private ProvingGround(KubernetesClient client, WireSimulation machines, String namespace) {
@@ -50,7 +46,7 @@ public final class ProvingGround implements AutoCloseable {
    * Creates the environment.
    *
    * @throws IllegalStateException if the Kubernetes cluster has real nodes, which would run the
-   * pods
+   *     pods
    */
   public static ProvingGround open(Path kubeconfig) {
     KubernetesClient client =
@@ -109,16 +105,12 @@ public final class ProvingGround implements AutoCloseable {
     return namespace;
   }
 
-  /**
-   * Applies a cluster in the benchmark's namespace.
-   */
+  /** Applies a cluster in the benchmark's namespace. */
   public void apply(String yaml) {
     Clusters.apply(client, namespace, yaml);
   }
 
-  /**
-   * Deletes all clusters and waits until their pods are gone.
-   */
+  /** Deletes all clusters and waits until their pods are gone. */
   public void removeAll(Duration timeout) {
     Clusters.of(client).inNamespace(namespace).delete();
     ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
@@ -130,9 +122,7 @@ public final class ProvingGround implements AutoCloseable {
                 && client.pods().inNamespace(namespace).list(one).getItems().isEmpty());
   }
 
-  /**
-   * Waits until {@code number} clusters are Completed at their current generation.
-   */
+  /** Waits until {@code number} clusters are Completed at their current generation. */
   public void awaitComplete(int number, Duration timeout) {
     await(
         number + " complete clusters",
@@ -148,18 +138,14 @@ public final class ProvingGround implements AutoCloseable {
     return all.stream().filter(Clusters::isSettled).count();
   }
 
-  /**
-   * Returns whether the cluster has a status.
-   */
+  /** Returns whether the cluster has a status. */
   public boolean isReported(String name) {
     return Optional.ofNullable(clusters.getStore().getByKey(namespace + "/" + name))
         .map(found -> found.<Object>get("status", "phase"))
         .isPresent();
   }
 
-  /**
-   * Polls until the condition is true.
-   */
+  /** Polls until the condition is true. */
   public static void await(String what, Duration timeout, BooleanSupplier condition) {
     long end = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {

@@ -7,9 +7,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A parsed Prometheus scrape of the operator.
- */
+/** A parsed Prometheus scrape of the operator. */
 final class Scrape {
   private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:]\\w*)(?:\\{(.*)})? (\\S+)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -46,9 +44,7 @@ final class Scrape {
     return labels;
   }
 
-  /**
-   * Sums the samples of a metric whose labels match.
-   */
+  /** Sums the samples of a metric whose labels match. */
   double sum(String name, Predicate<Map<String, String>> filter) {
     return samples.stream()
         .filter(sample -> sample.name().equals(name) && filter.test(sample.labels()))

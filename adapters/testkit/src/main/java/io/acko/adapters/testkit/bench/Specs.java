@@ -1,14 +1,10 @@
 package io.acko.adapters.testkit.bench;
 
-/**
- * The cluster specs used by the benchmark.
- */
+/** The cluster specs used by the benchmark. */
 final class Specs {
   private Specs() {}
 
-  /**
-   * Returns an in-memory cluster with replication factor 2, or 1 for a single node.
-   */
+  /** Returns an in-memory cluster with replication factor 2, or 1 for a single node. */
   static String memory(String name, int size, String round) {
     return """
           apiVersion: acko.io/v1alpha1

@@ -1,4 +1,2 @@
-/**
- * Benchmarks the operator against a real control plane.
- */
+/** Benchmarks the operator against a real control plane. */
 package io.acko.adapters.testkit.bench;

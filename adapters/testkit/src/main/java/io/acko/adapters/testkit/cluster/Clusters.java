@@ -6,15 +6,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 
-/**
- * Client helpers for AerospikeCluster resources.
- */
+/** Client helpers for AerospikeCluster resources. */
 public final class Clusters {
   private Clusters() {}
 
-  /**
-   * Returns the client for clusters in all namespaces.
-   */
+  /** Returns the client for clusters in all namespaces. */
   public static MixedOperation<
           GenericKubernetesResource,
           GenericKubernetesResourceList,
@@ -23,9 +19,7 @@ public final class Clusters {
     return client.genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster");
   }
 
-  /**
-   * Applies a cluster to {@code namespace}, ignoring the namespace in the YAML.
-   */
+  /** Applies a cluster to {@code namespace}, ignoring the namespace in the YAML. */
   public static void apply(KubernetesClient client, String namespace, String yaml) {
     GenericKubernetesResource cluster =
         client.getKubernetesSerialization().unmarshal(yaml, GenericKubernetesResource.class);
@@ -33,9 +27,7 @@ public final class Clusters {
     client.resource(cluster).fieldManager("user").forceConflicts().serverSideApply();
   }
 
-  /**
-   * Returns whether the status reports that the current spec is fully applied.
-   */
+  /** Returns whether the status reports that the current spec is fully applied. */
   public static boolean isSettled(GenericKubernetesResource cluster) {
     return cluster.get("status", "observedGeneration") instanceof Number observed
         && cluster.getMetadata().getGeneration().equals(observed.longValue())

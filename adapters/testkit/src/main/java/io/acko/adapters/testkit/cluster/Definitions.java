@@ -6,15 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Client helpers for CRDs.
- */
+/** Client helpers for CRDs. */
 public final class Definitions {
   private Definitions() {}
 
-  /**
-   * Returns whether the CRD is established. A new CRD has no status yet.
-   */
+  /** Returns whether the CRD is established. A new CRD has no status yet. */
   public static boolean isServed(@Nullable CustomResourceDefinition found) {
     return Optional.ofNullable(found)
         .map(CustomResourceDefinition::getStatus)

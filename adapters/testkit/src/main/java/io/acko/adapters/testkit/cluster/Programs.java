@@ -6,9 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/**
- * Checks for external programs on the PATH.
- */
+/** Checks for external programs on the PATH. */
 public final class Programs {
   private Programs() {}
 

@@ -1,4 +1,2 @@
-/**
- * A real control plane with simulated Kubernetes nodes and Aerospike servers on TCP.
- */
+/** A real control plane with simulated Kubernetes nodes and Aerospike servers on TCP. */
 package io.acko.adapters.testkit.cluster;

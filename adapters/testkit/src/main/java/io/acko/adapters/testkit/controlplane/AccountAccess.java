@@ -12,17 +12,13 @@ import java.nio.file.Path;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates kubeconfig files for service accounts.
- */
+/** Creates kubeconfig files for service accounts. */
 final class AccountAccess {
   private static final long SECONDS = 24 * 60 * 60;
 
   private AccountAccess() {}
 
-  /**
-   * Returns a kubeconfig for an existing account. The file is deleted when the JVM exits.
-   */
+  /** Returns a kubeconfig for an existing account. The file is deleted when the JVM exits. */
   static Path kubeconfig(ControlPlane controlPlane, String namespace, String account) {
     try (KubernetesClient client = controlPlane.newClient()) {
       TokenRequest request =

@@ -7,9 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests to an API server with a short timeout and no retries.
- */
+/** Sends requests to an API server with a short timeout and no retries. */
 final class ApiProbe implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 5_000;
 
@@ -20,9 +18,7 @@ final class ApiProbe implements AutoCloseable {
     this.kubeconfig = kubeconfig;
   }
 
-  /**
-   * Throws unless the request succeeds.
-   */
+  /** Throws unless the request succeeds. */
   void get(String path) {
     if (client().raw(path) == null) {
       throw new IllegalStateException(path + " not found");
@@ -38,9 +34,7 @@ final class ApiProbe implements AutoCloseable {
     }
   }
 
-  /**
-   * Created lazily, because the server's certificate may not exist yet.
-   */
+  /** Created lazily, because the server's certificate may not exist yet. */
   private synchronized KubernetesClient client() {
     if (client == null) {
       Config config =

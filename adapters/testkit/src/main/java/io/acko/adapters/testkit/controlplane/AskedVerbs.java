@@ -13,9 +13,7 @@ import java.util.stream.Stream;
  * Records the API verbs that the operator used, so that a later test can find unused RBAC rules.
  */
 public final class AskedVerbs {
-  /**
-   * Holds one file per API server.
-   */
+  /** Holds one file per API server. */
   public static final Path FOLDER = Path.of("target", "asked-verbs");
 
   private static final int CREATED = 201;
@@ -23,9 +21,7 @@ public final class AskedVerbs {
 
   private AskedVerbs() {}
 
-  /**
-   * Records each verb once, in the form {@code patch apps/statefulsets}.
-   */
+  /** Records each verb once, in the form {@code patch apps/statefulsets}. */
   static void note(Path auditLog) {
     if (!Files.isDirectory(Path.of("target"))) {
       return;
@@ -46,9 +42,7 @@ public final class AskedVerbs {
     }
   }
 
-  /**
-   * Applying a missing object also needs the create verb.
-   */
+  /** Applying a missing object also needs the create verb. */
   private static Stream<String> texts(AuditEntry entry) {
     String part = entry.subresource().isEmpty() ? "" : "/" + entry.subresource();
     String kind = " " + entry.apiGroup() + "/" + entry.resource() + part;

@@ -19,9 +19,7 @@ public record AuditEntry(
     int responseCode,
     Instant at) {
 
-  /**
-   * Returns whether the request could have changed an object.
-   */
+  /** Returns whether the request could have changed an object. */
   public boolean isWrite() {
     return switch (verb) {
       case "create", "update", "patch", "delete", "deletecollection" -> !dryRun;
@@ -29,9 +27,7 @@ public record AuditEntry(
     };
   }
 
-  /**
-   * Returns whether the request evicted or deleted a pod.
-   */
+  /** Returns whether the request evicted or deleted a pod. */
   public boolean takesAPod() {
     boolean evicts = subresource.equals("eviction");
     boolean deletes = resource.equals("pods") && subresource.isEmpty() && verb.equals("delete");

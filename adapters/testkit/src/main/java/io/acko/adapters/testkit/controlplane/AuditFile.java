@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * An audit log in a local file.
- */
+/** An audit log in a local file. */
 record AuditFile(Path file) implements AuditLog.Content {
   @Override
   public long size() {

@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Reads an API server's audit log.
  *
- * <p>Each read first sends a marker request and waits for it to be logged, so that earlier
- * requests are included.
+ * <p>Each read first sends a marker request and waits for it to be logged, so that earlier requests
+ * are included.
  */
 public final class AuditLog {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -27,34 +27,24 @@ public final class AuditLog {
     this.get = get;
   }
 
-  /**
-   * A position in the log.
-   */
+  /** A position in the log. */
   public record Mark(long position) {}
 
-  /**
-   * The raw text of the log.
-   */
+  /** The raw text of the log. */
   interface Content {
     long size();
 
-    /**
-     * Returns the text from a byte offset.
-     */
+    /** Returns the text from a byte offset. */
     String from(long position);
   }
 
-  /**
-   * Returns the current end of the log.
-   */
+  /** Returns the current end of the log. */
   public Mark mark() {
     catchUp();
     return new Mark(content.size());
   }
 
-  /**
-   * Returns the requests logged after the mark, oldest first.
-   */
+  /** Returns the requests logged after the mark, oldest first. */
   public List<AuditEntry> entriesAfter(Mark mark) {
     catchUp();
     String text = content.from(mark.position());
@@ -78,7 +68,8 @@ public final class AuditLog {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!content.from(from).contains(probe)) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("The marker request is not in the audit log after " + PATIENCE);
+        throw new IllegalStateException(
+            "The marker request is not in the audit log after " + PATIENCE);
       }
       Pause.of(Duration.ofMillis(10));
     }

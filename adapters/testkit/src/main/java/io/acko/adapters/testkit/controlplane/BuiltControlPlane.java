@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A control plane that runs the binaries built by {@code control-plane/build}.
- */
+/** A control plane that runs the binaries built by {@code control-plane/build}. */
 final class BuiltControlPlane implements ControlPlane {
   private static final String API_SERVER = "kube-apiserver";
 

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/**
- * The directory with a control plane's data, logs and configuration.
- */
+/** The directory with a control plane's data, logs and configuration. */
 record BuiltFiles(Path folder, String adminToken) {
   static final String AUDIT_POLICY =
       """
@@ -69,9 +67,7 @@ record BuiltFiles(Path folder, String adminToken) {
     return folder.resolve("certificates");
   }
 
-  /**
-   * Returns the certificate chain, which the API server writes at its first start.
-   */
+  /** Returns the certificate chain, which the API server writes at its first start. */
   Path servingCertificate() {
     return certificates().resolve("apiserver.crt");
   }
@@ -86,9 +82,7 @@ record BuiltFiles(Path folder, String adminToken) {
     }
   }
 
-  /**
-   * Deletes the directory. Failures are only logged.
-   */
+  /** Deletes the directory. Failures are only logged. */
   void delete() {
     try (Stream<Path> files = Files.walk(folder)) {
       List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();

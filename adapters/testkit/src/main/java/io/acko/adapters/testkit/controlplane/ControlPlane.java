@@ -14,33 +14,23 @@ public interface ControlPlane extends AutoCloseable {
 
   String description();
 
-  /**
-   * Returns a kubeconfig for a member of {@code system:masters}.
-   */
+  /** Returns a kubeconfig for a member of {@code system:masters}. */
   Path kubeconfig();
 
-  /**
-   * Returns a kubeconfig for an existing service account.
-   */
+  /** Returns a kubeconfig for an existing service account. */
   default Path kubeconfigForAccount(String namespace, String account) {
     return AccountAccess.kubeconfig(this, namespace, account);
   }
 
-  /**
-   * Returns a kubeconfig for a user who has only the permissions of its RBAC bindings.
-   */
+  /** Returns a kubeconfig for a user who has only the permissions of its RBAC bindings. */
   default Path kubeconfigFor(String user, String... groups) {
     throw Missing.feature("custom users", this);
   }
 
-  /**
-   * Returns the path of kubectl, if available.
-   */
+  /** Returns the path of kubectl, if available. */
   Optional<Path> kubectl();
 
-  /**
-   * Starts a separate control plane for a destructive test. The caller must close it.
-   */
+  /** Starts a separate control plane for a destructive test. The caller must close it. */
   default ControlPlane another() {
     throw Missing.feature("a second control plane", this);
   }
@@ -49,23 +39,17 @@ public interface ControlPlane extends AutoCloseable {
     throw Missing.feature("an audit log", this);
   }
 
-  /**
-   * Stops the API server and waits for it to exit.
-   */
+  /** Stops the API server and waits for it to exit. */
   default void stopApiServer() {
     throw Missing.feature("stopping the API server", this);
   }
 
-  /**
-   * Restarts the API server on the same address and waits until it is ready.
-   */
+  /** Restarts the API server on the same address and waits until it is ready. */
   default void startApiServer() {
     throw Missing.feature("starting the API server", this);
   }
 
-  /**
-   * Suspends the API server. Connections stay open but get no response.
-   */
+  /** Suspends the API server. Connections stay open but get no response. */
   default void pauseApiServer() {
     throw Missing.feature("pausing the API server", this);
   }
@@ -74,21 +58,15 @@ public interface ControlPlane extends AutoCloseable {
     throw Missing.feature("resuming the API server", this);
   }
 
-  /**
-   * Restarts or resumes the API server if a test left it stopped or paused.
-   */
+  /** Restarts or resumes the API server if a test left it stopped or paused. */
   default void restore() {}
 
-  /**
-   * Creates an administrator client. The caller must close it.
-   */
+  /** Creates an administrator client. The caller must close it. */
   default KubernetesClient newClient() {
     return newClient(kubeconfig());
   }
 
-  /**
-   * Creates a client. The caller must close it.
-   */
+  /** Creates a client. The caller must close it. */
   default KubernetesClient newClient(Path kubeconfig) {
     return new KubernetesClientBuilder()
         .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Starts the shared control plane on first use, restores it after each test class, and closes it
- * at the end.
+ * Starts the shared control plane on first use, restores it after each test class, and closes it at
+ * the end.
  */
 public final class ControlPlaneExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, ParameterResolver {

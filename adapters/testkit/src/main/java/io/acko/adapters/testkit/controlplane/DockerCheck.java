@@ -5,15 +5,11 @@ import ch.qos.logback.classic.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 
-/**
- * Detects Docker.
- */
+/** Detects Docker. */
 final class DockerCheck {
   private DockerCheck() {}
 
-  /**
-   * Asks Testcontainers, with its verbose failure logging suppressed.
-   */
+  /** Asks Testcontainers, with its verbose failure logging suppressed. */
   static boolean isDockerRunning() {
     if (!(LoggerFactory.getLogger("org.testcontainers") instanceof Logger logger)) {
       return DockerClientFactory.instance().isDockerAvailable();

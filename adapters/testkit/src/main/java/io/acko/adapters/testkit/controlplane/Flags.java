@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The command-line flags of the control plane binaries. All listen on the loopback address.
- */
+/** The command-line flags of the control plane binaries. All listen on the loopback address. */
 final class Flags {
   private static final String HOST = "127.0.0.1";
   private static final int AUDIT_LOG_MEGABYTES = 4_096;

@@ -8,9 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * Finds free ports below the ephemeral range, so that a stopped server can bind its port again.
- */
+/** Finds free ports below the ephemeral range, so that a stopped server can bind its port again. */
 final class FreePort {
   private static final int LOWEST = 20_000;
   private static final int BEYOND = 30_000;

@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * An existing cluster given by a kubeconfig. Tests never stop it.
- */
+/** An existing cluster given by a kubeconfig. Tests never stop it. */
 record GivenControlPlane(Path kubeconfig) implements ControlPlane {
   @Override
   public String description() {

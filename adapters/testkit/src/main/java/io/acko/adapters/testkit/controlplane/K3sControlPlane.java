@@ -13,9 +13,7 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/**
- * K3s in a container. Stopping the API server stops the whole container.
- */
+/** K3s in a container. Stopping the API server stops the whole container. */
 final class K3sControlPlane implements ControlPlane {
   private static final int API_PORT = K3sContainer.KUBE_SECURE_PORT;
   private static final Duration RESTART_PATIENCE = Duration.ofMinutes(2);

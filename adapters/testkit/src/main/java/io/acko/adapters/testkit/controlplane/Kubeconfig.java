@@ -3,24 +3,18 @@ package io.acko.adapters.testkit.controlplane;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/**
- * Renders kubeconfig files.
- */
+/** Renders kubeconfig files. */
 final class Kubeconfig {
   private Kubeconfig() {}
 
-  /**
-   * Renders a kubeconfig with a bearer token and a CA file.
-   */
+  /** Renders a kubeconfig with a bearer token and a CA file. */
   static String withToken(String server, Path authority, String token) {
     return render(
         "server: \"%s\", certificate-authority: \"%s\"".formatted(server, authority),
         "token: \"%s\"".formatted(token));
   }
 
-  /**
-   * Renders a kubeconfig with a bearer token and inline CA data.
-   */
+  /** Renders a kubeconfig with a bearer token and inline CA data. */
   static String withToken(String server, byte[] authority, String token) {
     String encoded = Base64.getEncoder().encodeToString(authority);
     return render(
@@ -28,9 +22,7 @@ final class Kubeconfig {
         "token: \"%s\"".formatted(token));
   }
 
-  /**
-   * Renders a kubeconfig without TLS or credentials.
-   */
+  /** Renders a kubeconfig without TLS or credentials. */
   static String plain(String server) {
     return render("server: \"%s\"".formatted(server), "");
   }

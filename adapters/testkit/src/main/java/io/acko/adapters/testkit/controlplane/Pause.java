@@ -2,9 +2,7 @@ package io.acko.adapters.testkit.controlplane;
 
 import java.time.Duration;
 
-/**
- * Sleeps. On interruption, restores the flag and throws an unchecked exception.
- */
+/** Sleeps. On interruption, restores the flag and throws an unchecked exception. */
 final class Pause {
   private Pause() {}
 

@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 
-/**
- * The running processes of a control plane, by name.
- */
+/** The running processes of a control plane, by name. */
 final class Processes {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration STEP = Duration.ofMillis(50);
@@ -43,18 +41,14 @@ final class Processes {
     forget(name);
   }
 
-  /**
-   * Kills all processes in reverse start order and prevents further starts.
-   */
+  /** Kills all processes in reverse start order and prevents further starts. */
   synchronized void killAll() {
     over = true;
     running.sequencedValues().reversed().forEach(Program::kill);
     running.clear();
   }
 
-  /**
-   * Waits for a condition, and fails early if a process exits.
-   */
+  /** Waits for a condition, and fails early if a process exits. */
   void await(String name, String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {

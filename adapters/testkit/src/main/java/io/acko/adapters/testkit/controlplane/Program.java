@@ -59,9 +59,7 @@ final class Program {
     return process.isAlive();
   }
 
-  /**
-   * Throws an exception with the end of the log if the process has exited.
-   */
+  /** Throws an exception with the end of the log if the process has exited. */
   void check(Path folder) {
     if (!isAlive()) {
       throw failure("exited with code " + process.exitValue(), folder);
@@ -82,9 +80,7 @@ final class Program {
     }
   }
 
-  /**
-   * Suspends the process and waits until the signal has reached all its threads.
-   */
+  /** Suspends the process and waits until the signal has reached all its threads. */
   void pause() {
     signal("STOP");
     long patience = System.nanoTime() + GRACE.toNanos();
@@ -97,9 +93,7 @@ final class Program {
     signal("CONT");
   }
 
-  /**
-   * Sends SIGTERM and waits for the exit.
-   */
+  /** Sends SIGTERM and waits for the exit. */
   void stop() {
     watchdog.destroyForcibly();
     process.destroy();
@@ -108,9 +102,7 @@ final class Program {
     }
   }
 
-  /**
-   * Sends SIGKILL and waits for the exit.
-   */
+  /** Sends SIGKILL and waits for the exit. */
   void kill() {
     watchdog.destroyForcibly();
     process.destroyForcibly();
@@ -131,9 +123,7 @@ final class Program {
     }
   }
 
-  /**
-   * The state follows the command name, which is in parentheses and may itself contain them.
-   */
+  /** The state follows the command name, which is in parentheses and may itself contain them. */
   private static boolean isStopped(Path stat) {
     try {
       String text = Files.readString(stat);
@@ -149,7 +139,8 @@ final class Program {
     } catch (InterruptedException interruption) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while waiting for " + name + " to exit", interruption);
+      throw new IllegalStateException(
+          "Interrupted while waiting for " + name + " to exit", interruption);
     }
   }
 

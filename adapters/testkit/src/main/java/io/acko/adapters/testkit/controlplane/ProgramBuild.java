@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Locates the control plane binaries, and builds them if allowed.
- */
+/** Locates the control plane binaries, and builds them if allowed. */
 final class ProgramBuild {
   private static final Path SCRIPT = Path.of("adapters/testkit/control-plane/build");
   private static final int NO_GO = 3;
@@ -19,9 +17,7 @@ final class ProgramBuild {
 
   private ProgramBuild() {}
 
-  /**
-   * The directory of the binaries, or the reason why they are unavailable.
-   */
+  /** The directory of the binaries, or the reason why they are unavailable. */
   sealed interface Outcome {
     record Built(Path folder) implements Outcome {}
 
@@ -37,9 +33,7 @@ final class ProgramBuild {
     return run(mayBuild ? List.of(path) : List.of(path, "--if-built"));
   }
 
-  /**
-   * Finds the project root from the working directory.
-   */
+  /** Finds the project root from the working directory. */
   static Optional<Path> projectRoot() {
     return Stream.iterate(
             Optional.of(Path.of("").toAbsolutePath()),
@@ -62,7 +56,8 @@ final class ProgramBuild {
       return switch (code) {
         case 0 -> new Outcome.Built(Path.of(output.substring(output.lastIndexOf('\n') + 1)));
         case NO_GO -> new Outcome.Absent("Go is missing or too old");
-        case NOT_BUILT -> new Outcome.Absent("the binaries are not built, and building is disabled");
+        case NOT_BUILT ->
+            new Outcome.Absent("the binaries are not built, and building is disabled");
         default -> new Outcome.Absent("the build failed with exit code " + code);
       };
     } catch (IOException failure) {

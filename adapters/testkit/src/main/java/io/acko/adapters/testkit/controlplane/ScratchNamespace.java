@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.controlplane;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/**
- * A uniquely named Kubernetes namespace for one test.
- */
+/** A uniquely named Kubernetes namespace for one test. */
 public final class ScratchNamespace implements AutoCloseable {
   private final KubernetesClient client;
   private final String name;
@@ -15,9 +13,7 @@ public final class ScratchNamespace implements AutoCloseable {
     this.name = name;
   }
 
-  /**
-   * Creates the namespace. The caller remains responsible for closing the client.
-   */
+  /** Creates the namespace. The caller remains responsible for closing the client. */
   public static ScratchNamespace create(KubernetesClient client, String prefix) {
     var wanted =
         new NamespaceBuilder()
@@ -32,9 +28,7 @@ public final class ScratchNamespace implements AutoCloseable {
     return name;
   }
 
-  /**
-   * Deletes the namespace without waiting.
-   */
+  /** Deletes the namespace without waiting. */
   @Override
   public void close() {
     client.namespaces().withName(name).delete();

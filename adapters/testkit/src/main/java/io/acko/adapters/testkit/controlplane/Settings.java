@@ -7,17 +7,13 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The {@code control-plane.*} system properties.
- */
+/** The {@code control-plane.*} system properties. */
 final class Settings {
   private static final String DEFAULT_K3S_IMAGE = "rancher/k3s:v1.35.4-k3s1";
 
   private Settings() {}
 
-  /**
-   * The kinds of control plane.
-   */
+  /** The kinds of control plane. */
   enum Source {
     KUBECONFIG,
     K3S,
@@ -28,9 +24,7 @@ final class Settings {
     return text("control-plane.kubeconfig").map(Path::of);
   }
 
-  /**
-   * Returns the only source to try, if one is set.
-   */
+  /** Returns the only source to try, if one is set. */
   static Optional<Source> source() {
     return text("control-plane.source").map(name -> Source.valueOf(name.toUpperCase(Locale.ROOT)));
   }
@@ -47,9 +41,7 @@ final class Settings {
     return Boolean.getBoolean("control-plane.required");
   }
 
-  /**
-   * Returns whether to keep logs and data after a clean shutdown.
-   */
+  /** Returns whether to keep logs and data after a clean shutdown. */
   static boolean keep() {
     return Boolean.getBoolean("control-plane.keep");
   }

@@ -2,16 +2,12 @@ package io.acko.adapters.testkit.controlplane;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The control plane shared by all tests in this JVM. Startup is attempted only once.
- */
+/** The control plane shared by all tests in this JVM. Startup is attempted only once. */
 final class SharedControlPlane implements AutoCloseable {
   private Sources.@Nullable Outcome outcome;
   private @Nullable RuntimeException failure;
 
-  /**
-   * Returns the control plane, or skips or fails the test if there is none.
-   */
+  /** Returns the control plane, or skips or fails the test if there is none. */
   synchronized ControlPlane require() {
     return switch (outcome()) {
       case Sources.Outcome.Running(ControlPlane controlPlane) -> controlPlane;
@@ -27,7 +23,8 @@ final class SharedControlPlane implements AutoCloseable {
 
   private Sources.Outcome outcome() {
     if (failure != null) {
-      throw new IllegalStateException("The control plane failed to start in an earlier test", failure);
+      throw new IllegalStateException(
+          "The control plane failed to start in an earlier test", failure);
     }
     if (outcome == null) {
       outcome = tryToStart();

@@ -11,9 +11,7 @@ import java.util.Optional;
 final class Sources {
   private Sources() {}
 
-  /**
-   * A running control plane, or the reason why there is none.
-   */
+  /** A running control plane, or the reason why there is none. */
   sealed interface Outcome {
     record Running(ControlPlane controlPlane) implements Outcome {}
 
@@ -42,9 +40,7 @@ final class Sources {
         : new Outcome.Absent("the kubeconfig " + kubeconfig + " cannot be read");
   }
 
-  /**
-   * Maven runs tests in the module directory, but the path is relative to the project root.
-   */
+  /** Maven runs tests in the module directory, but the path is relative to the project root. */
   private static Path seenFromRoot(Path file) {
     return ProgramBuild.projectRoot().map(root -> root.resolve(file)).orElse(file);
   }

@@ -16,9 +16,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A token authentication webhook, so that tests can add users to a running API server.
- */
+/** A token authentication webhook, so that tests can add users to a running API server. */
 final class TokenReviewer implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -49,9 +47,7 @@ final class TokenReviewer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
   }
 
-  /**
-   * Issues a token for the user.
-   */
+  /** Issues a token for the user. */
   String issue(String username, List<String> groups) {
     String token = UUID.randomUUID().toString();
     identities.put(token, new Identity(username, groups));

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Builds the pod conditions that a kubelet owns.
- */
+/** Builds the pod conditions that a kubelet owns. */
 final class Conditions {
 
   private final Pod pod;

@@ -10,19 +10,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the status of one container.
- */
+/** Builds the status of one container. */
 final class ContainerReport {
 
-  /**
-   * The only container that is backed by a simulated process.
-   */
+  /** The only container that is backed by a simulated process. */
   static final String SERVER = "aerospike-server";
 
-  /**
-   * The init container that initializes volumes.
-   */
+  /** The init container that initializes volumes. */
   private static final String VOLUMES = "aerospike-volumes";
 
   private static final String INITIALIZING = "PodInitializing";
@@ -109,9 +103,7 @@ final class ContainerReport {
     return new ContainerStateBuilder().withNewWaiting(message, reason).build();
   }
 
-  /**
-   * The log appears in the status only with {@code FallbackToLogsOnError}.
-   */
+  /** The log appears in the status only with {@code FallbackToLogsOnError}. */
   private @Nullable String terminationMessage(Stage.End end, Container container) {
     if (ObjectNames.INIT_CONTAINER.equals(container.getName())) {
       return progress.copiedHash();

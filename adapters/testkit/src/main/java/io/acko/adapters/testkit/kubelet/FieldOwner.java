@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.kubelet;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/**
- * The field manager of the simulated kubelet.
- */
+/** The field manager of the simulated kubelet. */
 public final class FieldOwner {
 
   /** Field manager and user agent. */
@@ -13,9 +11,7 @@ public final class FieldOwner {
 
   private FieldOwner() {}
 
-  /**
-   * Forces conflicts, because the kubelet owns these fields.
-   */
+  /** Forces conflicts, because the kubelet owns these fields. */
   static PatchContext apply() {
     return new PatchContext.Builder()
         .withPatchType(PatchType.SERVER_SIDE_APPLY)

@@ -9,9 +9,7 @@ package io.acko.adapters.testkit.kubelet;
 public record KubeletSettings(
     int nodes, int zones, int addressBlock, String storageClass, PodTiming timing, PodHooks hooks) {
 
-  /**
-   * Returns three healthy nodes in three zones.
-   */
+  /** Returns three healthy nodes in three zones. */
   public static KubeletSettings standard() {
     int block = AddressBlock.ofThisProcess();
     return new KubeletSettings(3, 3, block, "simulated", PodTiming.quick(), PodHooks.none());

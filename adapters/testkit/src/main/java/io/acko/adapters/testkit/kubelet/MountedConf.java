@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Reads the ConfigMap files that a pod mounts.
- */
+/** Reads the ConfigMap files that a pod mounts. */
 final class MountedConf {
 
   static final String FILE = "aerospike.conf";
@@ -24,9 +22,7 @@ final class MountedConf {
     this.client = client;
   }
 
-  /**
-   * Returns the files by name, or empty if none of the pod's ConfigMaps exists.
-   */
+  /** Returns the files by name, or empty if none of the pod's ConfigMaps exists. */
   Optional<Map<String, String>> files(Pod pod) {
     List<ConfigMap> maps = maps(pod);
     Map<String, String> files = new TreeMap<>();

@@ -21,9 +21,7 @@ public record PodHooks(
     Predicate<String> pullable,
     Function<String, HostEnvironment> machine) {
 
-  /**
-   * Creates hooks for healthy hosts.
-   */
+  /** Creates hooks for healthy hosts. */
   public PodHooks(
       Function<Pod, ServerBehaviour> behaviour,
       Function<String, Optional<String>> refusal,
@@ -31,9 +29,7 @@ public record PodHooks(
     this(behaviour, refusal, pullable, _ -> HostEnvironment.GOOD);
   }
 
-  /**
-   * Returns hooks that inject no faults.
-   */
+  /** Returns hooks that inject no faults. */
   public static PodHooks none() {
     return new PodHooks(_ -> new ServerBehaviour.Normal(), _ -> Optional.empty(), _ -> true);
   }

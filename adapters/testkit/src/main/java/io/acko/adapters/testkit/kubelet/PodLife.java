@@ -16,9 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lifecycle of one pod's containers. It does not write to the API server.
- */
+/** The lifecycle of one pod's containers. It does not write to the API server. */
 final class PodLife {
 
   private static final Stage.Creating INITIALIZING = new Stage.Creating("PodInitializing", "");
@@ -47,9 +45,7 @@ final class PodLife {
             : world.addresses().nextPod();
   }
 
-  /**
-   * Advances the lifecycle to {@code now}.
-   */
+  /** Advances the lifecycle to {@code now}. */
   void advance(Pod pod, Instant now) throws IOException {
     if (powerLost) {
       regainPower(now);
@@ -69,9 +65,7 @@ final class PodLife {
     }
   }
 
-  /**
-   * Terminates the Aerospike container and schedules its restart.
-   */
+  /** Terminates the Aerospike container and schedules its restart. */
   void crash(Instant now, int exitCode, String reason, String message) throws IOException {
     Instant started = stage instanceof Stage.Running(var since) ? since : now;
     Stage.End end = new Stage.End(started, now, exitCode, reason, message);
@@ -80,9 +74,7 @@ final class PodLife {
     stage = new Stage.Crashed(end, now.plus(world.settings().timing().backoffAfter(restarts)));
   }
 
-  /**
-   * Terminates the containers permanently.
-   */
+  /** Terminates the containers permanently. */
   void stop(Instant now) throws IOException {
     stopServer();
     if (!(stage instanceof Stage.Ended)) {
@@ -91,9 +83,7 @@ final class PodLife {
     }
   }
 
-  /**
-   * Kills the server without a status update, as a node failure does.
-   */
+  /** Kills the server without a status update, as a node failure does. */
   void losePower() throws IOException {
     killServer();
     powerLost = true;
@@ -158,9 +148,7 @@ final class PodLife {
     startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
   }
 
-  /**
-   * Initializes the volumes once per pod, like the real script.
-   */
+  /** Initializes the volumes once per pod, like the real script. */
   private void prepare(Pod pod) {
     if (!prepared && VolumeOrders.areToPrepare(pod)) {
       new VolumeOrders(world.client()).volumes(pod).forEach(world.fabric()::wipe);
@@ -173,9 +161,7 @@ final class PodLife {
     return new PodConf(pod.getMetadata().getName(), address, nodeAddress, mountedAnnotation(pod));
   }
 
-  /**
-   * Returns the annotation as seen through the downward API, if it is mounted.
-   */
+  /** Returns the annotation as seen through the downward API, if it is mounted. */
   private static String mountedAnnotation(Pod pod) {
     return pod.getSpec().getVolumes().stream()
         .filter(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()))

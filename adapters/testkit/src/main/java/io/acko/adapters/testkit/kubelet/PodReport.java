@@ -6,9 +6,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.util.List;
 
-/**
- * Builds the status that a kubelet would report for a pod.
- */
+/** Builds the status that a kubelet would report for a pod. */
 final class PodReport {
 
   private PodReport() {}

@@ -9,9 +9,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes a pod's status when it differs from the last written or observed one.
- */
+/** Writes a pod's status when it differs from the last written or observed one. */
 final class PodStatusWriter {
 
   private final KubernetesClient client;
@@ -43,9 +41,7 @@ final class PodStatusWriter {
     written = status;
   }
 
-  /**
-   * Deletes the pod with a UID precondition.
-   */
+  /** Deletes the pod with a UID precondition. */
   void delete(Pod pod) {
     ObjectMeta meta = pod.getMetadata();
     client.raw(
@@ -61,9 +57,7 @@ final class PodStatusWriter {
             .build());
   }
 
-  /**
-   * Another client can remove our conditions by replacing the whole list.
-   */
+  /** Another client can remove our conditions by replacing the whole list. */
   private static boolean stillThere(Pod pod, PodStatus status) {
     return status.getConditions().stream()
         .allMatch(

@@ -8,14 +8,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Identifies a pod's storage. A recreated PVC is different storage.
- */
+/** Identifies a pod's storage. A recreated PVC is different storage. */
 record PodStorage(KubernetesClient client) {
 
-  /**
-   * PVCs and hostPath volumes outlive the pod; other volumes do not.
-   */
+  /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
   VolumeMounts of(Pod pod, Container server) {
     String passing = pod.getMetadata().getUid();
     TreeMap<String, String> names = new TreeMap<>();

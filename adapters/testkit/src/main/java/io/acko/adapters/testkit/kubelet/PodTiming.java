@@ -14,9 +14,7 @@ public record PodTiming(Duration start, Duration ready, Duration longestGrace, D
 
   private static final int MOST_DOUBLINGS = 5;
 
-  /**
-   * Returns short delays that still let tests observe intermediate states.
-   */
+  /** Returns short delays that still let tests observe intermediate states. */
   public static PodTiming quick() {
     return new PodTiming(
         Duration.ofMillis(200),

@@ -52,9 +52,7 @@ final class PodWorker implements Runnable {
     signals.release();
   }
 
-  /**
-   * Handles a force-deleted pod, whose process keeps running for its grace period.
-   */
+  /** Handles a force-deleted pod, whose process keeps running for its grace period. */
   void objectGone() {
     gone = true;
     signals.release();
@@ -76,9 +74,7 @@ final class PodWorker implements Runnable {
     signals.release();
   }
 
-  /**
-   * Waits, with a timeout, until the port is released.
-   */
+  /** Waits, with a timeout, until the port is released. */
   void awaitEnd() {
     try {
       if (!ended.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -94,9 +90,7 @@ final class PodWorker implements Runnable {
     return Optional.ofNullable(running).map(ServerProcess::server);
   }
 
-  /**
-   * Returns the pod name and its Aerospike node, if the server is running.
-   */
+  /** Returns the pod name and its Aerospike node, if the server is running. */
   Optional<Map.Entry<String, Membership>> membership(String namespace) {
     ServerProcess running = process;
     return running == null || !pod.getMetadata().getNamespace().equals(namespace)
@@ -138,9 +132,7 @@ final class PodWorker implements Runnable {
     return true;
   }
 
-  /**
-   * Synchronizes the pod once. Returns false when the pod is finished.
-   */
+  /** Synchronizes the pod once. Returns false when the pod is finished. */
   private boolean sync(Pod now, Instant at) throws IOException {
     boolean nodeLost = world.nodes().isLost(now.getSpec().getNodeName());
     if (nodeLost) {

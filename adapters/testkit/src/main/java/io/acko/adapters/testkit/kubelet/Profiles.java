@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Derives a server's startup parameters from its pod and configuration.
- */
+/** Derives a server's startup parameters from its pod and configuration. */
 final class Profiles {
 
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
@@ -42,18 +40,14 @@ final class Profiles {
         nodeId(endpoint), build(container.getImage()), endpoint, mesh(pod), conf, mounts, host);
   }
 
-  /**
-   * Servers form a mesh if they share the Kubernetes namespace and instance label.
-   */
+  /** Servers form a mesh if they share the Kubernetes namespace and instance label. */
   private static String mesh(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();
     String instance = labels == null ? null : labels.get("app.kubernetes.io/instance");
     return pod.getMetadata().getNamespace() + "/" + instance;
   }
 
-  /**
-   * A real server derives its id from the port and MAC address; this uses the IP address.
-   */
+  /** A real server derives its id from the port and MAC address; this uses the IP address. */
   private static String nodeId(InetSocketAddress endpoint) {
     StringBuilder id = new StringBuilder(Integer.toHexString(endpoint.getPort())).append("0242");
     for (byte part : endpoint.getAddress().getAddress()) {

@@ -2,9 +2,7 @@ package io.acko.adapters.testkit.kubelet;
 
 import java.util.Optional;
 
-/**
- * The kubelet's view of a pod, from which its status is built.
- */
+/** The kubelet's view of a pod, from which its status is built. */
 record Progress(
     Stage stage,
     boolean ready,

@@ -9,14 +9,10 @@ import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.acko.adapters.testkit.aerospike.Traffic;
 import java.io.IOException;
 
-/**
- * A pod's running Aerospike server: the TCP listener and the simulated node.
- */
+/** A pod's running Aerospike server: the TCP listener and the simulated node. */
 record ServerProcess(SimulatedServer server, Membership membership) {
 
-  /**
-   * Opens the port and then joins the cluster.
-   */
+  /** Opens the port and then joins the cluster. */
   static ServerProcess start(ServerProfile profile, SimulatedFabric fabric) throws IOException {
     Membership membership = fabric.join(profile);
     Traffic traffic = new Traffic();
@@ -36,9 +32,7 @@ record ServerProcess(SimulatedServer server, Membership membership) {
     }
   }
 
-  /**
-   * Kills the server without flushing its write buffers.
-   */
+  /** Kills the server without flushing its write buffers. */
   void kill() throws IOException {
     membership.kill();
     server.close();

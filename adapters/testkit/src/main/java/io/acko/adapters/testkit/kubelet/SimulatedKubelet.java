@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Simulates the kubelets of all nodes, and runs the pods that the scheduler binds to them.
- */
+/** Simulates the kubelets of all nodes, and runs the pods that the scheduler binds to them. */
 public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandler<Pod> {
 
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedKubelet.class);
@@ -38,9 +36,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     this.volumes = new VolumeProvisioner(client, settings.storageClass());
   }
 
-  /**
-   * Creates the nodes and starts handling pods and PVCs.
-   */
+  /** Creates the nodes and starts handling pods and PVCs. */
   public void start() {
     world.nodes().create();
     volumes.start();
@@ -59,9 +55,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     return world.nodes().names();
   }
 
-  /**
-   * Kills a pod's Aerospike container, which restarts with backoff.
-   */
+  /** Kills a pod's Aerospike container, which restarts with backoff. */
   public void crash(String namespace, String name) {
     worker(namespace, name).ifPresent(PodWorker::crash);
   }
@@ -73,23 +67,17 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     world.nodes().lose(name);
   }
 
-  /**
-   * Restores a failed node and restarts its pods.
-   */
+  /** Restores a failed node and restarts its pods. */
   public void giveBackNode(String name) {
     world.nodes().giveBack(name);
   }
 
-  /**
-   * Returns a pod's server, if it is running.
-   */
+  /** Returns a pod's server, if it is running. */
   public Optional<SimulatedServer> server(String namespace, String name) {
     return worker(namespace, name).flatMap(PodWorker::server);
   }
 
-  /**
-   * Returns the running Aerospike nodes in a Kubernetes namespace, by pod name.
-   */
+  /** Returns the running Aerospike nodes in a Kubernetes namespace, by pod name. */
   public SortedMap<String, Membership> memberships(String namespace) {
     SortedMap<String, Membership> found = new TreeMap<>();
     for (PodWorker worker : workers.values()) {
@@ -116,9 +104,7 @@ public final class SimulatedKubelet implements AutoCloseable, ResourceEventHandl
     }
   }
 
-  /**
-   * Stops all servers and deletes the nodes. Their pods are left to the garbage collector.
-   */
+  /** Stops all servers and deletes the nodes. Their pods are left to the garbage collector. */
   @Override
   public void close() {
     if (informer != null) {

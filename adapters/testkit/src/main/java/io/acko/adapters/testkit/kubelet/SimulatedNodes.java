@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Creates and updates the Node objects.
- */
+/** Creates and updates the Node objects. */
 final class SimulatedNodes {
 
   private static final Map<String, Quantity> RESOURCES =
@@ -56,9 +54,7 @@ final class SimulatedNodes {
     return lost.contains(name);
   }
 
-  /**
-   * Creates the nodes and removes the not-ready taint, since no controller does so here.
-   */
+  /** Creates the nodes and removes the not-ready taint, since no controller does so here. */
   void create() {
     int index = 0;
     for (Map.Entry<String, String> entry : addresses.entrySet()) {
@@ -92,9 +88,7 @@ final class SimulatedNodes {
         .patch(FieldOwner.apply());
   }
 
-  /**
-   * Retries on conflict, because controllers also write to new nodes.
-   */
+  /** Retries on conflict, because controllers also write to new nodes. */
   private void taint(String name, List<Taint> taints) {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -130,9 +124,7 @@ final class SimulatedNodes {
         .build();
   }
 
-  /**
-   * Returns an unreachable external address that differs from the internal one.
-   */
+  /** Returns an unreachable external address that differs from the internal one. */
   private static String outside(String address) {
     return address.replaceFirst("^[0-9]+[.]", "203.");
   }

@@ -3,9 +3,7 @@ package io.acko.adapters.testkit.kubelet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/**
- * Formats Kubernetes timestamps: UTC, in whole seconds.
- */
+/** Formats Kubernetes timestamps: UTC, in whole seconds. */
 final class Times {
 
   private Times() {}

@@ -9,30 +9,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Interprets the volume initialization annotation like the init container's script.
- */
+/** Interprets the volume initialization annotation like the init container's script. */
 record VolumeOrders(KubernetesClient client) {
   private static final String MARK = "acko.io/volume-init-id";
   private static final String ORDER = "acko.io/volume-init-command";
 
-  /**
-   * Returns whether volume initialization allows the server to start.
-   */
+  /** Returns whether volume initialization allows the server to start. */
   static boolean letStart(Pod pod) {
     return annotation(pod, MARK).isEmpty() || order(pod).equals("start");
   }
 
-  /**
-   * Returns whether volumes must be cleared.
-   */
+  /** Returns whether volumes must be cleared. */
   static boolean areToPrepare(Pod pod) {
     return annotation(pod, MARK).isPresent() && order(pod).startsWith("prepare ");
   }
 
-  /**
-   * Returns the simulated storage names of the PVCs to clear.
-   */
+  /** Returns the simulated storage names of the PVCs to clear. */
   List<String> volumes(Pod pod) {
     return Arrays.stream(order(pod).split(" "))
         .filter(word -> word.contains("="))

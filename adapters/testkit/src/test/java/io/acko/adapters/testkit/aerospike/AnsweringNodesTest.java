@@ -16,9 +16,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
-/**
- * Runs the port contract against in-memory simulated nodes.
- */
+/** Runs the port contract against in-memory simulated nodes. */
 class AnsweringNodesTest extends AerospikeCommanderContract {
   private static final ServerConf CONF =
       ServerConf.unchecked("service {\n cluster-name lab\n}\nnamespace test {\n}\n");

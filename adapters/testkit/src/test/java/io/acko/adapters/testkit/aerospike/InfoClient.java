@@ -8,9 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/**
- * An info client that can also send malformed requests.
- */
+/** An info client that can also send malformed requests. */
 public final class InfoClient implements AutoCloseable {
 
   private final Socket socket = new Socket();
@@ -22,9 +20,7 @@ public final class InfoClient implements AutoCloseable {
     in = new DataInputStream(socket.getInputStream());
   }
 
-  /**
-   * Returns the response to one command, without the echoed command.
-   */
+  /** Returns the response to one command, without the echoed command. */
   public static String ask(InetSocketAddress address, String command) throws IOException {
     try (InfoClient client = new InfoClient(address)) {
       String answer = client.exchange(command + "\n");

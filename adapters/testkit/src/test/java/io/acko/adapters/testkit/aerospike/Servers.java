@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Starts simulated servers on separate addresses, and stops them on close.
- */
+/** Starts simulated servers on separate addresses, and stops them on close. */
 final class Servers implements AutoCloseable {
 
   private static final AtomicInteger NEXT = new AtomicInteger(1);
@@ -56,9 +54,7 @@ final class Servers implements AutoCloseable {
     }
   }
 
-  /**
-   * Differs per process, so that concurrent builds do not collide.
-   */
+  /** Differs per process, so that concurrent builds do not collide. */
   private static final long BLOCK = 8 + ProcessHandle.current().pid() % 90;
 
   private final SimulatedFabric fabric;

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that the simulation tracks acknowledged writes and detects their loss.
- */
+/** Checks that the simulation tracks acknowledged writes and detects their loss. */
 class AckedWritesTest {
   private static final List<String> FOUR = List.of("A1", "A2", "A3", "A4");
   private static final int KEYS = 400;
@@ -46,9 +44,7 @@ class AckedWritesTest {
     }
   }
 
-  /**
-   * Waits until all nodes report the same stable cluster key.
-   */
+  /** Waits until all nodes report the same stable cluster key. */
   private void untilStable() {
     for (int i = 0; i < 600 && !isStable(); i++) {
       body.pass(200);

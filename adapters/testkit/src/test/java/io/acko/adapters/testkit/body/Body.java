@@ -5,43 +5,27 @@ import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import java.util.Locale;
 
-/**
- * Drives the Aerospike model in tests, either over TCP or in virtual time.
- */
+/** Drives the Aerospike model in tests, either over TCP or in virtual time. */
 public interface Body extends AutoCloseable {
-  /**
-   * The response returned when the server is not listening.
-   */
+  /** The response returned when the server is not listening. */
   String REFUSED = "connection refused";
 
-  /**
-   * Starts or restarts a server with its storage.
-   */
+  /** Starts or restarts a server with its storage. */
   void start(String id, String conf);
 
-  /**
-   * Sets the host properties for servers started later.
-   */
+  /** Sets the host properties for servers started later. */
   void machine(HostEnvironment facts);
 
-  /**
-   * Sets how long each request to a server is queued.
-   */
+  /** Sets how long each request to a server is queued. */
   void queue(String id, long millis);
 
-  /**
-   * Stops a server as SIGTERM does.
-   */
+  /** Stops a server as SIGTERM does. */
   void stop(String id);
 
-  /**
-   * Stops a server as SIGKILL does.
-   */
+  /** Stops a server as SIGKILL does. */
   void kill(String id);
 
-  /**
-   * Erases the storage of a stopped server.
-   */
+  /** Erases the storage of a stopped server. */
   void wipe(String id);
 
   void pass(long millis);
@@ -66,9 +50,7 @@ public interface Body extends AutoCloseable {
     return "127." + (8 + ProcessHandle.current().pid() % 90) + ".77." + Integer.parseInt(id, 16);
   }
 
-  /**
-   * Returns a configuration with one namespace and the first three servers as seeds.
-   */
+  /** Returns a configuration with one namespace and the first three servers as seeds. */
   static String conf(String id, int replicationFactor, boolean onFile) {
     String storage =
         onFile ? "device {\n file /data/test\n filesize 1G" : "memory {\n data-size 1G";

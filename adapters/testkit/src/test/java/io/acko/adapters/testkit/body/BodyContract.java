@@ -8,9 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Cluster behaviour that must be the same over TCP and in virtual time.
- */
+/** Cluster behaviour that must be the same over TCP and in virtual time. */
 abstract class BodyContract {
   private Body body;
 

@@ -15,19 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  * with code 1.
  */
 public abstract class RefusedStartContract {
-  /**
-   * The termination of the Aerospike container.
-   */
+  /** The termination of the Aerospike container. */
   public record End(int exitCode, String log) {}
 
-  /**
-   * A configuration that starts on a healthy host.
-   */
+  /** A configuration that starts on a healthy host. */
   protected static final String GOOD = Body.conf("A1", 2, false);
 
-  /**
-   * Returns the name of Kubernetes node 0 or 1.
-   */
+  /** Returns the name of Kubernetes node 0 or 1. */
   protected abstract String node(int index);
 
   /**

@@ -9,13 +9,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * The host, record and client statistics that server 8.1.2 reports.
- */
+/** The host, record and client statistics that server 8.1.2 reports. */
 abstract class ReportContract {
-  /**
-   * The host of the original measurements.
-   */
+  /** The host of the original measurements. */
   private static final HostEnvironment SMALL =
       new HostEnvironment() {
         @Override

@@ -22,9 +22,7 @@ import java.util.TreeSet;
  * </pre>
  */
 record Script(List<String> lines) {
-  /**
-   * Statistics that depend on the transport.
-   */
+  /** Statistics that depend on the transport. */
   private static final String CONNECTIONS = "(client_connections\\w*|info_complete)=[0-9]+";
 
   private static final List<String> EVERYTHING =
@@ -47,9 +45,7 @@ record Script(List<String> lines) {
     return new Script(text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
   }
 
-  /**
-   * Generates twenty random actions on four servers, with queries in between.
-   */
+  /** Generates twenty random actions on four servers, with queries in between. */
   static Script random(long seed) {
     RandomStream chance = new Seed(seed).stream("script");
     List<String> ids = List.of("A1", "A2", "A3", "A4");
@@ -94,9 +90,7 @@ record Script(List<String> lines) {
     };
   }
 
-  /**
-   * Runs the script and returns each response with its command.
-   */
+  /** Runs the script and returns each response with its command. */
   List<String> playOn(Body body) {
     List<String> answers = new ArrayList<>();
     for (String line : lines) {

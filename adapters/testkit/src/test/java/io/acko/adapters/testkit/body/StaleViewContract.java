@@ -15,9 +15,7 @@ abstract class StaleViewContract {
 
   abstract Body body(long seed);
 
-  /**
-   * One node's view of the cluster.
-   */
+  /** One node's view of the cluster. */
   private record View(String size, String key, String stable) {
     static View of(Body body, String id) {
       String told = body.ask(id, "statistics");
@@ -32,9 +30,7 @@ abstract class StaleViewContract {
     }
   }
 
-  /**
-   * The ten seeds start at different phases of the heartbeat.
-   */
+  /** The ten seeds start at different phases of the heartbeat. */
   @ParameterizedTest
   @CsvSource({
     // stopped node, two survivors, minimum and maximum milliseconds until the view changes
@@ -62,9 +58,7 @@ abstract class StaleViewContract {
     }
   }
 
-  /**
-   * The old view may become unstable, but size and key always change together.
-   */
+  /** The old view may become unstable, but size and key always change together. */
   private static void follow(
       Body body, List<String> survivors, View before, long least, long most) {
     for (long at = STEP; at <= most; at += STEP) {

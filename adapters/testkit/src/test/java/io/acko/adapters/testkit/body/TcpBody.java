@@ -26,9 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Runs servers over TCP with a manual clock.
- */
+/** Runs servers over TCP with a manual clock. */
 final class TcpBody implements Body {
   private record Process(Membership membership, SimulatedServer server) {}
 

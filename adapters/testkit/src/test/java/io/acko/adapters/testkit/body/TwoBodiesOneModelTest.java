@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Checks that the model responds identically over TCP and in virtual time.
- */
+/** Checks that the model responds identically over TCP and in virtual time. */
 class TwoBodiesOneModelTest {
   private static final long SEED = 23;
 
@@ -103,9 +101,7 @@ class TwoBodiesOneModelTest {
     }
   }
 
-  /**
-   * Guards against random scripts that are too trivial to find a difference.
-   */
+  /** Guards against random scripts that are too trivial to find a difference. */
   @Test
   void randomScriptsCoverRelevantStates() {
     Set<String> missing =

@@ -24,9 +24,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Runs servers in simulated pods in virtual time, acting as their kubelet.
- */
+/** Runs servers in simulated pods in virtual time, acting as their kubelet. */
 final class VirtualBody implements Body {
   private static final JsonObject NO_FINALIZERS = JsonObject.EMPTY;
 
@@ -84,9 +82,7 @@ final class VirtualBody implements Body {
     return JsonObject.build().put("name", name).put(kind, source.build()).build();
   }
 
-  /**
-   * The finalizer makes a deletion graceful, as the kubelet expects.
-   */
+  /** The finalizer makes a deletion graceful, as the kubelet expects. */
   private void put(ObjectKey key, String part, JsonObjectBuilder content) {
     JsonObject metadata =
         key.kind().equals(Kinds.POD)

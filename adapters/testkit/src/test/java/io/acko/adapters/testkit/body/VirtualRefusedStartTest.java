@@ -22,9 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the contract against the virtual-time kubelet.
- */
+/** Runs the contract against the virtual-time kubelet. */
 class VirtualRefusedStartTest extends RefusedStartContract {
   private static final ObjectKey POD = new ObjectKey(Kinds.POD, "lab", "db-0-0");
 
@@ -72,9 +70,7 @@ class VirtualRefusedStartTest extends RefusedStartContract {
             JsonArray.of(JsonObject.build().put("name", "conf").put("configMap", source).build()));
   }
 
-  /**
-   * Binds the pod before the scheduler does.
-   */
+  /** Binds the pod before the scheduler does. */
   private void bind(String node) {
     PodState bound = new PodState(node, "", false, false, false, false, Optional.empty(), "");
     var _ = kubernetes.store().updateStatus(StoreWriter.SCHEDULER, POD, WriteCondition.ANY, bound);

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Tests source selection without starting a control plane.
- */
+/** Tests source selection without starting a control plane. */
 class SourcesTest {
   private final Map<String, Optional<String>> before = new HashMap<>();
 

@@ -29,9 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the contract against the TCP kubelet, with a stub API server that serves one ConfigMap.
- */
+/** Runs the contract against the TCP kubelet, with a stub API server that serves one ConfigMap. */
 class PodLifeTest extends RefusedStartContract {
   private static final KubeletSettings SETTINGS = KubeletSettings.standard();
   private static final Instant BORN = Instant.parse("2026-01-01T00:00:00Z");
@@ -91,9 +89,7 @@ class PodLifeTest extends RefusedStartContract {
             });
   }
 
-  /**
-   * Returns the Aerospike container's status after its start delay.
-   */
+  /** Returns the Aerospike container's status after its start delay. */
   private ContainerStatus look(Function<String, HostEnvironment> machines, Pod pod) {
     KubeletSettings settings = SETTINGS.withHooks(PodHooks.none().withMachines(machines));
     NodeWorld world =
