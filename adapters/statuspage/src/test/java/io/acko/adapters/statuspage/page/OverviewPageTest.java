@@ -39,7 +39,7 @@ class OverviewPageTest {
             "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
     assertThat(attentionLevels(PAGE))
         .containsExactly(
-            "! action required: error",
+            "! action required: backoff active",
             "… progressing: rolling restart",
             "… progressing: rolling restart",
             "Ⅱ paused",
