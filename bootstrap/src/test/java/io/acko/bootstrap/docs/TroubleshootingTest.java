@@ -25,7 +25,7 @@ class TroubleshootingTest {
   /** Reasons are CamelCase words; a message has spaces. */
   private static final Pattern REASON = Pattern.compile("\"([A-Z][a-z]+(?:[A-Z][a-zA-Z]*)?)\"");
 
-  private static final Pattern AWAITED = Pattern.compile("Awaited\\(\\s*\"([A-Z]\\w+)\"");
+  private static final Pattern AWAITED = Pattern.compile("WaitReason\\(\\s*\"([A-Z]\\w+)\"");
 
   private static SortedSet<String> words(String text, Pattern pattern) {
     return pattern
@@ -44,9 +44,14 @@ class TroubleshootingTest {
     termsInCode.add("EditionUnsupported");
     Stream.of(OpenCause.values()).map(OpenCause::text).forEach(termsInCode::add);
     Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(termsInCode::add);
-    for (String file : List.of("ConditionPolicy", "NetworkReport", "Scraping", "Waiting")) {
+    for (String file :
+        List.of(
+            "ConditionCalculator",
+            "NetworkConditions",
+            "MonitoringCondition",
+            "BlockedDisruption")) {
       termsInCode.addAll(
-          words(Files.readString(CORE.resolve("reporting/" + file + ".java")), REASON));
+          words(Files.readString(CORE.resolve("reconcile/report/" + file + ".java")), REASON));
     }
     try (Stream<Path> files = Files.walk(CORE)) {
       for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {

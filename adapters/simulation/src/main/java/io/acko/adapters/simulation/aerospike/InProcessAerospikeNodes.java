@@ -21,22 +21,18 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Both ports to servers that answer the texts of the info protocol within this process. The texts
- * are read by the code that reads those of real servers.
- */
+/** Implements the Aerospike ports in memory, using the production parsers for info responses. */
 public final class InProcessAerospikeNodes implements AerospikeInfoReader, AerospikeCommander {
 
-  /** Finds what answers at an address. */
+  /** Connects to a simulated node. */
   @FunctionalInterface
   public interface Line {
-    /** From a command to its answer; unknown where nobody would answer in time. */
+    /** Returns a function from command to response, or unknown if the node would time out. */
     Reading<UnaryOperator<String>> to(AerospikeEndpoint node, Duration within);
   }
 
   private final Line line;
 
-  /** Nodes that are reached this way. */
   public InProcessAerospikeNodes(Line line) {
     this.line = line;
   }

@@ -19,12 +19,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a pod says of the server in it: its file, its names, its storage. */
+/** Derives a server's configuration, names and storage from its pod. */
 record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
-  /** The file as the init container leaves it. */
+  /** Returns {@code aerospike.conf} as the init container writes it. */
   Optional<String> conf() {
     return PodFiles.of(store, pod).text("aerospike.conf").map(filling()::filledIn);
   }
@@ -37,7 +37,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         pod.annotation(ObjectNames.ADVERTISED).orElse(""));
   }
 
-  /** Any address will do to judge a file by; the simulated kubelet tells it with the start. */
+  /** Any address suffices for validation. The kubelet assigns the real one at startup. */
   private String address() {
     return pod.pod().address().isEmpty() ? "10.0.0.0" : pod.pod().address();
   }
@@ -55,7 +55,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         Optional.empty());
   }
 
-  /** A pod that is made again has another network card, and so another id unless it is fixed. */
+  /** A recreated pod has a new MAC address, and so a new default node id. */
   private String hardwareId() {
     return "BB9" + "%012X".formatted(pod.uid().text().hashCode() & 0xffff_ffffL);
   }
@@ -82,7 +82,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
     return names;
   }
 
-  /** Claims and directories of the host stay when the pod goes; all else goes with it. */
+  /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
   private VolumeMounts mounts() {
     TreeMap<String, String> names = new TreeMap<>();
     for (JsonObject volume : pod.spec().list("volumes").maps()) {

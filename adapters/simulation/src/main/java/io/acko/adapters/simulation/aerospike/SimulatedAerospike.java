@@ -31,10 +31,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/**
- * The servers in the pods of a simulated Kubernetes: pods start and stop processes of the model,
- * claims keep their records, and questions are answered by the info protocol.
- */
+/** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration FASTEST_STOP = Duration.ofMillis(100);
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
@@ -50,10 +47,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostEnvironment> machines = _ -> HostEnvironment.GOOD;
 
-  /** A process with its desk. */
+  /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler desk) {}
 
-  /** Servers with few partitions, as fast as many runs need them. */
+  /** Creates a simulation with few partitions, for speed. */
   public SimulatedAerospike(World world, ObjectStore store) {
     this(world, store, MeshSettings.fast());
   }
@@ -66,22 +63,22 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     store.listen(this);
   }
 
-  /** Which servers accept a connection and never answer. */
+  /** Selects the servers that accept connections but never respond. */
   public void mute(Predicate<StoredObject> which) {
     queue = pod -> which.test(pod) ? FOR_EVER : Duration.ZERO;
   }
 
-  /** How long requests to the server in a pod wait in its queue. */
+  /** Sets how long requests to each pod's server are queued. */
   public void queue(Function<StoredObject, Duration> waiting) {
     queue = waiting;
   }
 
-  /** What servers find on a node, by its name. */
+  /** Sets the host properties by Kubernetes node name. */
   public void machines(Function<String, HostEnvironment> byNode) {
     machines = byNode;
   }
 
-  /** How much of the time it is given a question to these servers takes. */
+  /** Returns how long a query to these nodes takes, at most {@code within}. */
   public Duration takes(List<AerospikeEndpoint> nodes, Duration within) {
     return nodes.stream()
         .flatMap(node -> listening(node).stream())
@@ -91,7 +88,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .orElse(Duration.ZERO);
   }
 
-  /** How a server would end as soon as it is started in this pod, if so. */
+  /** Returns how the server would exit if it cannot start in this pod. */
   public Optional<ContainerExit> refusal(StoredObject pod) {
     Optional<StartupError> refusal = verdict(pod).refused();
     refusal.ifPresent(
@@ -107,7 +104,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return machines.apply(pod.pod().node());
   }
 
-  /** The process in a pod, while there is one. */
   public Optional<Server> server(ObjectKey pod) {
     return process(pod).map(Running::server);
   }
@@ -117,12 +113,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return store.get(pod).map(found -> running.get(found.uid().text()));
   }
 
-  /** How a client reads and writes through the server in a pod; nothing while none connects. */
+  /** Returns client access through a pod's server, or empty if it accepts no clients. */
   public Optional<DataPath> through(ObjectKey pod, String namespace) {
     return server(pod).flatMap(server -> mesh.through(server, namespace, now()));
   }
 
-  /** What the server in a pod says to one info command; nothing if it is shut or mute. */
+  /** Returns the response to an info command, or empty if the server does not respond. */
   public Optional<String> info(ObjectKey pod, String command) {
     Optional<Running> open = process(pod).filter(found -> found.server().isOpen());
     return store
@@ -132,7 +128,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .flatMap(waits -> open.map(found -> found.desk().answerLate(command, now(), waits)));
   }
 
-  /** All processes and their storage. */
   public Mesh mesh() {
     mesh.advance(now());
     return mesh;
@@ -161,7 +156,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** The claims that the init container of a pod has just emptied. */
+  /** Returns the PVCs that the pod's init container has just cleared. */
   private List<String> emptied(StoreChange change) {
     StoredObject pod = change.after();
     boolean now = pod.pod().prepared() && !change.before().pod().prepared();
@@ -185,7 +180,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Ends the process in a pod at once, whatever Kubernetes knows of it. */
+  /** Kills a pod's server without updating the pod. */
   public void kill(ObjectKey pod) {
     store
         .get(pod)
@@ -193,7 +188,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .ifPresent(found -> mesh.stop(found.server(), false, now()));
   }
 
-  /** The process in a pod goes on for so long, whatever becomes of the pod. */
+  /** Keeps a pod's server running for this long, even if the pod is deleted. */
   public void outlive(StoredObject pod, Duration time) {
     Running left = running.remove(pod.uid().text());
     if (left != null) {
@@ -201,7 +196,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Only a pod that is asked to go has time to write down what it has. */
+  /** Only a graceful termination flushes the write buffers. */
   private void stop(StoredObject pod) {
     Running ended = running.remove(pod.uid().text());
     if (ended != null) {
@@ -209,7 +204,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** The operator's way to the servers, to ask and to command them. */
+  /** Returns the operator's ports to these servers. */
   public InProcessAerospikeNodes nodes() {
     return nodes;
   }
@@ -226,7 +221,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         : new Reading.Known<>(command -> asked.desk().answerLate(command, now(), waits));
   }
 
-  /** The pod behind an address, if its server has opened its ports. */
+  /** Returns the pod at an address if its server is listening. */
   private Optional<StoredObject> listening(AerospikeEndpoint node) {
     mesh.advance(now());
     for (Running process : running.values()) {

@@ -1,9 +1,6 @@
 /**
- * The simulated servers in the pods of the deterministic world, and the operator's probe and
- * control of them.
- *
- * <p>Pods and claims drive the model of {@link io.acko.adapters.simulation.server}; what the probe
- * and the control tell was read from info answers.
+ * Runs simulated Aerospike servers in simulated pods, and implements the operator's Aerospike ports
+ * on them.
  */
 @NullMarked
 package io.acko.adapters.simulation.aerospike;

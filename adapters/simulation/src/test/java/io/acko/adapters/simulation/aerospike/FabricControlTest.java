@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Servers of the deterministic world are commanded by the contract of the port. */
+/** Runs the port contract against the simulated servers. */
 class FabricControlTest extends AerospikeCommanderContract {
   private final ThreePods pods = new ThreePods();
 
@@ -44,7 +44,7 @@ class FabricControlTest extends AerospikeCommanderContract {
   }
 
   @Test
-  void aReclusterIsUnrestUntilVirtualTimePassesAndThenAnotherKey() {
+  void reclusterIsUnstableUntilNewKeyForms() {
     List<ClusterStability> before = stability();
     assertThat(before).hasSize(1).hasOnlyElementsOfType(ClusterStability.Stable.class);
 

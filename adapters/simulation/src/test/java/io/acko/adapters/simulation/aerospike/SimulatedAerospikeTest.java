@@ -5,7 +5,7 @@ import io.acko.application.port.runtime.AerospikeInfoReaderContract;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.util.List;
 
-/** The simulated fabric keeps the contract of the probe. */
+/** Runs the port contract against the simulated servers. */
 class SimulatedAerospikeTest extends AerospikeInfoReaderContract {
   private final ThreePods pods = new ThreePods();
 

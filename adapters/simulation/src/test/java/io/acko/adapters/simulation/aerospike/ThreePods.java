@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The deterministic world with one cluster of three pods, at rest. */
+/** A simulated, stable cluster of three pods. */
 final class ThreePods {
   private final World world = new World(new Seed(1));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
@@ -46,7 +46,7 @@ final class ThreePods {
     return kind == ObjectKind.STATEFUL_SET || kind == ObjectKind.CONFIG_MAP;
   }
 
-  /** Without its owner, which does not exist here, and for which it would be collected. */
+  /** Removes the owner reference, so that the object is not garbage collected. */
   private static JsonObject ownerless(JsonObject body) {
     return body.with("metadata", body.map("metadata").without("ownerReferences"));
   }
@@ -59,7 +59,7 @@ final class ThreePods {
     return kubernetes.store().list(Kinds.POD).stream().map(ThreePods::address).toList();
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   void pass(Duration time) {
     world.run(time);
   }

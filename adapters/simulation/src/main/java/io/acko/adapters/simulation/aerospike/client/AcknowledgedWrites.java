@@ -10,16 +10,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What was acknowledged, key by key: each acknowledged write is found later, or is known to be
- * lost.
+ * Tracks acknowledged writes per key, to detect lost ones.
  *
- * <p>A write in doubt may have been written or not, so its value is as good as the acknowledged one
- * until another is acknowledged.
+ * <p>The value of an in-doubt write is also accepted until the next write is acknowledged.
  */
 public final class AcknowledgedWrites {
   private final Map<String, Account> accounts = new TreeMap<>();
 
-  /** One key: the last value that was acknowledged, and those in doubt since. */
+  /** A key's last acknowledged value and the in-doubt values written since. */
   private record Account(Optional<String> acknowledged, List<String> doubtful) {
     static final Account NEW = new Account(Optional.empty(), List.of());
 
@@ -40,30 +38,30 @@ public final class AcknowledgedWrites {
     }
   }
 
-  /** What a later read makes of a key. */
+  /** The result of reading a key back. */
   public sealed interface Verdict {
-    /** The acknowledged value is there, or one that was in doubt since. */
+    /** The acknowledged value, or a later in-doubt one, was found. */
     record Kept(String key) implements Verdict {}
 
-    /** It was acknowledged and is not there any more. */
+    /** The acknowledged value is missing. */
     record Lost(String key, String acknowledged, Optional<String> found) implements Verdict {}
 
-    /** Nobody could be asked, which says nothing of the record. */
+    /** The record could not be read. */
     record Unknown(String key, String why) implements Verdict {}
   }
 
-  /** Notes what became of a write. */
+  /** Records the outcome of a write. */
   public void wrote(String key, String value, Write outcome) {
     accounts.merge(
         key, Account.NEW.after(value, outcome), (known, _) -> known.after(value, outcome));
   }
 
-  /** How many keys have an acknowledged write. */
+  /** Returns the number of keys with an acknowledged write. */
   public long acknowledged() {
     return accounts.values().stream().filter(account -> account.acknowledged().isPresent()).count();
   }
 
-  /** Reads every key with an acknowledged write, in the order of the keys. */
+  /** Reads back every acknowledged key, in key order. */
   public List<Verdict> audit(Function<String, Read> reading) {
     List<Verdict> verdicts = new ArrayList<>();
     accounts.forEach(

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A client that goes through whichever server it can connect to, and remembers its writes. */
+/** A database client that uses any available node and tracks its acknowledged writes. */
 public final class SimulatedClient {
   private final AcknowledgedWrites ledger = new AcknowledgedWrites();
   private final Supplier<Optional<DataPath>> connection;
 
-  /** A client that asks for a connection each time; servers come and go. */
+  /** Creates a client that obtains a connection for each request. */
   public SimulatedClient(Supplier<Optional<DataPath>> connection) {
     this.connection = connection;
   }
 
-  /** Writes a record and notes what became of it. */
+  /** Writes a record and tracks the outcome. */
   public Write write(String key, String value, long now) {
     Write outcome =
         connection
@@ -30,7 +30,6 @@ public final class SimulatedClient {
     return outcome;
   }
 
-  /** Reads a record. */
   public Read read(String key) {
     return connection
         .get()
@@ -38,22 +37,22 @@ public final class SimulatedClient {
         .orElseGet(() -> new Read.Unavailable("no server takes clients"));
   }
 
-  /** How many keys have an acknowledged write. */
+  /** Returns the number of keys with an acknowledged write. */
   public long acknowledged() {
     return ledger.acknowledged();
   }
 
-  /** What has become of every acknowledged write. */
+  /** Reads back every acknowledged write. */
   public List<Verdict> audit() {
     return audit(this::read);
   }
 
-  /** What has become of every acknowledged write, as somebody else reads it. */
+  /** Checks every acknowledged write with the given reader. */
   public List<Verdict> audit(Function<String, Read> reading) {
     return ledger.audit(reading);
   }
 
-  /** The acknowledged writes that are there no more. */
+  /** Returns the acknowledged writes that are lost. */
   public List<Verdict.Lost> lost() {
     return audit().stream()
         .filter(Verdict.Lost.class::isInstance)

@@ -1,8 +1,8 @@
 /**
- * Clients of a simulated cluster, and what they remember of the writes they were promised.
+ * Simulated database clients.
  *
- * <p>Community Edition loses acknowledged records without a word: every counter stays 0 and the
- * cluster calls itself stable. Only who wrote them can tell, so an oracle needs this ledger.
+ * <p>No server statistic reveals lost records, so oracles compare the data with the writes that
+ * clients saw acknowledged.
  */
 @NullMarked
 package io.acko.adapters.simulation.aerospike.client;

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A context of a file with what was said in it, in the order of the file. */
+/** A parsed configuration context, with its entries in file order. */
 public final class ConfBlock {
   private final String kind;
   private final String name;
   private final List<Entry> entries = new ArrayList<>();
   private final List<ConfBlock> inner = new ArrayList<>();
 
-  /** One parameter; a value of several words has single spaces. */
+  /** A parameter. The words of its value are separated by single spaces. */
   public record Entry(String name, String value) {}
 
   ConfBlock(String kind, String name) {
@@ -31,7 +31,7 @@ public final class ConfBlock {
     return kind;
   }
 
-  /** The word behind the kind, as of a namespace or a storage engine. */
+  /** Returns the block's argument, such as the namespace name. */
   public String name() {
     return name;
   }
@@ -40,7 +40,7 @@ public final class ConfBlock {
     return List.copyOf(entries);
   }
 
-  /** All inner blocks of a kind. */
+  /** Returns the child blocks of a kind. */
   public List<ConfBlock> all(String wanted) {
     return inner.stream().filter(block -> block.kind().equals(wanted)).toList();
   }
@@ -49,7 +49,7 @@ public final class ConfBlock {
     return List.copyOf(inner);
   }
 
-  /** The last inner block of a kind, or an empty one. */
+  /** Returns the last child block of a kind, or an empty block. */
   public ConfBlock block(String wanted) {
     List<ConfBlock> all = all(wanted);
     return all.isEmpty() ? new ConfBlock(wanted, "") : all.getLast();
@@ -59,7 +59,7 @@ public final class ConfBlock {
     return !all(wanted).isEmpty();
   }
 
-  /** The last value wins. */
+  /** Returns the last value of a parameter. */
   public Optional<String> value(String entry) {
     List<String> all = values(entry);
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
@@ -69,12 +69,11 @@ public final class ConfBlock {
     return entries.stream().filter(one -> one.name().equals(entry)).map(Entry::value).toList();
   }
 
-  /** A value read as a number, with a default. */
   public long number(String entry, long otherwise) {
     return value(entry).flatMap(Numerals::size).map(number -> number.longValue()).orElse(otherwise);
   }
 
-  /** Whether a value is {@code true}, in any case. */
+  /** Returns whether the value is {@code true}, ignoring case. */
   public boolean isTrue(String entry) {
     return value(entry).filter(text -> text.equalsIgnoreCase("true")).isPresent();
   }

@@ -3,10 +3,7 @@ package io.acko.adapters.simulation.aerospike.conf;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * Reads the structure of a file and nothing else: for files of which nobody asks whether a server
- * would accept them.
- */
+/** Parses the structure of a configuration without validating it. */
 final class ConfOutline {
   private final Deque<ConfBlock> open = new ArrayDeque<>();
 
@@ -14,7 +11,7 @@ final class ConfOutline {
     open.push(new ConfBlock("", ""));
   }
 
-  /** Unbalanced braces end blocks early or late but never fail. */
+  /** Tolerates unbalanced braces. */
   static ConfBlock read(String text) {
     ConfOutline outline = new ConfOutline();
     text.lines().forEach(outline::take);

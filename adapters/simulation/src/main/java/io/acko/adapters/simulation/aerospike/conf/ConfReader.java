@@ -10,8 +10,8 @@ import java.util.StringTokenizer;
 import java.util.TreeSet;
 
 /**
- * Reads a file line by line as CE 8.1.2 does: at most four words a line, contexts opened by their
- * names, and an end at the first thing it does not like.
+ * Parses a configuration like server 8.1.2: at most four words per line, stopping at the first
+ * error.
  */
 final class ConfReader {
   private static final int MOST_WORDS = 4;
@@ -79,7 +79,7 @@ final class ConfReader {
     }
   }
 
-  /** The context that a name opens where it stands. */
+  /** Returns the context that {@code name} opens at the current position. */
   private Optional<String> context(String name, List<String> rest) throws ConfRejectedException {
     String here = contexts.element();
     if (ENTERPRISE_BLOCKS.contains(here + "/" + name)) {

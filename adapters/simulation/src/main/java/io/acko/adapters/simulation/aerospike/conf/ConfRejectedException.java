@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
-/** Ends the reading of a file at its first error, as the server does. */
+/** Thrown at the first configuration error. */
 final class ConfRejectedException extends Exception {
   private static final long serialVersionUID = 1;
 

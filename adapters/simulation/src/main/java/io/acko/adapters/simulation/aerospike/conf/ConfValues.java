@@ -4,14 +4,14 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Checks one value of a file against its parameter, with the measured texts (CE 8.1.2). */
+/** Validates configuration values, with the error messages of server 8.1.2. */
 final class ConfValues {
   private static final BigInteger LOWEST_PORT = BigInteger.valueOf(1024);
   private static final BigInteger HIGHEST_PORT = BigInteger.valueOf(65_535);
 
   private ConfValues() {}
 
-  /** What is wrong with a value, if anything. */
+  /** Returns the error for an invalid value. */
   static Optional<String> complaint(Parameter parameter, String value) {
     String name = parameter.name();
     return switch (parameter.type()) {

@@ -1,16 +1,16 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
-/** What a starting server finds on its machine; by default everything is as it should be. */
+/** The host properties that affect server startup. The defaults describe a healthy host. */
 public interface HostEnvironment {
-  /** A machine on which nothing is missing. */
+  /** A healthy host. */
   HostEnvironment GOOD = new HostEnvironment() {};
 
-  /** The limit of open files of the process. */
+  /** Returns the open-file limit. */
   default long fileDescriptors() {
     return 1_048_576;
   }
 
-  /** Processors, which thread counts follow unless the file sets them. */
+  /** Returns the CPU count, which determines the default thread counts. */
   default int cpus() {
     return 2;
   }
@@ -23,7 +23,7 @@ public interface HostEnvironment {
     return true;
   }
 
-  /** Whether a path given as a device is a file after all. */
+  /** Returns whether a configured device is actually a regular file. */
   default boolean isRegularFile(String path) {
     return false;
   }
@@ -44,7 +44,7 @@ public interface HostEnvironment {
     return true;
   }
 
-  /** Failed checks of the machine, such as {@code max-map-count}, separated by commas. */
+  /** Returns the failed host checks, such as {@code max-map-count}, separated by commas. */
   default String failedBestPractices() {
     return "";
   }

@@ -13,24 +13,24 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An ordered list of {@code key=value}, as servers print settings; keys may repeat. */
+/** An ordered list of {@code key=value} pairs. Keys may repeat. */
 public final class KeyValues {
   private final List<String> keys = new ArrayList<>();
   private final TreeMap<String, List<String>> values = new TreeMap<>();
 
-  /** The whole as a text, until something changes; lists are read more often than changed. */
+  /** Cached text, cleared on change. */
   private @Nullable String printed;
 
-  /** Nothing yet. */
+  /** Creates an empty list. */
   public KeyValues() {}
 
-  /** The same again, to be changed on its own. */
+  /** Creates a copy. */
   public KeyValues(KeyValues other) {
     keys.addAll(other.keys);
     values.putAll(other.values);
   }
 
-  /** Reads lines of {@code key=value} from a resource beside a class. */
+  /** Loads {@code key=value} lines from a class path resource. */
   public static KeyValues measured(Class<?> beside, String resource) {
     KeyValues list = new KeyValues();
     try (InputStream in = beside.getResourceAsStream(resource)) {
@@ -42,12 +42,12 @@ public final class KeyValues {
     return list;
   }
 
-  /** Gives a key one value, at its place or at the end. */
+  /** Replaces a key's value, or appends it. */
   public KeyValues set(String key, Object value) {
     return setAll(key, List.of(value.toString()));
   }
 
-  /** Gives a key several values; none takes it away. */
+  /** Replaces all values of a key. An empty list removes the key. */
   public KeyValues setAll(String key, List<String> all) {
     if (all.isEmpty()) {
       return removeIf(key::equals);
@@ -59,7 +59,6 @@ public final class KeyValues {
     return this;
   }
 
-  /** Takes keys away. */
   public KeyValues removeIf(Predicate<String> unwanted) {
     printed = null;
     keys.removeIf(unwanted);
@@ -71,12 +70,12 @@ public final class KeyValues {
     return values.containsKey(key);
   }
 
-  /** The first value of a key. */
+  /** Returns the first value of a key. */
   public Optional<String> get(String key) {
     return Optional.ofNullable(values.get(key)).map(List::getFirst);
   }
 
-  /** A value as a number; 0 where there is none. */
+  /** Returns a value as a number, or 0 if it is absent. */
   public long number(String key) {
     List<String> found = values.get(key);
     return found == null || found.getFirst().isEmpty() || !isNumber(found.getFirst())

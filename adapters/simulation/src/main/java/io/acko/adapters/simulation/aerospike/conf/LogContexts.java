@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The logging contexts and levels of CE 8.1.2. */
 public final class LogContexts {
-  /** All contexts, without {@code any}. */
+  /** All contexts except {@code any}. */
   public static final List<String> NAMES =
       List.of(
           ("misc,alloc,arenax,hardware,jem,msg,os,secrets,socket,tls,vault,vmapx,xmem,aggr,appeal,as,"
@@ -16,7 +16,7 @@ public final class LogContexts {
               .replace("jem,", "")
               .split(","));
 
-  /** The levels, the most silent first. */
+  /** The levels, least verbose first. */
   public static final List<String> LEVELS =
       List.of("critical", "warning", "info", "debug", "detail");
 
@@ -28,7 +28,7 @@ public final class LogContexts {
         && LEVELS.contains(words.get(1).toLowerCase(java.util.Locale.ROOT));
   }
 
-  /** A context, or the word for all of them. */
+  /** Returns whether the name is a context or {@code any}. */
   public static boolean isContext(String name) {
     return name.equals("any") || NAMES.contains(name);
   }

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.aerospike.conf;
 import java.math.BigInteger;
 import java.util.List;
 
-/** What CE 8.1.2 checks of one namespace, and of the room that all of them claim. */
+/** The startup checks of server 8.1.2 for namespaces and their storage. */
 final class NamespaceChecks {
   private static final BigInteger LIMIT = BigInteger.valueOf(640).shiftLeft(30);
   private static final long DEFAULT_REPLICATION = 2;
@@ -49,7 +49,7 @@ final class NamespaceChecks {
         "can't configure 'flush-size' if not using storage backing");
   }
 
-  /** Storage over twice the replication factor must not exceed 640 GiB, all namespaces together. */
+  /** The total storage divided by twice the replication factor must not exceed 640 GiB. */
   static void limit(List<ConfBlock> namespaces) throws ConfRejectedException {
     BigInteger sum = BigInteger.ZERO;
     for (ConfBlock namespace : namespaces) {
@@ -69,7 +69,7 @@ final class NamespaceChecks {
     return engine.value(entry).flatMap(Numerals::size).orElse(BigInteger.ZERO);
   }
 
-  /** Files and devices are opened last; what is missing there aborts the process. */
+  /** Storage is opened last, and a missing file or device aborts the process. */
   static void openStorage(List<ConfBlock> namespaces, HostEnvironment host)
       throws ConfRejectedException {
     for (ConfBlock namespace : namespaces) {

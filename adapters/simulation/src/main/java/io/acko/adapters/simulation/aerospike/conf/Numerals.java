@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The number forms of CE 8.1.2: one unit letter in either case, no sign, no fraction. */
+/** Parses numbers like server 8.1.2: unsigned integers with an optional unit letter. */
 public final class Numerals {
   private static final Pattern SIZE = Pattern.compile("([0-9]+)([kmgtpKMGTP]?)");
   private static final Pattern DURATION = Pattern.compile("([0-9]+)([smhdSMHD]?)");
@@ -13,7 +13,7 @@ public final class Numerals {
 
   private Numerals() {}
 
-  /** A count or size, in powers of 1024. */
+  /** Parses a count or size. Units are powers of 1024. */
   public static Optional<BigInteger> size(String text) {
     Matcher matcher = SIZE.matcher(text);
     return matcher.matches()
@@ -21,7 +21,7 @@ public final class Numerals {
         : Optional.empty();
   }
 
-  /** A time in seconds. */
+  /** Parses a duration into seconds. */
   public static Optional<BigInteger> duration(String text) {
     Matcher matcher = DURATION.matcher(text);
     return matcher.matches()

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What CE 8.1.2 accepts for one name, as measured.
+ * A configuration parameter as measured on server 8.1.2.
  *
- * @param least the smallest number; meaningful for numbers, durations and ports
- * @param values the words of an enumeration
- * @param unchecked whether set-config takes numbers beyond the range
+ * @param least the minimum of a number, duration or port
+ * @param values the allowed values of an enumeration
+ * @param unchecked whether set-config accepts numbers outside the range
  */
 public record Parameter(
     String context,
@@ -26,7 +26,7 @@ public record Parameter(
     values = List.copyOf(values);
   }
 
-  /** How a value is read. */
+  /** The value type. */
   public enum Type {
     BOOL,
     INT,
@@ -41,17 +41,17 @@ public record Parameter(
     CONTEXT
   }
 
-  /** Whether set-config may change it while the server runs. */
+  /** Whether the parameter is dynamic. */
   public enum Change {
     YES,
     NO,
-    /** Only with storage behind the memory. */
+    /** Dynamic only if the memory namespace has storage backing. */
     BACKING,
-    /** There is no form of it in the file. */
+    /** Available only through set-config. */
     ONLY_DYNAMIC
   }
 
-  /** Whether a number is in its range. */
+  /** Returns whether a number is in range. */
   public boolean accepts(BigInteger number) {
     return least.filter(low -> number.compareTo(low) < 0).isEmpty()
         && most.filter(high -> number.compareTo(high) > 0).isEmpty();

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Every name that CE 8.1.2 knows in its file and for set-config; the data is measured. */
+/** The parameters that server 8.1.2 accepts, independent of the operator's table. */
 public final class ParameterTable {
-  /** The table of the measured release. */
+  /** The table for server 8.1.2. */
   public static final ParameterTable MEASURED = new ParameterTable();
 
   private final TreeMap<String, Parameter> parameters = new TreeMap<>();
@@ -32,17 +32,17 @@ public final class ParameterTable {
     }
   }
 
-  /** The parameter of a context, such as {@code network.heartbeat}, that has a name. */
+  /** Finds a parameter in a context such as {@code network.heartbeat}. */
   public Optional<Parameter> find(String context, String name) {
     return Optional.ofNullable(parameters.get(key(context, name)));
   }
 
-  /** Why a name is not accepted any more. */
+  /** Returns the server's hint for an obsolete parameter. */
   public Optional<String> hint(String context, String name) {
     return Optional.ofNullable(obsolete.get(key(context, name)));
   }
 
-  /** All parameters, by context and name. */
+  /** Returns all parameters, sorted by context and name. */
   public List<Parameter> all() {
     return List.copyOf(parameters.values());
   }

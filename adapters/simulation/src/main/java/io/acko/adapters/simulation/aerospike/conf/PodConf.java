@@ -5,10 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the init container makes of the file in the ConfigMap: the names and addresses of this pod
- * stand where their placeholders stood.
+ * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
- * @param told what the pod was told of addresses that it cannot know by itself
+ * @param told the pod's advertised-addresses annotation
  */
 public record PodConf(String pod, String address, String node, String told) {
   private static final Pattern UNTOLD =
@@ -16,7 +15,7 @@ public record PodConf(String pod, String address, String node, String told) {
 
   private static final Pattern RACK_AND_ORDINAL = Pattern.compile("-(\\d{1,9})-(\\d{1,9})$");
 
-  /** The file as the server reads it. */
+  /** Returns the configuration with the placeholders replaced. */
   public String filledIn(String text) {
     String filled = fill(text, "MY_POD_IP", address);
     filled = fill(filled, "MY_POD_NAME", pod);
@@ -29,7 +28,7 @@ public record PodConf(String pod, String address, String node, String told) {
     return filled;
   }
 
-  /** Where the name stands by itself, and not inside a longer one. */
+  /** Replaces whole words only. */
   private static String fill(String text, String name, String value) {
     return text.contains(name)
         ? Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
@@ -38,12 +37,12 @@ public record PodConf(String pod, String address, String node, String told) {
         : text;
   }
 
-  /** Whether the init container waits to be told more. */
+  /** Returns whether the init container is still waiting for an address. */
   public boolean isWaiting(String text) {
     return UNTOLD.matcher(filledIn(text)).find();
   }
 
-  /** A pod whose name ends otherwise keeps the placeholder, and its server refuses the file. */
+  /** If the pod name has an unexpected suffix, the placeholder stays and the server rejects it. */
   private String nodeId() {
     Matcher numbers = RACK_AND_ORDINAL.matcher(pod);
     return numbers.find()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The settings a running server goes by: measured defaults, what its file says, what was set. */
+/** A server's runtime configuration: defaults, then the file, then set-config changes. */
 public final class RuntimeSettings {
   private static final KeyValues SERVICE =
       KeyValues.measured(RuntimeSettings.class, "service-config.txt");
@@ -44,7 +44,7 @@ public final class RuntimeSettings {
   private final TreeMap<String, KeyValues> namespaces = new TreeMap<>();
   private final TreeMap<String, TreeMap<String, KeyValues>> sets = new TreeMap<>();
 
-  /** As a server starts with a file. */
+  /** Creates the configuration at startup. */
   public RuntimeSettings(ServerConf conf, String nodeId, HostEnvironment host) {
     threads(conf, host.cpus());
     ConfBlock section = conf.root().block("service");
@@ -62,7 +62,7 @@ public final class RuntimeSettings {
     conf.namespaces().forEach(this::add);
   }
 
-  /** Addresses that nobody configured are not printed, nor is a section that is not there. */
+  /** The server omits addresses and sections that are not configured. */
   private static boolean isAbsent(ServerConf conf, String key) {
     String section = key.substring(0, key.indexOf('.'));
     String name = key.substring(section.length() + 1);
@@ -70,7 +70,7 @@ public final class RuntimeSettings {
         || (ADDRESSES.contains(name) && conf.network(section).values(name).isEmpty());
   }
 
-  /** As many as processors, and five times that where storage makes threads wait. */
+  /** One thread per CPU, or five with device storage. */
   private void threads(ServerConf conf, int cpus) {
     boolean waits = conf.namespaces().stream().anyMatch(ServerConf::isDevice);
     service
@@ -90,18 +90,18 @@ public final class RuntimeSettings {
     return Optional.ofNullable(namespaces.get(name));
   }
 
-  /** The settings of the sets of a namespace that have any, by name. */
+  /** Returns the configured sets of a namespace, by name. */
   public Map<String, KeyValues> sets(String namespace) {
     return sets.getOrDefault(namespace, new TreeMap<>());
   }
 
-  /** The settings of one set, which begins to exist by being asked for. */
+  /** Returns a set's configuration, creating the set if necessary. */
   public KeyValues set(String namespace, String set) {
     return sets.computeIfAbsent(namespace, _ -> new TreeMap<>())
         .computeIfAbsent(set, _ -> new KeyValues(SET));
   }
 
-  /** The settings of one set, which nobody need have configured. */
+  /** Returns a set's configuration, or the defaults. */
   public KeyValues setOrDefaults(String namespace, String set) {
     return sets(namespace).getOrDefault(set, SET);
   }
@@ -158,7 +158,7 @@ public final class RuntimeSettings {
         .orElse(entry.value());
   }
 
-  /** Sizes in bytes, durations in seconds, booleans in lower case, as servers print them. */
+  /** Formats a value like the server: bytes, seconds and lower-case booleans. */
   public static String plain(Parameter parameter, String value) {
     return switch (parameter.type()) {
       case INT, POWER, PORT -> Numerals.size(value).map(Object::toString).orElse(value);

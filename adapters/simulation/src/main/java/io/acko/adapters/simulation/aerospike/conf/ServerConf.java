@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A file that a server started with, or is asked to start with. */
+/** A parsed {@code aerospike.conf}. */
 public record ServerConf(ConfBlock root) {
 
-  /** What a server makes of a file: the configuration, or why it ends. */
+  /** The configuration, or the startup error. */
   public sealed interface Verdict {
-    /** The configuration, if it starts. */
     default Optional<ServerConf> accepted() {
       return switch (this) {
         case Accepted(ServerConf conf) -> Optional.of(conf);
@@ -17,7 +16,6 @@ public record ServerConf(ConfBlock root) {
       };
     }
 
-    /** Why it does not start, if it does not. */
     default Optional<StartupError> refused() {
       return switch (this) {
         case Accepted _ -> Optional.empty();
@@ -25,23 +23,22 @@ public record ServerConf(ConfBlock root) {
       };
     }
 
-    /** It starts. */
+    /** The server starts. */
     record Accepted(ServerConf conf) implements Verdict {}
 
-    /** It ends with this as the first and only complaint. */
+    /** The server exits with its first error. */
     record Refused(StartupError refusal) implements Verdict {}
   }
 
-  /** Where the server looks for its file. */
   private static final String PATH = "/etc/aerospike/aerospike.conf";
 
-  /** Opens and reads the file as the server does; there may be none. */
+  /** Parses and validates a configuration file that may be missing. */
   public static Verdict open(Optional<String> text, HostEnvironment host) {
     return text.map(found -> read(found, host))
         .orElseGet(() -> new Verdict.Refused(StartupError.noFile(PATH)));
   }
 
-  /** Reads a file as the server does. */
+  /** Parses and validates a configuration like the server. */
   public static Verdict read(String text, HostEnvironment host) {
     try {
       ConfBlock root = ConfReader.read(text, host);
@@ -52,12 +49,12 @@ public record ServerConf(ConfBlock root) {
     }
   }
 
-  /** Reads a file of which nobody asks whether a server would accept it. */
+  /** Parses a configuration without validating it. */
   public static ServerConf unchecked(String text) {
     return new ServerConf(ConfOutline.read(text));
   }
 
-  /** The fixed node id, upper-case. */
+  /** Returns the configured node id in upper case. */
   public Optional<String> nodeId() {
     return root.block("service")
         .value("node-id")
@@ -72,12 +69,11 @@ public record ServerConf(ConfBlock root) {
     return root.block("network").block(section);
   }
 
-  /** The names of failed best-practices checks. */
   public List<String> failedBestPractices(HostEnvironment host) {
     return StartChecks.failedPractices(root, host);
   }
 
-  /** Seeds as {@code host:port}. */
+  /** Returns the seeds as {@code host:port}. */
   public List<String> seeds() {
     return network("heartbeat").values("mesh-seed-address-port").stream()
         .map(seed -> seed.replaceAll("\\s+", ":"))
@@ -88,7 +84,7 @@ public record ServerConf(ConfBlock root) {
     return (int) network("heartbeat").number("port", 3002);
   }
 
-  /** Where records of a namespace survive the process: {@code device}, or memory with backing. */
+  /** Returns whether the namespace uses device storage or storage-backed memory. */
   public static boolean isPersistent(ConfBlock namespace) {
     ConfBlock engine = namespace.block("storage-engine");
     return isDevice(namespace) || hasBacking(engine);
@@ -98,7 +94,7 @@ public record ServerConf(ConfBlock root) {
     return namespace.block("storage-engine").name().equals("device");
   }
 
-  /** Whether an engine names files or devices. */
+  /** Returns whether the storage engine has files or devices. */
   public static boolean hasBacking(ConfBlock engine) {
     return !engine.values("file").isEmpty() || !engine.values("device").isEmpty();
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What CE 8.1.2 checks once it has read the whole file, in the texts it uses. */
+/** The checks that server 8.1.2 runs after parsing its configuration, with its error messages. */
 final class StartChecks {
   private static final int LONGEST_CLUSTER_NAME = 63;
   private static final int MOST_SEEDS = 8;
@@ -106,7 +106,7 @@ final class StartChecks {
             + " https://aerospike.com/docs/database/manage/planning/best-practices");
   }
 
-  /** The names of failed checks, in the order of {@code best-practices}. */
+  /** Returns the failed checks in the order of the {@code best-practices} command. */
   static List<String> failedPractices(ConfBlock root, HostEnvironment host) {
     List<String> failed = new ArrayList<>();
     if (!root.block("network").has("admin")) {

@@ -1,15 +1,15 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 /**
- * Why a server did not start.
+ * A server startup failure.
  *
- * @param text what follows the source position in the log line, as measured on CE 8.1.2
- * @param exitCode of a process beside others: 1, or 134 where it aborts
+ * @param text the log message of server 8.1.2
+ * @param exitCode 1, or 134 if the process aborts
  */
 public record StartupError(String text, int exitCode) {
   private static final int ABORTED = 134;
 
-  /** The exit code of the first process of a container, which cannot abort. */
+  /** The exit code as PID 1 of a container, which cannot abort. */
   public static final int IN_A_CONTAINER = 1;
 
   static StartupError of(String text) {

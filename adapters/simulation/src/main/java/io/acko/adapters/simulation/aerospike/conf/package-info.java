@@ -1,8 +1,7 @@
 /**
- * How a simulated server reads its {@code aerospike.conf}: its own parser over a table of what CE
- * 8.1.2 accepts, with the measured texts of refusal.
+ * The simulated server's configuration parser, with the parameters and errors of server 8.1.2.
  *
- * <p>It shares nothing with the operator's renderer on purpose: each checks the other.
+ * <p>It deliberately shares no code with the operator, so that each checks the other.
  */
 @NullMarked
 package io.acko.adapters.simulation.aerospike.conf;

@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes of clients, as far as a ledger of acknowledged writes needs them.
+ * Client reads and writes through one node.
  *
- * <p>A node that is asked forwards to the acting master of its map. The master asks nodes with
- * another history first, writes to every replica, and acknowledges when all of them have it.
+ * <p>The node forwards to the acting master, which resolves duplicates, writes to every replica and
+ * then acknowledges.
  */
 public final class DataPath {
-  /** A set and a key are one name of a record; no key begins with this. */
+  /** Separates the set from the key in a record name. */
   private static final char OF_SET = '\u0000';
 
   private final NodeNamespace asked;
@@ -20,9 +20,10 @@ public final class DataPath {
   private final long opened;
 
   /**
-   * Through one node; with {@code masterCommits} no replica's answer is waited for.
+   * Creates a connection.
    *
-   * @param opened when, in milliseconds
+   * @param masterCommits whether to acknowledge without waiting for replicas
+   * @param opened the current time in milliseconds
    */
   public DataPath(NodeNamespace asked, boolean masterCommits, long opened) {
     this.asked = asked;
@@ -30,12 +31,12 @@ public final class DataPath {
     this.opened = opened;
   }
 
-  /** Writes a record in no set. */
+  /** Writes a record without a set. */
   public Write write(String key, String value, long now) {
     return write("", key, value, now);
   }
 
-  /** Writes a record of a set, which begins to exist with it. */
+  /** Writes a record, creating its set if necessary. */
   public Write write(String set, String key, String value, long now) {
     PartitionTable territory = asked.territory();
     if (territory == null) {
@@ -66,12 +67,11 @@ public final class DataPath {
         : new Write.InDoubt("a replica does not answer");
   }
 
-  /** Reads a record in no set. */
+  /** Reads a record without a set. */
   public Read read(String key) {
     return read("", key);
   }
 
-  /** Reads a record of a set. */
   public Read read(String set, String key) {
     PartitionTable territory = asked.territory();
     if (territory == null) {
@@ -96,7 +96,7 @@ public final class DataPath {
     return set.isEmpty() ? key : set + OF_SET + key;
   }
 
-  /** What the master knows, or learns from nodes with another history. */
+  /** Returns the master's record after duplicate resolution. */
   private static Optional<StoredRecord> latest(Partition partition, String name) {
     List<NodeNamespace> sources = new ArrayList<>(partition.duplicates());
     sources.add(partition.working());
@@ -112,33 +112,33 @@ public final class DataPath {
     return Optional.ofNullable(best);
   }
 
-  /** What became of a write. */
+  /** The outcome of a write. */
   public sealed interface Write {
-    /** Result code of a node that has no partition map. */
+    /** The result code for an unavailable partition. */
     int UNAVAILABLE = 11;
 
-    /** Result code of a node that has stopped writes. */
+    /** The result code for stop-writes. */
     int STOPPED = 8;
 
-    /** Every replica has it, or the master if that was enough. */
+    /** The write was acknowledged. */
     record Acked(int generation) implements Write {}
 
-    /** It may have been written or not. */
+    /** The write may or may not have been applied. */
     record InDoubt(String why) implements Write {}
 
-    /** It was not written. */
+    /** The write was not applied. */
     record Refused(int code) implements Write {}
   }
 
-  /** What a read found. */
+  /** The outcome of a read. */
   public sealed interface Read {
-    /** The record as the acting master has it. */
+    /** The acting master's record. */
     record Found(String value, int generation) implements Read {}
 
-    /** The acting master has no such record, which is no error even if it was lost. */
+    /** The record does not exist, or was lost. */
     record NotFound() implements Read {}
 
-    /** Nobody could be asked. */
+    /** No node could serve the read. */
     record Unavailable(String why) implements Read {}
   }
 }

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.bouncycastle.crypto.digests.RIPEMD160Digest;
 
 /**
- * The digest of a key (RIPEMD-160), of which a record's partition follows: the low twelve bits of
- * its first two bytes, read as little-endian.
+ * Computes RIPEMD-160 record digests. The partition is the low twelve bits of the first two bytes,
+ * little-endian.
  */
 public final class Digest160 {
   private static final int PARTITION_BITS = 0xfff;
@@ -15,7 +15,7 @@ public final class Digest160 {
 
   private Digest160() {}
 
-  /** The partition of a record of a set, empty for none, whose key is a text. */
+  /** Returns the partition of a string key. The set may be empty. */
   static int partition(String set, String key) {
     byte[] name = set.getBytes(UTF_8);
     byte[] text = key.getBytes(UTF_8);
@@ -23,12 +23,11 @@ public final class Digest160 {
     return partition(of(message.put(name).put(STRING).put(text).array()));
   }
 
-  /** The partition that follows from a digest. */
   public static int partition(byte[] digest) {
     return ((digest[1] & 0xff) << 8 | (digest[0] & 0xff)) & PARTITION_BITS;
   }
 
-  /** The digest of bytes: the name of the set, the type of the key, the key. */
+  /** Hashes the concatenated set name, key type and key. */
   public static byte[] of(byte[] message) {
     RIPEMD160Digest ripemd = new RIPEMD160Digest();
     ripemd.update(message, 0, message.length);

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Comparator;
 
-/** One transfer of a partition from one node to another, in the order in which senders take it. */
+/** The transfer of one partition between two nodes, ordered as senders process them. */
 record Migration(
     Partition partition,
     NodeNamespace from,

@@ -1,8 +1,6 @@
 package io.acko.adapters.simulation.aerospike.data;
 
-/**
- * The {@code migrate_*} numbers of one namespace on one node; they start anew at each rebalance.
- */
+/** The {@code migrate_*} statistics of a namespace on one node, reset at each rebalance. */
 public final class MigrationCounters {
   int sendInitial;
   int sendRemaining;
@@ -95,7 +93,7 @@ public final class MigrationCounters {
     return recordsReceived;
   }
 
-  /** What {@code migrate_partitions_remaining} adds up. */
+  /** Returns {@code migrate_partitions_remaining}. */
   public int remaining() {
     return sendRemaining + receiveRemaining;
   }

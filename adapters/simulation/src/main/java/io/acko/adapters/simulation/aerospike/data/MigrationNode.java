@@ -1,33 +1,33 @@
 package io.acko.adapters.simulation.aerospike.data;
 
-/** A running node as far as the movement of partitions is concerned. */
+/** The view of a node that migrations need. */
 public interface MigrationNode {
   NodeId id();
 
-  /** False once its process has ended, whether or not the others know. */
+  /** Returns false once the process has exited, even if no other node has noticed. */
   boolean isRunning();
 
-  /** Senders at a time, {@code migrate-threads}; 0 halts what it sends. */
+  /** Returns {@code migrate-threads}. Zero halts outgoing migrations. */
   int migrateThreads();
 
-  /** Receivers at a time, {@code migrate-max-num-incoming}. */
+  /** Returns {@code migrate-max-num-incoming}. */
   int migrateMaxIncoming();
 
-  /** The number of the tick at a time, in milliseconds; rates are told anew with each. */
+  /** Returns the statistics interval that contains {@code now}, given in milliseconds. */
   long tick(long now);
 
-  /** What its own clock shows at a time, in milliseconds. */
+  /** Returns the node's skewed clock at {@code now}, in milliseconds. */
   long clock(long now);
 
-  /** A number of one of its namespaces' settings. */
+  /** Returns a numeric namespace parameter. */
   long setting(String namespace, String parameter);
 
-  /** Whether the later write wins where copies differ, and not the one written more often. */
+  /** Returns whether conflicts are resolved by last-update time instead of generation. */
   boolean latestWins(String namespace);
 
-  /** Whether a threshold keeps it from writing. */
+  /** Returns whether the node is in stop-writes. */
   boolean stopsWrites();
 
-  /** The client map of this node changed. */
+  /** Called when the node's partition map changes. */
   void mapChanged();
 }

@@ -1,23 +1,25 @@
 package io.acko.adapters.simulation.aerospike.data;
 
 /**
- * How fast partitions move.
+ * The speed of migrations.
  *
- * <p>Measured with one thread on CE 8.1.2: 1.2–2.2 s for the 1,421 empty partitions a node sends
- * after the loss of one of three; about 34 s when they hold 10,000 small records.
+ * <p>Measured on 8.1.2 with one thread: 1,421 empty partitions take 1.2 to 2.2 s, or about 34 s
+ * with 10,000 small records.
  *
- * @param microsAPartition what a whole empty partition costs, in microseconds
- * @param microsARecord what each record costs beside {@code migrate-sleep}
+ * @param microsAPartition the cost of an empty partition
+ * @param microsARecord the cost per record, excluding {@code migrate-sleep}
  */
 public record MigrationRate(long microsAPartition, long microsARecord) {
   private static final int REAL_PARTITIONS = 4096;
 
-  /** The measured speed; fewer partitions cost more each, so that the whole lasts as long. */
+  /**
+   * Returns the measured rate, scaled so that the total time is independent of the partition count.
+   */
   public static MigrationRate measured(int partitions) {
     return new MigrationRate(1_000L * REAL_PARTITIONS / partitions, 2_000);
   }
 
-  /** Everything moves at once, for tests that are not about time. */
+  /** Returns instant migrations. */
   public static MigrationRate immediate() {
     return new MigrationRate(0, 0);
   }

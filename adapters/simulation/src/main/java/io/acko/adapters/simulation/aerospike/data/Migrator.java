@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Moves what a rebalance left to move, until all is done or a new cluster key voids it. */
+/** Runs the migrations of one rebalance until they finish or the cluster key changes. */
 public final class Migrator {
   private static final long AGAIN = 1_000;
   private static final long SIGNAL = 3;
@@ -17,7 +17,7 @@ public final class Migrator {
   private final TreeMap<NodeId, Sender> desks = new TreeMap<>();
   private boolean stopped;
 
-  /** What one node is busy with. */
+  /** The outgoing migrations of one node. */
   private static final class Sender {
     private final TreeSet<Migration> ready = new TreeSet<>();
     private int sending;
@@ -31,7 +31,7 @@ public final class Migrator {
     this.key = key;
   }
 
-  /** Queues everything and starts as many senders as there are threads. */
+  /** Queues all migrations and starts one sender per thread. */
   public void begin(Collection<PartitionTable> territories) {
     for (PartitionTable territory : territories) {
       for (Partition partition : territory.partitions()) {
@@ -43,12 +43,12 @@ public final class Migrator {
     List.copyOf(desks.keySet()).forEach(this::resume);
   }
 
-  /** Nothing that runs or waits will ever happen. */
+  /** Cancels all migrations. */
   public void stop() {
     stopped = true;
   }
 
-  /** Looks whether a node may send more, as after a change of its threads. */
+  /** Starts more migrations if the node has free threads. */
   public void resume(NodeId sender) {
     Sender desk = desk(sender);
     while (!stopped && !desk.ready.isEmpty()) {
@@ -89,7 +89,7 @@ public final class Migrator {
     desk(migration.from().holder().id()).ready.add(migration);
   }
 
-  /** A receiver that is busy enough says "again", and its sender waits with it. */
+  /** If the receiver is at its limit, the sender waits. */
   private void offer(Migration migration) {
     if (stopped || !migration.from().holder().isRunning() || !migration.to().holder().isRunning()) {
       return;

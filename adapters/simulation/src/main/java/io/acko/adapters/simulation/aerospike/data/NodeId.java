@@ -2,10 +2,10 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Locale;
 
-/** The 64-bit number of a node: unsigned, printed upper-case without leading zeros (CE 8.1.2). */
+/** An unsigned 64-bit node id, printed in upper-case hexadecimal without leading zeros. */
 public record NodeId(long bits) implements Comparable<NodeId> {
 
-  /** Reads one to sixteen hexadecimal digits. */
+  /** Parses up to sixteen hexadecimal digits. */
   public static NodeId of(String hex) {
     return new NodeId(Long.parseUnsignedLong(hex, 16));
   }

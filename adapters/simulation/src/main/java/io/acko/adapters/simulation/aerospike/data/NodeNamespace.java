@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One namespace of one running node: its copies, its counters, and the map it goes by. */
+/** One namespace on one node: its partition replicas, counters and partition map. */
 public final class NodeNamespace {
   private final MigrationNode holder;
   private final String namespace;
@@ -21,14 +21,13 @@ public final class NodeNamespace {
     this.copies = copies;
   }
 
-  /** Nothing stored yet. */
   public static NodeNamespace empty(MigrationNode holder, String namespace, int partitions) {
     PartitionReplica[] copies = new PartitionReplica[partitions];
     Arrays.setAll(copies, _ -> new PartitionReplica());
     return new NodeNamespace(holder, namespace, copies);
   }
 
-  /** What another process left behind on the same storage; nobody vouches for it any more. */
+  /** Loads the data of a previous process. Its partition versions are no longer trusted. */
   public static NodeNamespace reloaded(MigrationNode holder, NodeNamespace left) {
     NodeNamespace shelf = new NodeNamespace(holder, left.namespace, left.copies);
     shelf.distrust();
@@ -47,12 +46,12 @@ public final class NodeNamespace {
     return counters;
   }
 
-  /** What clients ask of this node as acting master. */
+  /** Returns the client requests served as acting master. */
   public RequestRates workload() {
     return workload;
   }
 
-  /** How many records of each set are here, copies of any kind; those in no set do not count. */
+  /** Returns the record count per set, including replicas. */
   public SortedMap<String, Integer> sets() {
     TreeMap<String, Integer> sizes = new TreeMap<>();
     for (PartitionReplica copy : copies) {
@@ -61,12 +60,13 @@ public final class NodeNamespace {
     return sizes;
   }
 
-  /** How many partitions the namespace has. */
   public int partitions() {
     return copies.length;
   }
 
-  /** The map of the last rebalance; absent before the first and after a long orphan state. */
+  /**
+   * Returns the partition map, or null before the first rebalance and after a long orphan state.
+   */
   public @Nullable PartitionTable territory() {
     return territory;
   }
@@ -75,12 +75,12 @@ public final class NodeNamespace {
     return copies[partition];
   }
 
-  /** What this node has of a record in no set, whether it answers for it or not. */
+  /** Returns the local copy of a record without a set, whether or not this node owns it. */
   public Optional<StoredRecord> record(String key) {
     return copies[Digest160.partition("", key) % copies.length].get(key);
   }
 
-  /** The version of a copy as it is printed; all zero without one. */
+  /** Returns the printed partition version, or zeros if there is no replica. */
   public String version(int partition) {
     PartitionVersion version = copies[partition].version();
     return version == null ? "0.0.---" : version.toString();
@@ -90,20 +90,20 @@ public final class NodeNamespace {
     territory = next;
   }
 
-  /** The node has been alone for too long to know what its copies are worth. */
+  /** Discards the partition map after a long orphan state. */
   public void giveUp() {
     territory = null;
     distrust();
   }
 
-  /** The process was killed: what was written after this time never reached the storage. */
+  /** Drops the writes after {@code time}, which a killed process had not flushed. */
   public void loseAfter(long time) {
     for (PartitionReplica copy : copies) {
       copy.loseAfter(time);
     }
   }
 
-  /** Records by the part this node plays for their partition. */
+  /** Returns the record counts by role. */
   public Objects objects() {
     int master = 0;
     int replica = 0;
@@ -133,9 +133,9 @@ public final class NodeNamespace {
     }
   }
 
-  /** How many records a node has as acting master, as replica, and waiting to be dropped. */
+  /** The counts of master, replica and non-replica records. */
   public record Objects(int master, int replica, int other) {
-    /** All copies on this node. */
+    /** Returns the total. */
     public int all() {
       return master + replica + other;
     }

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One partition of one cluster between two rebalances: who has it and who still waits for it. */
+/** The state of one partition between two rebalances. */
 final class Partition {
   private final int id;
   private final List<NodeNamespace> sequence;
@@ -29,7 +29,7 @@ final class Partition {
     return sequence;
   }
 
-  /** Its final places: the master's and those of the replicas. */
+  /** Returns the final master and replicas. */
   List<NodeNamespace> places() {
     return sequence.subList(0, replicas);
   }
@@ -46,17 +46,17 @@ final class Partition {
     working = next;
   }
 
-  /** Who else has a history of it, and has not handed it over yet. */
+  /** Returns the nodes with a divergent version that is not yet merged. */
   List<NodeNamespace> duplicates() {
     return duplicates;
   }
 
-  /** Whose transfer the final master waits for. */
+  /** Returns the nodes whose migration the final master is waiting for. */
   List<NodeNamespace> awaited() {
     return awaited;
   }
 
-  /** Replicas that the final master has yet to fill. */
+  /** Returns the replicas that are still to be filled. */
   List<NodeNamespace> filling() {
     return filling;
   }
@@ -81,7 +81,7 @@ final class Partition {
     return shelf.copy(id);
   }
 
-  /** Whether a client is told that this node owns this copy. */
+  /** Returns whether the client partition map lists this node for this replica index. */
   boolean isShown(NodeNamespace shelf, int copy) {
     if (shelf == working) {
       return copy == 0 || places().get(copy) == shelf || isReceiving(places().get(copy));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What one node has of one partition: a version, absent without a copy, and records. */
+/** One node's version and records of one partition. */
 final class PartitionReplica {
   private @Nullable PartitionVersion version;
   private Map<String, StoredRecord> records = Map.of();
@@ -55,7 +55,7 @@ final class PartitionReplica {
     records = Map.of();
   }
 
-  /** Loses what was written too late to reach the storage. */
+  /** Drops the writes after {@code time}. */
   void loseAfter(long time) {
     if (!records.isEmpty()) {
       records.values().removeIf(record -> record.at() > time);

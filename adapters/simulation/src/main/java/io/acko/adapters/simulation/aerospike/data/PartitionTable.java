@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** All partitions of one namespace in one cluster, as its members see them after a rebalance. */
+/** The partition assignment of one namespace after a rebalance. */
 public final class PartitionTable {
   private final List<NodeNamespace> members;
   private final int replicas;
@@ -16,10 +16,10 @@ public final class PartitionTable {
   }
 
   /**
-   * Decides anew who has what, as every member does for itself on the same inputs.
+   * Computes the assignment.
    *
-   * @param members the members that have the namespace
-   * @param configured the replication factor they have in common
+   * @param members the nodes that have the namespace
+   * @param configured their common replication factor
    */
   public static PartitionTable divide(
       Placement placement, List<NodeNamespace> members, int configured, long key) {
@@ -33,7 +33,7 @@ public final class PartitionTable {
     return territory;
   }
 
-  /** The effective replication factor. */
+  /** Returns the effective replication factor. */
   public int replicas() {
     return replicas;
   }
@@ -46,17 +46,17 @@ public final class PartitionTable {
     return partitions;
   }
 
-  /** The final places of a partition, the master's first. */
+  /** Returns a partition's final nodes, master first. */
   public List<NodeId> places(int partition) {
     return partition(partition).places().stream().map(shelf -> shelf.holder().id()).toList();
   }
 
-  /** Who answers for a partition now. */
+  /** Returns a partition's acting master. */
   public NodeId working(int partition) {
     return partition(partition).working().holder().id();
   }
 
-  /** One bit for each partition, the most significant first: whether a node owns this copy. */
+  /** Returns a node's ownership bitmap for one replica index, most significant bit first. */
   public String bitmap(NodeNamespace shelf, int copy) {
     byte[] bits = new byte[(partitions.size() + 7) / 8];
     for (Partition partition : partitions) {

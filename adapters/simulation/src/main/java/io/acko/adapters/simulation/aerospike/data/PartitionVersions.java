@@ -4,13 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the nodes of a partition have of it before a rebalance, in the order of its sequence: who of
- * them answers, whose history differs, who lacks something (CE 8.1.2).
- */
+/** The versions of a partition before a rebalance, in node sequence order. */
 record PartitionVersions(List<@Nullable PartitionVersion> before) {
 
-  /** The place of the node that answers for the partition; -1 if nobody has anything of it. */
+  /** Returns the index of the acting master, or -1 if no node has the partition. */
   int workingMaster() {
     for (int n = 0; n < before.size(); n++) {
       PartitionVersion version = before.get(n);
@@ -37,10 +34,10 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
         return n;
       }
     }
-    throw new IllegalStateException("a master is its own kin");
+    throw new IllegalStateException("the master must be in its own family");
   }
 
-  /** One node for each other full family, and subsets of families without a full copy. */
+  /** Returns one node per other full family, and the subsets of families without a full replica. */
   List<Integer> duplicates(int working) {
     List<Integer> found = new ArrayList<>();
     List<PartitionVersion> whole = new ArrayList<>();
@@ -74,7 +71,7 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
     return some.stream().anyMatch(version::isKin);
   }
 
-  /** All replica places if histories differ; otherwise those without a full copy. */
+  /** Returns all replicas if versions diverge, otherwise those that lack a full copy. */
   List<Integer> immigrators(int working, boolean differing, int places) {
     List<Integer> found = new ArrayList<>();
     for (int n = 0; n < places; n++) {

@@ -6,9 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The order of the nodes for each partition, as every CE 8.1.2 node computes it for itself.
- *
- * <p>Checked bit by bit against the {@code replicas} maps of real clusters of four and eight nodes.
+ * The node sequence of each partition, verified against real 8.1.2 clusters of four and eight
+ * nodes.
  */
 public final class Placement {
   private static final long OFFSET_BASIS = 0xcbf29ce484222325L;
@@ -20,7 +19,6 @@ public final class Placement {
   private final List<NodeId> succession;
   private final long[] nodeHashes;
 
-  /** For these nodes, in whatever order. */
   public Placement(Collection<NodeId> nodes) {
     succession = nodes.stream().sorted(Comparator.reverseOrder()).toList();
     nodeHashes = new long[succession.size()];
@@ -29,12 +27,12 @@ public final class Placement {
     }
   }
 
-  /** All members, node ids descending; the first is the principal. */
+  /** Returns the members by descending node id, so the principal is first. */
   public List<NodeId> succession() {
     return succession;
   }
 
-  /** All nodes for one partition: first the final master, then the replicas in their order. */
+  /** Returns a partition's node sequence, final master first. */
   public List<NodeId> sequence(int partition) {
     long hash = fnv(partition, INT_BYTES);
     long[] order = new long[nodeHashes.length];
@@ -56,7 +54,7 @@ public final class Placement {
     return hash;
   }
 
-  /** One-at-a-time over both numbers, least significant byte first, in 64 bits. */
+  /** The 64-bit Jenkins one-at-a-time hash of both numbers, least significant byte first. */
   private static long jenkins(long first, long second) {
     long hash = 0;
     for (int i = 0; i < 2 * LONG_BYTES; i++) {

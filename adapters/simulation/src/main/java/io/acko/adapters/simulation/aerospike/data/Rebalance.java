@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a CE 8.1.2 node decides about one partition when the exchange of a new cluster is done. */
+/** Plans the migrations of one partition for a new cluster, like server 8.1.2. */
 final class Rebalance {
   private static final int LAST_SHARED_FAMILY = 14;
 
@@ -55,12 +55,12 @@ final class Rebalance {
     partition.sequence().forEach(shelf -> shelf.counters().fresh++);
   }
 
-  /** Replicas take the final version, all others have nothing any more. */
+  /** Sets the final version on the replicas and drops the partition elsewhere. */
   static void settle(Partition partition, long key) {
     partition.working(partition.finalMaster());
     for (NodeNamespace shelf : partition.sequence()) {
       if (!shelf.holder().isRunning()) {
-        continue; // What it left behind belongs to its next process.
+        continue; // Its stored data belongs to the next process.
       }
       if (partition.isReplica(shelf)) {
         boolean master = shelf == partition.finalMaster();

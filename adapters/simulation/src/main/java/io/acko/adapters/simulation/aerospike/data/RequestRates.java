@@ -3,17 +3,17 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.TreeMap;
 
 /**
- * How many requests of clients a namespace serves on one node, counted from tick to tick as servers
- * do (CE 8.1.2): a rate is known once there was traffic in two of them.
+ * Client request rates per statistics interval. As on 8.1.2, a rate is known after two intervals
+ * with traffic.
  */
 public final class RequestRates {
-  /** What clients do. */
+  /** The request type. */
   public enum Kind {
     READ,
     WRITE
   }
 
-  /** The requests of one kind, by the tick in which they came. */
+  /** Request counts per interval. */
   private static final class Count {
     private long tick = -1;
     private long now;
@@ -41,14 +41,14 @@ public final class RequestRates {
     counts.computeIfAbsent(kind, _ -> new Count()).add(tick);
   }
 
-  /** Whether there is a rate to tell at a tick. */
+  /** Returns whether a rate can be reported. */
   public boolean isKnown(Kind kind, long tick) {
     Count count = counts.get(kind);
     boolean running = count != null && count.tick == tick && count.now > 0;
     return count != null && count.busyTicks - (running ? 1 : 0) >= 2;
   }
 
-  /** How many requests came in the last whole tick before this one. */
+  /** Returns the request count of the previous interval. */
   public long lastWhole(Kind kind, long tick) {
     Count count = counts.get(kind);
     if (count == null) {

@@ -1,15 +1,14 @@
 package io.acko.adapters.simulation.aerospike.data;
 
 /**
- * One stored record.
+ * A stored record.
  *
- * @param set empty for a record in no set
- * @param generation how often it was written
- * @param at when it was last written, in milliseconds
+ * @param set empty if the record has no set
+ * @param at the last-update time in milliseconds
  */
 public record StoredRecord(String set, String value, int generation, long at) {
 
-  /** Whether this one stays where both meet; by default the later generation does. */
+  /** Returns whether this version wins conflict resolution, by default on generation. */
   public boolean beats(StoredRecord other, boolean latestWins) {
     int byGeneration = Integer.compare(generation, other.generation);
     int byTime = Long.compare(at, other.at);

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.PriorityQueue;
 
-/** What is due, by time and then in the order in which it was planned; it never runs by itself. */
+/** Scheduled actions, ordered by time and then by insertion. The caller advances the time. */
 public final class TimerQueue {
   private record Due(long at, long order, Runnable action) implements Comparable<Due> {
     @Override
@@ -16,17 +16,16 @@ public final class TimerQueue {
   private long order;
   private long now;
 
-  /** The time of what happens, or of the last thing that did. */
   public long now() {
     return now;
   }
 
-  /** Plans something, never before now. */
+  /** Schedules an action, no earlier than now. */
   public void at(long time, Runnable action) {
     due.add(new Due(Math.max(now, time), order++, action));
   }
 
-  /** Lets everything happen that is due by a time. */
+  /** Runs all actions due by {@code time}. */
   public void runUntil(long time) {
     Due next = due.peek();
     while (next != null && next.at() <= time) {

@@ -1,9 +1,7 @@
 /**
- * Records and partitions of a simulated cluster: where each partition belongs, what copy each node
- * has of it, and how copies move.
+ * Simulated records, partitions and migrations, as measured on server 8.1.2 with up to eight nodes.
  *
- * <p>The rules were measured on Aerospike CE 8.1.2.0 with clusters of up to eight nodes. Racks,
- * rosters, strong consistency, indexes, expiry and deletes are not modelled.
+ * <p>Not modelled: racks, rosters, strong consistency, indexes, expiry and deletes.
  */
 @NullMarked
 package io.acko.adapters.simulation.aerospike.data;

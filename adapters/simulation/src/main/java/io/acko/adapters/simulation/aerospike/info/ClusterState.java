@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a server says of its cluster: stability, succession, maps. */
+/** Info commands for cluster stability, membership and partition maps. */
 final class ClusterState {
   private static final int LONGEST_SIZE = 3;
   private static final Pattern DIGITS = Pattern.compile("[0-9]+");
@@ -59,7 +59,7 @@ final class ClusterState {
         : "";
   }
 
-  /** The cluster key, or the first thing that is not as asked, in the documented order. */
+  /** Returns the cluster key, or the first failed check. */
   private String stable(Command command) {
     ClusterView standing = server.standing();
     if (!standing.migrateAllowed()) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One command taken apart: a name, then a path behind {@code /} or parameters behind {@code :}.
+ * A parsed info command.
  *
- * @param path what follows the first slash, word by word; empty without one
- * @param parameters by name, which is also the order in which the server looks for them
+ * @param path the segments after the first slash
+ * @param parameters sorted by name, which is the server's lookup order
  */
 record Command(String name, List<String> path, TreeMap<String, String> parameters) {
 
@@ -25,12 +25,12 @@ record Command(String name, List<String> path, TreeMap<String, String> parameter
     return new Command(text.substring(0, end), words, path ? new TreeMap<>() : pairs(rest));
   }
 
-  /** Present with an empty value is not the same as absent: the error texts differ. */
+  /** An empty value and an absent one give different errors. */
   Optional<String> parameter(String key) {
     return Optional.ofNullable(parameters.get(key));
   }
 
-  /** A parameter, or how the server complains of its absence. */
+  /** Returns the server's error if the parameter is missing. */
   Optional<String> missing(String key) {
     String value = parameters.get(key);
     if (value == null) {
@@ -39,17 +39,16 @@ record Command(String name, List<String> path, TreeMap<String, String> parameter
     return value.isEmpty() ? Optional.of("ERROR:4:missing '" + key + "' value") : Optional.empty();
   }
 
-  /** The namespace that a command names. */
   Optional<String> namespace() {
     return parameter("namespace");
   }
 
-  /** The namespace whose settings are meant; its old name is known too. */
+  /** Returns the namespace of a configuration command, also accepting the old parameter name. */
   Optional<String> namespaceOfSettings() {
     return namespace().or(() -> parameter("id"));
   }
 
-  /** How the server complains of a namespace that is not named. */
+  /** Returns the server's error if the namespace is missing. */
   static Optional<String> complaint(Optional<String> namespace) {
     return namespace.isEmpty()
         ? Optional.of(Commands.NO_NAMESPACE)

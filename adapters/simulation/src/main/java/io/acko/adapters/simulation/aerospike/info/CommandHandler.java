@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-/** How one command is answered. */
+/** Answers one info command. */
 interface CommandHandler {
   String to(Command command);
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The commands a server knows, by name. */
+/** The registry of info commands. */
 final class Commands {
   static final String UNRECOGNIZED = "ERROR:4:unrecognized command";
   static final String ENTERPRISE_ONLY = "ERROR:25:enterprise only";
@@ -25,7 +25,7 @@ final class Commands {
     return add(name, _ -> value);
   }
 
-  /** Commands that a Community server knows only to refuse; its help leaves them out. */
+  /** Registers commands that fail as Enterprise-only and are omitted from the help. */
   Commands enterprise(String... names) {
     for (String name : names) {
       answers.put(name, _ -> ENTERPRISE_ONLY);
@@ -39,7 +39,7 @@ final class Commands {
         .orElse(UNRECOGNIZED);
   }
 
-  /** What {@code help} tells. */
+  /** Returns the names listed by {@code help}. */
   Iterable<String> names() {
     return listed;
   }

@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.Optional;
 
-/** Shows the settings of a server, and lets some be changed. */
+/** The get-config and set-config commands. */
 final class Configuration {
   private final Server server;
   private final SetConfig change;

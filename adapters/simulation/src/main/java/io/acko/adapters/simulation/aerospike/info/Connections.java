@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.aerospike.info;
 
-/** What a server counts of its clients; a body without sockets has none. */
+/** A server's connection counters. */
 public interface Connections {
-  /** Nobody ever connects. */
+  /** Counters for a server without sockets. */
   Connections NONE = new Connections() {};
 
   default long open() {

@@ -9,14 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What set-config makes of a value (CE 8.1.2): the value as it is printed afterwards, or nothing if
- * it is refused.
- */
+/** Validates and normalizes a set-config value like server 8.1.2. */
 record DynamicValue(Server server, Parameter parameter, KeyValues list) {
   private static final int LONGEST_CLUSTER_NAME = 63;
 
-  /** Read without a look at what is left of them: anything else counts as 0. */
+  /** Parameters for which a non-numeric value is read as 0. */
   private static final Set<String> CARELESS =
       Set.of("evict-tenths-pct", "stop-writes-count", "stop-writes-size");
 
@@ -70,7 +67,7 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
         .map(BigInteger::toString);
   }
 
-  /** What a number has to do with other settings, or with the state of the server. */
+  /** Checks a number against other parameters and the server's state. */
   private boolean fits(BigInteger number) {
     long value = number.longValue();
     return switch (parameter.name()) {

@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All addresses of a server and of the peers it knows; keys repeat for several peers. */
+/** The response to {@code endpoints}. Keys repeat for each peer. */
 record Endpoints(Server server) {
 
   @Override

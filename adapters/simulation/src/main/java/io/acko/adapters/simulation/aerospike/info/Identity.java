@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Who a server is: commands that never change their answer while it runs. */
+/** Info commands for the server's identity and build. */
 final class Identity {
   private static final String EDITION = "Aerospike Community Edition";
   private static final String FEATURES =

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Secondary indexes, as far as their commands show them. */
+/** Info commands for secondary indexes. */
 final class Indexes {
   private static final List<String> HISTOGRAMS =
       List.of("ttl", "object-size", "object-size-linear");
@@ -115,7 +115,7 @@ final class Indexes {
                     : "ERROR:4:unknown hist name");
   }
 
-  /** How many indexes a set has. */
+  /** Returns the number of indexes on a set. */
   long over(String namespace, String set) {
     return indexes.values().stream()
         .filter(index -> index.namespace().equals(namespace) && index.set().equals(set))

@@ -5,10 +5,8 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.time.Duration;
 
 /**
- * Answers the info commands of one server process.
- *
- * <p>Every example answer of the measured protocol is given in the same form. Commands whose
- * content goes to a log answer {@code ok}; histograms stay empty.
+ * Answers one server's info commands in the format measured on 8.1.2. Commands that only log return
+ * {@code ok}, and histograms are empty.
  */
 public final class InfoHandler {
   private final Mesh mesh;
@@ -57,13 +55,13 @@ public final class InfoHandler {
     commands.add("help", _ -> String.join(";", commands.names()));
   }
 
-  /** As {@link #answer}, for a request that waited so long until a thread took it up. */
+  /** Answers a command that was queued for {@code waited}. */
   public String answerLate(String command, long now, Duration waited) {
     long most = server.settings().service().number("info-max-ms");
     return waited.compareTo(Duration.ofMillis(most)) > 0 ? Commands.TIMEOUT : answer(command, now);
   }
 
-  /** The value for a command as it was sent, without its line end; errors are values too. */
+  /** Returns the response without its line ending. Errors are returned as text. */
   public String answer(String command, long now) {
     mesh.advance(now);
     return commands.answer(Command.parse(command));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Queries and the rest of what a server without clients has nothing to say about. */
+/** Info commands for queries, devices and threads. */
 final class Jobs {
   private final Server server;
   private String agents = "";
@@ -67,7 +67,7 @@ final class Jobs {
     return "ok";
   }
 
-  /** Only what a namespace lies on is known. */
+  /** Only the namespaces' own devices are known. */
   private String device(Command command) {
     String path = command.parameter("path").orElse("");
     boolean used =

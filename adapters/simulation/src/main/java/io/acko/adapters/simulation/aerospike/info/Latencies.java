@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** How often clients read and write, in the form of latencies; here everything is fast. */
+/** The {@code latencies} command. It reports real request rates and zero latency. */
 final class Latencies {
   private static final List<String> KINDS =
       List.of(
@@ -24,7 +24,7 @@ final class Latencies {
           "pi-query",
           "si-query");
 
-  /** Shares above 1, 2, 4 … of the unit. */
+  /** The percentages above each latency threshold. */
   private static final String SHARES = ",0.00".repeat(17);
 
   private static final double MILLIS = 1_000;
@@ -68,7 +68,7 @@ final class Latencies {
     return "{" + shelf.namespace() + "}-" + kind;
   }
 
-  /** What there is to tell, by the name of the histogram. */
+  /** Returns the histograms that have data, by name. */
   private TreeMap<String, String> known() {
     long tick = server.tick(mesh.time().now());
     String unit =

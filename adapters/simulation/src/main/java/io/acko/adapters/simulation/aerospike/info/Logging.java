@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The logging sinks of a server and their levels. */
+/** Info commands for log sinks and levels. */
 final class Logging {
   private final List<String> names = new ArrayList<>();
   private final List<TreeMap<String, String>> sinks = new ArrayList<>();

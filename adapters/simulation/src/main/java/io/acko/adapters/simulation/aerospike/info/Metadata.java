@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.aerospike.info;
 import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
 
-/** What the nodes of a cluster keep in common beside their records. */
+/** Info commands for system metadata. */
 final class Metadata {
   private final Server server;
   private final UdfModules modules;

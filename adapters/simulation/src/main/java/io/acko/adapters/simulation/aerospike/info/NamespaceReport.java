@@ -61,7 +61,7 @@ final class NamespaceReport {
     this.template = new StatisticsTemplate(new StorageStatistics(settings).in(SAMPLE), LIVE);
   }
 
-  /** Statistics, then settings. */
+  /** Returns the statistics followed by the configuration. */
   String text(long now) {
     Live live = new Live(new TreeMap<>());
     cluster(live, now);
@@ -74,7 +74,7 @@ final class NamespaceReport {
     return template.with(live.values(), budgeted, settings.toString());
   }
 
-  /** The values that change. */
+  /** The statistics that change at runtime. */
   private record Live(Map<String, String> values) {
     Live set(String key, long value) {
       values.put(key, Long.toString(value));

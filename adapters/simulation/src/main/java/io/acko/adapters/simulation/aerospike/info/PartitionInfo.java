@@ -6,7 +6,7 @@ import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 
-/** Every partition of a server in one line each, as far as it is modelled. */
+/** The response to {@code partition-info}. */
 record PartitionInfo(Server server) {
   private static final String HEADER =
       "namespace:partition:state:n_replicas:replica:succession:n_dupl:working_master:proxy_dst"

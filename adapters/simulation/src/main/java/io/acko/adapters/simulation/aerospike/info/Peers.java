@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Neighbours: who they are, who they were, and where to look for them. */
+/** Info commands for peers, alumni and seeds. */
 final class Peers {
   private static final int CONVENTIONAL_PORT = 3000;
   private static final int HIGHEST_PORT = 65_535;
@@ -100,7 +100,7 @@ final class Peers {
     return hosts(of, kind).stream().map(host -> host + ":" + port(of, kind)).toList();
   }
 
-  /** Where clients are told to go, by the access addresses or by the alternate ones. */
+  /** Returns the access addresses or the alternate access addresses. */
   static List<String> hosts(Server of, String kind) {
     List<String> access = of.order().conf().network("service").values(kind + "access-address");
     return access.isEmpty() && kind.isEmpty() ? List.of(of.order().address()) : access;
@@ -136,7 +136,7 @@ final class Peers {
     return "ok";
   }
 
-  /** Clears seeds; one that is not listed makes the whole answer an error, not the clearing. */
+  /** An unknown seed causes an error response, but the known ones are still cleared. */
   private String clear(Command command) {
     Optional<String> missing = command.missing("host-port-list");
     if (missing.isPresent()) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The statistics of a server and of its namespaces. */
+/** Info commands for node and namespace statistics. */
 final class Reports {
   private static final StatisticsTemplate STATISTICS =
       StatisticsTemplate.measured(
@@ -97,7 +97,7 @@ final class Reports {
     return standing.rebalances() == 0 ? 0 : (now() - standing.rebalancedAt()) / MILLIS;
   }
 
-  /** While migrations are not allowed there are none, however many are due. */
+  /** Reports 0 while migrations are not allowed, even if some are due. */
   private int remaining(ClusterView standing) {
     return standing.migrateAllowed()
         ? server.shelves().stream().mapToInt(shelf -> shelf.counters().remaining()).sum()
@@ -108,7 +108,7 @@ final class Reports {
     return mesh.time().now();
   }
 
-  /** Statistics, then settings; an unknown namespace has its own form of refusal. */
+  /** An unknown namespace has its own error format. */
   private String namespace(String name) {
     return server
         .shelf(name)

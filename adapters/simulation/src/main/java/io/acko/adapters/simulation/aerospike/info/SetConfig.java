@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Changes settings as CE 8.1.2 does: one parameter a command whatever else it names, one error text
- * for everything, weaker checks than in the file.
+ * Implements set-config like server 8.1.2: one parameter per command, a single error message, and
+ * weaker validation than at startup.
  */
 final class SetConfig {
   private static final String INVALID = "ERROR:4:invalid set-config parameter";
@@ -20,7 +20,7 @@ final class SetConfig {
   private final Mesh mesh;
   private final Server server;
 
-  /** A parameter with the list that it stands in and its key there. */
+  /** A parameter and its location in the runtime configuration. */
   private record Found(Parameter parameter, KeyValues list, String key, String value) {}
 
   SetConfig(Mesh mesh, Server server) {
@@ -51,7 +51,7 @@ final class SetConfig {
                     : apply(command, "namespace"));
   }
 
-  /** The first that is known and may change, by name, is applied; the others are not looked at. */
+  /** Applies the alphabetically first dynamic parameter and ignores the others. */
   private String apply(Command command, String context) {
     for (String name : command.parameters().keySet()) {
       if (!ADDRESSING.contains(name)) {

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The sets of a server: those that have records here, and those that somebody configured. */
+/** Info commands for sets. */
 final class Sets {
   private final Server server;
   private final Indexes indexes;
@@ -44,7 +44,7 @@ final class Sets {
         .collect(Collectors.joining());
   }
 
-  /** Without its name, which who asks knows already; nothing of a set that does not exist. */
+  /** Returns a set's statistics without its name, or an empty string if it does not exist. */
   private String one(NodeNamespace shelf, String set) {
     SortedMap<String, Integer> records = shelf.sets();
     return names(shelf, records).contains(set) ? told(shelf, set, records) + ";" : "";

@@ -12,16 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * A measured list of {@code key=value} in its order, of which some values are live.
- *
- * <p>Statistics are asked for all the time, so what never changes is put together once.
- */
+/** A recorded statistics response with placeholders for the values that change. */
 final class StatisticsTemplate {
   private final List<String> fixed = new ArrayList<>();
   private final List<String> live = new ArrayList<>();
 
-  /** The lines of a resource beside this class. */
+  /** Loads a template from a class path resource. */
   static StatisticsTemplate measured(String resource, Set<String> liveKeys) {
     return new StatisticsTemplate(lines(resource), liveKeys);
   }
@@ -42,7 +38,7 @@ final class StatisticsTemplate {
     fixed.add(text.toString());
   }
 
-  /** The whole with these values, and more behind it. */
+  /** Fills in the values and appends {@code rest}. */
   String with(Map<String, String> values, String... rest) {
     List<String> parts = new ArrayList<>(2 * fixed.size() + rest.length);
     for (int i = 0; i < live.size(); i++) {

@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which statistics a namespace has of its storage: of stripes, or of each file and device. */
+/** The per-stripe, per-file or per-device statistics of a namespace. */
 record StorageStatistics(KeyValues settings) {
   private static final String STRIPE = "storage-engine.stripe";
   private static final int STRIPES = 8;
@@ -24,7 +24,7 @@ record StorageStatistics(KeyValues settings) {
   private static final List<String> OF_BACKED_STRIPES =
       List.of("backing_write_q", "partial_writes", "defrag_partial_writes", "age");
 
-  /** The measured lines of a memory namespace, changed to those of this one. */
+  /** Adapts the recorded statistics of a memory namespace to this storage. */
   List<String> in(List<String> sample) {
     List<String> lines = new ArrayList<>(sample);
     if (settings.get("storage-engine").filter("device"::equals).isPresent()) {

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Truncations and evictions, as one server remembers them; no record ever goes. */
+/** Info commands for truncation and eviction. They store thresholds but delete no records. */
 final class Truncations {
   private static final Instant EPOCH = Instant.parse("2010-01-01T00:00:00Z");
 
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000);
 
-  /** In the order in which they were first given. */
+  /** In insertion order. */
   private final List<Threshold> thresholds = new ArrayList<>();
 
   private final Mesh mesh;
@@ -23,7 +23,7 @@ final class Truncations {
   private int changes;
 
   /**
-   * Older records are gone.
+   * A truncation threshold.
    *
    * @param what a namespace, or a namespace and a set
    * @param until milliseconds since 2010
@@ -44,7 +44,7 @@ final class Truncations {
         .add("eviction-reset", Truncations::evict);
   }
 
-  /** Until when records of a set are gone; 0 if none are. */
+  /** Returns a set's truncation threshold, or 0. */
   long of(String namespace, String set) {
     return thresholds.stream()
         .filter(one -> one.what().equals(namespace + "|" + set))
@@ -53,12 +53,11 @@ final class Truncations {
         .orElse(0);
   }
 
-  /** How many there are. */
   int size() {
     return thresholds.size();
   }
 
-  /** How often that changed. */
+  /** Returns the number of updates. */
   int changes() {
     return changes;
   }
@@ -102,7 +101,7 @@ final class Truncations {
     thresholds.add(threshold);
   }
 
-  /** A time is told in nanoseconds since 1970; what is no number counts as 0. */
+  /** Parses nanoseconds since 1970. A non-numeric value is read as 0. */
   private static long sinceEpoch(String lut) {
     return lut.matches("[0-9]{1,40}")
         ? new BigInteger(lut)

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** User functions, as one server remembers them; nothing ever runs one. */
+/** Info commands for UDF modules, which are stored but never run. */
 final class UdfModules {
   private final TreeMap<String, String> modules = new TreeMap<>();
   private int changes;
@@ -25,12 +25,11 @@ final class UdfModules {
         .add("udf-remove", this::remove);
   }
 
-  /** How many there are. */
   int size() {
     return modules.size();
   }
 
-  /** How often that changed. */
+  /** Returns the number of updates. */
   int changes() {
     return changes;
   }
@@ -83,7 +82,7 @@ final class UdfModules {
     return "ok";
   }
 
-  /** No compiler is here; what does not close its brackets is certainly no module. */
+  /** Checks only that brackets are balanced. */
   private static Optional<String> complaint(String lua) {
     Deque<Character> open = new ArrayDeque<>();
     for (int i = 0; i < lua.length(); i++) {

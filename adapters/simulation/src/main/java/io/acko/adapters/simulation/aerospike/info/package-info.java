@@ -1,7 +1,4 @@
-/**
- * The info protocol over the model of a server: what CE 8.1.2 answers to each command, in its own
- * words, errors included.
- */
+/** The simulated server's info commands, with the responses and errors of server 8.1.2. */
 @NullMarked
 package io.acko.adapters.simulation.aerospike.info;
 

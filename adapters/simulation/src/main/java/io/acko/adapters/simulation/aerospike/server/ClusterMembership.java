@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A membership that its principal proposed: agreed, exchanged, seen under a new key, rebalanced; or
- * stuck for good where settings are in conflict (the order and times of CE 8.1.2).
+ * One proposed cluster, from agreement through exchange to rebalance. It stalls if the nodes'
+ * configurations conflict.
  */
 final class ClusterMembership {
   private static final long KEY_BITS = (1L << 48) - 1;
@@ -26,7 +26,7 @@ final class ClusterMembership {
   private boolean conflict;
   private boolean rebalanced;
 
-  /** Members in the order of the succession. */
+  /** Takes the members in succession order. */
   ClusterMembership(Mesh mesh, List<Server> members) {
     this.mesh = mesh;
     this.members = List.copyOf(members);
@@ -47,20 +47,20 @@ final class ClusterMembership {
     return rebalanced && !conflict && !superseded;
   }
 
-  /** Lets a node send as many partitions at once as it may now. */
+  /** Starts more of a node's migrations if it has free threads. */
   void resume(Server server) {
     if (isSettled()) {
       migrator.resume(server.id());
     }
   }
 
-  /** Another cluster takes its place: what moves, moves no more. */
+  /** Cancels the migrations, because a new cluster replaces this one. */
   void supersede() {
     superseded = true;
     migrator.stop();
   }
 
-  /** All members have accepted; the exchange begins. */
+  /** Starts the exchange after all members have accepted. */
   void agree() {
     if (superseded) {
       return;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What one server reports of its cluster; it may be long out of date, as on a real one. */
+/** One node's view of its cluster, which can be stale. */
 public final class ClusterView {
   private List<NodeId> succession = List.of();
   private long key;
@@ -20,7 +20,7 @@ public final class ClusterView {
   private List<NodeId> duplicates = List.of();
   private final Map<String, Integer> namespaceSizes = new TreeMap<>();
 
-  /** All members, the principal first; empty without a cluster. */
+  /** Returns the members, principal first, or an empty list without a cluster. */
   public List<NodeId> succession() {
     return succession;
   }
@@ -29,12 +29,12 @@ public final class ClusterView {
     return succession.size();
   }
 
-  /** The cluster key as it is printed; {@code 0} without a cluster. */
+  /** Returns the cluster key, or {@code 0} without a cluster. */
   public String key() {
     return new NodeId(key).toString();
   }
 
-  /** The highest node id; {@code 0} without a cluster. */
+  /** Returns the highest node id, or {@code 0} without a cluster. */
   public String principal() {
     return succession.isEmpty() ? "0" : succession.getFirst().toString();
   }
@@ -51,7 +51,7 @@ public final class ClusterView {
     return migrateAllowed;
   }
 
-  /** Whether it has been an orphan for so long that it answers for nothing any more. */
+  /** Returns whether the node has been an orphan long enough to drop its partitions. */
   public boolean isAbandoned() {
     return abandoned;
   }
@@ -60,7 +60,7 @@ public final class ClusterView {
     return clusterGeneration;
   }
 
-  /** -1 until the first rebalance: no client connects before. */
+  /** Returns -1 until the first rebalance, before which clients cannot connect. */
   public int partitionGeneration() {
     return partitionGeneration;
   }
@@ -73,12 +73,12 @@ public final class ClusterView {
     return rebalancedAt;
   }
 
-  /** Its own node id if another process has it too. */
+  /** Returns this node's id if another node also uses it. */
   public List<NodeId> duplicates() {
     return duplicates;
   }
 
-  /** How many nodes of the cluster have a namespace. */
+  /** Returns the number of members that have the namespace. */
   public int namespaceSize(String namespace) {
     return namespaceSizes.getOrDefault(namespace, 0);
   }

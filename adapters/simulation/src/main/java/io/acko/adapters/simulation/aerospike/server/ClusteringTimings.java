@@ -3,62 +3,62 @@ package io.acko.adapters.simulation.aerospike.server;
 import io.acko.adapters.simulation.engine.RandomStream;
 
 /**
- * How long membership takes, in milliseconds, as measured on CE 8.1.2.
+ * Clustering delays in milliseconds, as measured on server 8.1.2.
  *
- * @param measured false lets everything happen at once, for tests that are not about time
+ * @param measured false to make all delays zero
  */
 public record ClusteringTimings(boolean measured) {
-  /** Largest quantum, whatever the heartbeat. */
+  /** The upper limit of the clustering quantum. */
   private static final long LONGEST_QUANTUM = 5_000;
 
   private static final int GIVING_UP = 5;
   private static final long USUAL_PULSE = 150;
 
-  /** A time between two, none if nothing takes any. */
+  /** Returns a random delay in the range, or zero if delays are disabled. */
   long between(RandomStream chance, int least, int most) {
     int drawn = least + chance.below(most - least + 1);
     return measured ? drawn : 0;
   }
 
-  /** From the start of a process to its open ports; loading records takes longer. */
+  /** Time from process start until the ports open, including the cold start. */
   long opening(RandomStream chance, int records) {
     return between(chance, 130, 170) + (measured ? records / 33 : 0);
   }
 
-  /** Between two decisions of a principal. */
+  /** Time between the principal's decisions. */
   long quantum(Server server) {
     long whole = expiry(server) + 2 * slack(server);
     return measured ? Math.min(LONGEST_QUANTUM, whole) : 0;
   }
 
-  /** A node that is silent for so long has gone. */
+  /** The heartbeat timeout. */
   long expiry(Server server) {
     long whole = server.heartbeat("interval") * server.heartbeat("timeout");
     return measured ? whole : 0;
   }
 
-  /** A pulse and the longest way through the fabric. */
+  /** One heartbeat interval plus the maximum fabric latency. */
   long slack(Server server) {
     return measured ? server.heartbeat("interval") + server.fabricLatency() : 0;
   }
 
-  /** From hearing of a node to acting on it. */
+  /** Time from discovering a node to reclustering. */
   long afterArrival(Server server) {
     return 2 * slack(server) + quantum(server) / 2;
   }
 
-  /** From the last pulse of a node to acting on its loss. */
+  /** Time from a node's last heartbeat to reclustering. */
   long afterDeparture(Server server) {
     return Math.min(quantum(server), expiry(server) + 2 * slack(server) + quantum(server) / 4);
   }
 
-  /** How much later than planned a loss is acted on; with faster pulses not as much. */
+  /** Random extra delay after a node loss, which scales with the heartbeat interval. */
   long hesitation(RandomStream chance, Server lost, boolean led) {
     long drawn = led ? between(chance, 250, 1_050) : between(chance, 90, 420);
     return drawn * Math.min(USUAL_PULSE, lost.heartbeat("interval")) / USUAL_PULSE;
   }
 
-  /** How long an orphan goes on showing its last cluster, even where nothing else takes time. */
+  /** How long an orphan reports its last cluster. This applies even if delays are disabled. */
   long givingUp(Server server) {
     long expiry = server.heartbeat("interval") * server.heartbeat("timeout");
     return GIVING_UP

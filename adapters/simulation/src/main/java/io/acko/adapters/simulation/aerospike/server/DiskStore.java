@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files and devices of all servers: what outlives a process, until it is wiped. */
+/** The persistent storage of all simulated servers. */
 final class DiskStore {
   private final int partitions;
   private final TreeMap<Place, NodeNamespace> stored =
       new TreeMap<>(Comparator.comparing(Place::toString));
 
-  /** A namespace on its files and devices; with one of them gone nothing is left of it. */
+  /** A namespace's files and devices. Losing one of them loses all its data. */
   private record Place(String namespace, List<Spot> spots) {
     static Place of(Server server, ConfBlock namespace) {
       ConfBlock engine = namespace.block("storage-engine");
@@ -42,7 +42,7 @@ final class DiskStore {
     this.partitions = partitions;
   }
 
-  /** Gives a process its namespaces, with what is stored, and says how many records that is. */
+  /** Loads a server's namespaces from storage and returns the record count. */
   int furnish(Server server) {
     int records = 0;
     for (ConfBlock namespace : server.order().conf().namespaces()) {
@@ -56,7 +56,7 @@ final class DiskStore {
     return records;
   }
 
-  /** Keeps what a process that ends leaves behind; a killed one had no time to flush. */
+  /** Stores a stopping server's data. An unclean stop loses unflushed writes. */
   void keep(Server server, boolean cleanly, long now) {
     for (ConfBlock namespace : server.order().conf().namespaces()) {
       Optional<NodeNamespace> shelf = server.shelf(namespace.name());

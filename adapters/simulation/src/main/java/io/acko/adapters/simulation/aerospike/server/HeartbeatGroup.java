@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers that hear one another, and what the highest of them decides: the clustering of CE 8.1.2
- * with its measured waits, seen from above.
+ * A set of nodes that receive each other's heartbeats, and the clustering decisions of its
+ * principal.
  */
 final class HeartbeatGroup {
-  /** Each of eight ignores a ninth. */
+  /** A full cluster ignores a ninth node. */
   private static final int LARGEST = 8;
 
   private final Mesh mesh;
@@ -42,7 +42,7 @@ final class HeartbeatGroup {
     return Optional.ofNullable(cluster);
   }
 
-  /** Its pulses are heard for the first time. */
+  /** Handles a node's first heartbeat. */
   void arrived(Server server) {
     if (!server.isRunning()) {
       return;
@@ -62,7 +62,7 @@ final class HeartbeatGroup {
     plan(mesh.time().now() + wait + tempo.between(mesh.chance(), 40, 110));
   }
 
-  /** Another one is within hearing: the cluster with the lower principal moves over. */
+  /** Merges another group. The cluster with the lower principal joins the other. */
   void absorb(HeartbeatGroup other) {
     other.cluster().ifPresent(passing::add);
     for (Server server : other.present) {
@@ -77,7 +77,7 @@ final class HeartbeatGroup {
     plan(mesh.time().now() + tempo.between(mesh.chance(), 3_300, 4_500));
   }
 
-  /** The process of a server has ended; nobody is told, its pulses stop. */
+  /** Handles the end of a node's heartbeats. */
   void fellSilent(Server server, long lastPulse) {
     ignored.remove(server);
     long noticed = lastPulse + tempo.expiry(server) + tempo.between(mesh.chance(), 20, 90);
@@ -107,7 +107,7 @@ final class HeartbeatGroup {
     }
   }
 
-  /** The same members under a new key. */
+  /** Reforms the cluster with the same members and a new key. */
   String recluster(Server asked) {
     if (cluster == null || cluster.principal() != asked) {
       return "ignored-by-non-principal";
@@ -119,7 +119,7 @@ final class HeartbeatGroup {
     return "ok";
   }
 
-  /** Looks again after a quantum, as an orphan does all the time. */
+  /** Re-evaluates the membership after one quantum. */
   void reconsider(Server server) {
     plan(mesh.time().now() + tempo.quantum(server));
   }

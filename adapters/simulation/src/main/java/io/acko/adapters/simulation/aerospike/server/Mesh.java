@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All server processes that could meet, with their storage.
+ * All simulated servers and their storage.
  *
- * <p>Every call first lets happen what is due by the time it names, so times must not go back.
+ * <p>Each call first advances the model to the given time, which must not decrease.
  */
 public final class Mesh {
   private final MeshSettings settings;
@@ -27,7 +27,7 @@ public final class Mesh {
     this.warehouse = new DiskStore(settings.partitions());
   }
 
-  /** Starts a process whose file has been accepted. */
+  /** Starts a server with a valid configuration. */
   public Server start(ServerStartParameters order, long now) {
     advance(now);
     Server server = new Server(order, now);
@@ -42,7 +42,7 @@ public final class Mesh {
     return server;
   }
 
-  /** Ends a process; a killed one loses what it had not written to its storage yet. */
+  /** Stops a server. An unclean stop loses unflushed writes. */
   public void stop(Server server, boolean cleanly, long now) {
     advance(now);
     if (!server.isRunning()) {
@@ -55,17 +55,17 @@ public final class Mesh {
     advance(now);
   }
 
-  /** Everything on a volume is gone, as when its claim is deleted or it is wiped. */
+  /** Erases a volume. */
   public void wipe(String volume) {
     warehouse.wipe(volume);
   }
 
-  /** Lets everything happen that is due. */
+  /** Runs all events due by {@code now}. */
   public void advance(long now) {
     time.runUntil(now);
   }
 
-  /** How a client reads and writes through a server; nothing while no client connects to it. */
+  /** Returns client access through a server, or empty if it accepts no clients. */
   public Optional<DataPath> through(Server server, String namespace, long now) {
     advance(now);
     boolean masterCommits =
@@ -79,7 +79,7 @@ public final class Mesh {
         : Optional.empty();
   }
 
-  /** Gives the cluster of a server a new key, if it is the one to do so. */
+  /** Reforms the cluster if this server is its principal. */
   public String recluster(Server server) {
     return server
         .neighbourhood()
@@ -88,16 +88,16 @@ public final class Mesh {
   }
 
   /**
-   * Until then no name leads anywhere: a server that starts finds nobody and is a cluster by
-   * itself, while those that know one another go on.
+   * Fails DNS lookups until the given time. Starting nodes find no seeds; existing connections are
+   * unaffected.
    */
   public void resolveNoNames(long until) {
     namesUnresolvedUntil = until;
   }
 
   /**
-   * No other server hears this one until then, while clients reach it: it becomes a cluster by
-   * itself. Not measured, but put together of a loss and a merger, which were.
+   * Isolates a node from its peers, but not from clients, until the given time. This combines the
+   * measured node loss and merge; it was not itself measured.
    */
   public void cutOff(Server server, long until) {
     if (!server.isRunning() || server.isCutOff() || server.neighbourhood().isEmpty()) {
@@ -120,12 +120,12 @@ public final class Mesh {
         });
   }
 
-  /** A server got another seed: whoever is there may be heard soon. */
+  /** Called when a server gets a new seed. */
   public void seedAdded(Server server) {
     after(settings.tempo().between(chance, 100, 1_500), () -> meet(server));
   }
 
-  /** A setting of a server changed that others than itself notice. */
+  /** Called when a parameter that affects other nodes changes. */
   public void settingChanged(Server server, String parameter) {
     switch (parameter) {
       case "migrate-threads" ->
@@ -152,7 +152,6 @@ public final class Mesh {
     return chance;
   }
 
-  /** What is to happen, and the time of what does. */
   public TimerQueue time() {
     return time;
   }
@@ -191,7 +190,7 @@ public final class Mesh {
     return neighbourhoods.stream().filter(one -> one.isLinkedTo(server)).toList();
   }
 
-  /** Tries its seeds until their names lead somewhere. */
+  /** Retries the seeds until their names resolve. */
   private void seek(Server server) {
     if (time.now() < namesUnresolvedUntil) {
       after(Math.max(1, settings.tempo().between(chance, 1_000, 2_000)), () -> seek(server));
@@ -208,7 +207,7 @@ public final class Mesh {
     }
   }
 
-  /** The others drop it after three pulses with another name; it looks for a new place then. */
+  /** Peers drop the node after three heartbeats with a different cluster name. */
   private void renamed(Server server) {
     long pulses = 3 * server.heartbeat("interval");
     long lastPulse = time.now() + pulses - settings.tempo().expiry(server);
@@ -217,7 +216,7 @@ public final class Mesh {
     after(pulses + settings.tempo().between(chance, 1_500, 3_000), () -> settle(server));
   }
 
-  /** Thresholds are looked at every ten seconds. */
+  /** Stop-writes thresholds are checked every ten seconds. */
   private long untilCheck(Server server) {
     long period = 10_000;
     return settings.tempo().measured() ? period - (time.now() - server.started()) % period : 0;

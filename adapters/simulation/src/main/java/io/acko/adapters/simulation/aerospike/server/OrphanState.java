@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Servers without a cluster: they show their last one for a while, then none (CE 8.1.2). */
+/** Handles nodes without a cluster, which report their last cluster for a while. */
 final class OrphanState {
   private final Mesh mesh;
 
@@ -13,7 +13,7 @@ final class OrphanState {
     this.mesh = mesh;
   }
 
-  /** The server belongs to no cluster any more. */
+  /** Makes a node an orphan. */
   void make(Server server) {
     if (!server.standing().isMember()) {
       server.standing().orphaned();
@@ -32,7 +32,7 @@ final class OrphanState {
     }
   }
 
-  /** Two processes with one node id: neither gets into a cluster, nor stays in it. */
+  /** Excludes nodes with duplicate ids from the cluster. */
   List<Server> markTwins(List<Server> present) {
     List<Server> found = new ArrayList<>();
     for (Server server : present) {

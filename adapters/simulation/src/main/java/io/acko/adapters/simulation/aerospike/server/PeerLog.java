@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The peers one server has seen, with the node-local generation that grows by two for each arrival
- * and by one for each departure (measured on CE 8.1.2).
+ * A node's current and former peers. The peers generation increases by two per arrival and by one
+ * per departure.
  */
 public final class PeerLog {
   private final List<Peer> peers = new ArrayList<>();
   private int generation;
 
-  /** One server it has seen. */
+  /** A current or former peer. */
   public record Peer(Server server, boolean present, int generation) {}
 
   void arrived(Server server) {
@@ -24,7 +24,7 @@ public final class PeerLog {
     put(new Peer(server, false, generation));
   }
 
-  /** Forgets those that have gone. */
+  /** Clears the alumni. */
   public void forgetDeparted() {
     peers.removeIf(peer -> !peer.present());
   }
@@ -33,7 +33,7 @@ public final class PeerLog {
     return generation;
   }
 
-  /** All it remembers, in the order of their first arrival. */
+  /** Returns all peers in order of first arrival. */
   public List<Peer> all() {
     return List.copyOf(peers);
   }

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 
-/** The next decision of a principal: whatever happens before it may put it off, never bring on. */
+/** Schedules the principal's next decision. Events can postpone it but not advance it. */
 final class ReclusterTimer {
   private final TimerQueue time;
   private final Runnable decision;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One server process from its start to its end. */
+/** One simulated Aerospike server process. */
 public final class Server implements MigrationNode {
   private final ServerStartParameters order;
   private final NodeId id;
@@ -37,7 +37,6 @@ public final class Server implements MigrationNode {
     seeds.removeIf(order::isMeantBy);
   }
 
-  /** What it was started with. */
   public ServerStartParameters order() {
     return order;
   }
@@ -55,7 +54,6 @@ public final class Server implements MigrationNode {
     return started;
   }
 
-  /** What it reports of its cluster. */
   public ClusterView standing() {
     return standing;
   }
@@ -64,12 +62,12 @@ public final class Server implements MigrationNode {
     return peers;
   }
 
-  /** The seeds it tries, each as {@code host:port}. */
+  /** Returns the seeds as {@code host:port}. */
   public List<String> seeds() {
     return seeds;
   }
 
-  /** Its namespaces in the order of its file. */
+  /** Returns the namespaces in configuration order. */
   public List<NodeNamespace> shelves() {
     return shelves;
   }
@@ -87,7 +85,7 @@ public final class Server implements MigrationNode {
     return !ended;
   }
 
-  /** Whether its ports are open. */
+  /** Returns whether the server is listening. */
   public boolean isOpen() {
     return open && !ended;
   }
@@ -111,12 +109,12 @@ public final class Server implements MigrationNode {
     return now + skew.toMillis();
   }
 
-  /** Sets its clock ahead or back; that decides between two copies that were written as often. */
+  /** Sets the clock skew, which breaks ties between records of equal generation. */
   public void skew(Duration ahead) {
     skew = ahead;
   }
 
-  /** How long it counts before it tells rates anew. */
+  /** Returns the statistics interval. */
   public long tickMillis() {
     return 1_000 * Math.max(1, settings.service().number("ticker-interval"));
   }
@@ -194,7 +192,10 @@ public final class Server implements MigrationNode {
     cutOff = now;
   }
 
-  /** Whether the two hear each other: by name, and by a seed of either or as acquaintances. */
+  /**
+   * Returns whether the nodes exchange heartbeats, which needs the same cluster name and a seed or
+   * a shared discovery group.
+   */
   boolean hears(Server other) {
     boolean acquainted =
         order.acquaintance().isPresent() && order.acquaintance().equals(other.order.acquaintance());

@@ -6,15 +6,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * What a process is started with.
+ * The startup parameters of a server.
  *
- * @param hardwareId its node id unless the file fixes one, as made from a network card
- * @param address where it listens
- * @param port of the service
- * @param names under which others may have it among their seeds, its address included
- * @param mounts where its files and devices lie
- * @param host what it finds on its machine
- * @param acquaintance servers of one acquaintance hear one another without seeds
+ * @param hardwareId the node id, unless the configuration sets one
+ * @param port the service port
+ * @param names the host names and addresses by which seeds can refer to it
+ * @param acquaintance a discovery group whose members find each other without seeds
  */
 public record ServerStartParameters(
     ServerConf conf,
@@ -27,10 +24,10 @@ public record ServerStartParameters(
     HostEnvironment host,
     Optional<String> acquaintance) {
 
-  /** The build that was measured. */
+  /** The server version that the model was measured on. */
   public static final String MEASURED_BUILD = "8.1.2.0";
 
-  /** Whether a seed, given as {@code host:port}, is this server. */
+  /** Returns whether a {@code host:port} seed refers to this server. */
   boolean isMeantBy(String seed) {
     int port = conf.heartbeatPort();
     return names.stream().anyMatch(name -> seed.equals(name + ":" + port));

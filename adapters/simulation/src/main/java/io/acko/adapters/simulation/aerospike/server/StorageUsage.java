@@ -5,21 +5,20 @@ import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import java.util.Optional;
 
 /**
- * How much of its storage a namespace uses, and whether that stops writes (CE 8.1.2).
+ * A namespace's storage usage and stop-writes state.
  *
- * @param total configured size in bytes
- * @param used 80 bytes a record, as small records were seen to need
- * @param available share of whole free write blocks; 87 % for an empty 512M
+ * @param total the configured size in bytes
+ * @param used the used bytes
+ * @param available the percentage of free write blocks; 87 for an empty 512M namespace
  */
 public record StorageUsage(long total, long used, int available, boolean stops) {
-  /** What a small record was seen to need, in bytes. */
+  /** The measured size of a small record, in bytes. */
   public static final long A_RECORD = 80;
 
   private static final long BLOCK = 8L << 20;
   private static final int STRIPES = 8;
   private static final int HUNDRED = 100;
 
-  /** The room of a namespace of a server now. */
   public static StorageUsage of(Server server, NodeNamespace shelf) {
     KeyValues settings = server.settings().namespace(shelf.namespace()).orElseGet(KeyValues::new);
     long total = total(settings);
@@ -34,7 +33,7 @@ public record StorageUsage(long total, long used, int available, boolean stops) 
         total, used, available, available < least || (most > 0 && usedShare >= most));
   }
 
-  /** The share used, in whole percent. */
+  /** Returns the used percentage. */
   public int usedShare() {
     return (int) (HUNDRED * used / Math.max(1, total));
   }

@@ -4,22 +4,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which volume each path of a server lies on; a volume that is made again has another name.
+ * Maps a server's paths to volumes. A recreated volume has a new name.
  *
- * @param volumes their names by the paths of their directories and devices
- * @param otherwise the name of what has no volume of its own
+ * @param volumes volume names by mount path
+ * @param otherwise the volume for all other paths
  */
 public record VolumeMounts(SortedMap<String, String> volumes, String otherwise) {
 
-  /** All paths lie on one volume. */
+  /** Maps all paths to one volume. */
   public static VolumeMounts all(String volume) {
     return new VolumeMounts(new TreeMap<>(), volume);
   }
 
-  /** The volume of a path: the one mounted nearest above it. */
+  /** Returns the volume with the longest matching mount path. */
   public String volume(String path) {
     String volume = otherwise;
-    for (var mount : volumes.entrySet()) { // Longer paths come after those that they begin with.
+    for (var mount : volumes.entrySet()) { // Longer paths sort after their prefixes.
       boolean above = path.equals(mount.getKey()) || path.startsWith(directory(mount.getKey()));
       volume = above ? mount.getValue() : volume;
     }

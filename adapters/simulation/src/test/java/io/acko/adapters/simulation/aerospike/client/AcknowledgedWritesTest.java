@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a later read says of a write that was promised. */
 class AcknowledgedWritesTest {
   private static final Write ACKED = new Write.Acked(1);
   private static final Write IN_DOUBT = new Write.InDoubt("a replica does not answer");
@@ -26,7 +25,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void anAcknowledgedWriteIsKeptOrLost() {
+  void reportsAcknowledgedWriteAsKeptOrLost() {
     ledger.wrote("key", "one", ACKED);
 
     assertThat(reading(found("one"))).containsExactly(new Verdict.Kept("key"));
@@ -35,7 +34,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void theLastAcknowledgedWriteCounts() {
+  void checksLastAcknowledgedValue() {
     ledger.wrote("key", "one", ACKED);
     ledger.wrote("key", "two", ACKED);
 
@@ -45,7 +44,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void aWriteInDoubtMayBeThereOrNotUntilAnotherIsAcknowledged() {
+  void acceptsInDoubtValueUntilNextAcknowledgement() {
     ledger.wrote("key", "one", ACKED);
     ledger.wrote("key", "two", IN_DOUBT);
     assertThat(reading(found("one"))).containsExactly(new Verdict.Kept("key"));
@@ -57,7 +56,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void whatWasNeverAcknowledgedCannotBeLost() {
+  void ignoresUnacknowledgedKeys() {
     ledger.wrote("doubtful", "one", IN_DOUBT);
     ledger.wrote("refused", "one", REFUSED);
 
@@ -66,7 +65,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void aRefusedWriteChangesNothing() {
+  void ignoresRejectedWrite() {
     ledger.wrote("key", "one", ACKED);
     ledger.wrote("key", "two", REFUSED);
 
@@ -75,7 +74,7 @@ class AcknowledgedWritesTest {
   }
 
   @Test
-  void whoCannotBeAskedSaysNothingOfTheRecord() {
+  void unavailableReadIsUnknown() {
     ledger.wrote("key", "one", ACKED);
 
     assertThat(reading(new Read.Unavailable("no partition map")))

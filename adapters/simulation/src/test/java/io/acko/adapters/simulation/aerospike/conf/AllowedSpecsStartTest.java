@@ -8,9 +8,7 @@ import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.spec.ClusterSpec;
 import org.junit.jupiter.api.Tag;
 
-/**
- * For the simulated server, which reads files by rules transcribed apart from those of admission.
- */
+/** Checks that the simulated server starts with every spec that admission accepts. */
 @Tag("slow")
 class AllowedSpecsStartTest extends AcceptedSpecsContract {
   @Override
@@ -18,7 +16,7 @@ class AllowedSpecsStartTest extends AcceptedSpecsContract {
     return 5000;
   }
 
-  /** The simulated server knows one minor version, and 8.0 lets smaller sizes pass. */
+  /** The simulated server models only 8.1, and 8.0 allows smaller sizes. */
   @Override
   protected boolean runs(ServerVersion wanted) {
     return wanted.compareTo(new ServerVersion(8, 1, 0)) >= 0;

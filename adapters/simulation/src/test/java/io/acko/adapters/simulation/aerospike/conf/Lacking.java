@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
-/** A machine that lacks everything by one of these names. */
+/** A host on which the named resource is missing. */
 public record Lacking(String name) implements HostEnvironment {
   @Override
   public long fileDescriptors() {

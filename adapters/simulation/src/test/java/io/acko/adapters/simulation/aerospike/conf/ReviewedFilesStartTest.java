@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A server starts with every file of which the operator has nothing to say. */
+/** Checks that the simulated server starts with every configuration that passes validation. */
 class ReviewedFilesStartTest {
   private static final long SEED = Long.getLong("reviewed.seed", System.nanoTime());
 
@@ -80,7 +80,7 @@ class ReviewedFilesStartTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void withAnyValueOfOneParameter(RawRow row) {
+  void startsWithEveryAcceptedParameterValue(RawRow row) {
     int admitted = 0;
     for (JsonValue value : values(row)) {
       ConfigValidationResult review =
@@ -113,7 +113,7 @@ class ReviewedFilesStartTest {
   }
 
   @Test
-  void withGoodValuesOfSeveralParameters() {
+  void startsWithAcceptedParameterCombinations() {
     System.out.println("reviewed.seed=" + SEED);
     Random random = new Random(SEED);
     List<RawRow> rows = rows().stream().filter(row -> !row.isEnterprise()).toList();

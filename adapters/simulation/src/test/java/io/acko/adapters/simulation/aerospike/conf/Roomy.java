@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
-/** A machine with as many open files as anybody can ask for, since no file tells its limit. */
+/** A host with no open-file limit, which validation cannot know. */
 public record Roomy() implements HostEnvironment {
   @Override
   public long fileDescriptors() {

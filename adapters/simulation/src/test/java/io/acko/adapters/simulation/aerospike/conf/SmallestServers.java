@@ -3,9 +3,9 @@ package io.acko.adapters.simulation.aerospike.conf;
 import java.util.Optional;
 import java.util.Set;
 
-/** What simulated servers with the smallest files there are report as their settings. */
+/** The runtime configuration of simulated servers with minimal configuration files. */
 final class SmallestServers {
-  /** Of these no server tells a value through {@code get-config}, whatever it goes by. */
+  /** Parameters that {@code get-config} never reports. */
   static final Set<String> NEVER_REPORTED =
       Set.of("mod-lua/cache-enabled", "mod-lua/user-path", "service/feature-key-file");
 
@@ -52,7 +52,7 @@ final class SmallestServers {
 
   private SmallestServers() {}
 
-  /** What is reported of a parameter, by context and name; empty if nothing is. */
+  /** Returns the reported value of {@code context/name}, if any. */
   static Optional<String> reported(String place) {
     int slash = place.lastIndexOf('/');
     String context = place.substring(0, slash);
@@ -60,7 +60,7 @@ final class SmallestServers {
     return switch (context) {
       case "service" -> SETTINGS.service().get(name);
       case "namespace" -> namespace("test").get(name);
-      // Only with backing there is anything to flush.
+      // flush-size applies only with storage backing.
       case "namespace.memory" -> namespace("backed").get("storage-engine." + name);
       case "namespace.device" -> namespace("disk").get("storage-engine." + name);
       case "namespace.geo2dsphere-within" -> namespace("test").get("geo2dsphere-within." + name);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A bad file ends the start with the measured text and exit code. */
+/** Checks startup errors and exit codes against those of server 8.1.2. */
 class StartupErrorTest {
   private static final String GOOD =
       """
@@ -52,7 +52,7 @@ class StartupErrorTest {
   }
 
   @Test
-  void theSmallestFileStarts() {
+  void minimalConfigurationStarts() {
     assertThat(refusal(GOOD)).isEqualTo("starts");
     assertThat(refusal(GOOD.replace("\n", "\r\n"))).isEqualTo("starts");
     assertThat(refusal(GOOD.replace("3000", "3000 # a comment { }"))).isEqualTo("starts");
@@ -85,7 +85,7 @@ class StartupErrorTest {
           mesh | cast | line 9 :: mode has unknown value 'cast'
           namespace test { | namespace aaaaaaaaaabbbbbbbbbbccccccccccdd { | {aaaaaaaaaabbbbbbbbbbccccccccccdd} namespace name too long (max length is 31)
           """)
-  void aMissingOrWrongValueIsNamed(String what, String instead, String text) {
+  void reportsMissingOrInvalidValue(String what, String instead, String text) {
     assertThat(refusal(GOOD.replace(what, instead == null ? "" : instead)))
         .isEqualTo(text + " (1)");
   }
@@ -115,12 +115,12 @@ class StartupErrorTest {
           heartbeat | tls x { | line 8 :: 'tls' is enterprise-only
           mode | connect-timeout-ms 600 | 'connect-timeout-ms' must be <= 'interval' * 'timeout' / 3
           """)
-  void aLineTooManyIsNamed(String before, String line, String text) {
+  void reportsUnexpectedLine(String before, String line, String text) {
     assertThat(refusal(with(before, line))).isEqualTo(text + " (1)");
   }
 
   @Test
-  void sectionsAndBracesAreCounted() {
+  void rejectsInvalidSectionsAndBraces() {
     String namespace = GOOD.substring(GOOD.indexOf("namespace"));
     assertThat(refusal("xdr {\n}\n" + GOOD)).isEqualTo("line 1 :: 'xdr' is enterprise-only (1)");
     assertThat(refusal("security {\n}\n" + GOOD))
@@ -138,7 +138,7 @@ class StartupErrorTest {
   }
 
   @Test
-  void seedsSinksAndIdsHaveTheirOwnRefusals() {
+  void rejectsInvalidSeedsLogSinksAndNodeIds() {
     String seeds =
         IntStream.range(0, 9)
             .mapToObj(i -> "mesh-seed-address-port 10.0.0." + i + " 3002")
@@ -156,7 +156,7 @@ class StartupErrorTest {
   }
 
   @Test
-  void theCommunityLimitCountsTheConfiguredSizeOverTwiceTheReplicationFactor() {
+  void communityLimitDependsOnSizeAndReplicationFactor() {
     assertThat(refusal(GOOD.replace("512M", "2560G"))).isEqualTo("starts");
     assertThat(refusal(GOOD.replace("512M", "2562G")))
         .isEqualTo("Community Edition limit exceeded (1)");
@@ -188,8 +188,7 @@ class StartupErrorTest {
           nothing | storage-engine memory {%n    data-size 512M%n  } | replication-factor 2 | {test} must configure 'storage-engine' (1)
           nothing | storage-engine memory { | storage-engine memory {%n data-size 1G%n}%n storage-engine memory { | {test} can only configure one 'storage-engine' (1)
           """)
-  void theMachineMayLackWhatTheFileNeeds(
-      String lacking, String what, String instead, String refused) {
+  void reportsMissingHostResources(String lacking, String what, String instead, String refused) {
     String text = GOOD.replace(what.replace("%n", "\n"), instead.replace("%n", "\n"));
 
     assertThat(refusal(text, new Lacking(lacking))).isEqualTo(refused);
@@ -210,7 +209,7 @@ class StartupErrorTest {
           storage-engine | default-ttl 0
           cluster-name | migrate-threads 1 and more words than count
           """)
-  void whatMayBeSurprisingIsNoErrorAtTheStart(String before, String line) {
+  void acceptsUnusualButValidLines(String before, String line) {
     HostEnvironment unresolved = new Lacking("nosuch.invalid");
     String text =
         line.startsWith("info") ? with(before, "info {\n anything at all\n }") : with(before, line);
@@ -219,7 +218,7 @@ class StartupErrorTest {
   }
 
   @Test
-  void theTableHasEveryParameterOfTheReference() {
+  void parameterTableIsComplete() {
     List<Parameter> all = ParameterTable.MEASURED.all();
     assertThat(all.stream().filter(p -> p.change() == Parameter.Change.YES && !p.enterprise()))
         .hasSizeGreaterThan(95);

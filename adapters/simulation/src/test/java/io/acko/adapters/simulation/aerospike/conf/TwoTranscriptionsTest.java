@@ -18,10 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * The operator's table of parameters and that of the simulated server were written down one without
- * the other, so that a slip in one of them shows as a difference here.
- */
+/** Compares the independently written parameter tables of the operator and the simulated server. */
 class TwoTranscriptionsTest {
   private static final io.acko.domain.aerospike.parameter.ParameterTable OPERATOR =
       io.acko.domain.aerospike.parameter.ParameterTable.of(
@@ -46,14 +43,14 @@ class TwoTranscriptionsTest {
   }
 
   @Test
-  void bothTellTheSameOfEveryParameter() {
+  void parameterDefinitionsMatch() {
     TreeMap<String, String> operator = new TreeMap<>();
     OPERATOR.parameters().stream()
-        .filter(one -> !one.context().equals("network/tls")) // Refused with its whole section.
+        .filter(one -> !one.context().equals("network/tls")) // The whole section is rejected.
         .forEach(one -> operator.put(place(one.context(), one.name()), told(one)));
     TreeMap<String, String> server = new TreeMap<>();
     ParameterTable.MEASURED.all().stream()
-        .filter(one -> one.change() != Parameter.Change.ONLY_DYNAMIC) // No file has it.
+        .filter(one -> one.change() != Parameter.Change.ONLY_DYNAMIC) // Not allowed in the file.
         .forEach(one -> server.put(one.context() + "/" + one.name(), told(one)));
 
     TreeSet<String> all = new TreeSet<>(operator.keySet());
@@ -84,7 +81,7 @@ class TwoTranscriptionsTest {
   }
 
   @Test
-  void bothGiveTheSameHintForWhatIsGone() {
+  void obsoleteParameterHintsMatch() {
     assertThat(OPERATOR.obsolete())
         .isNotEmpty()
         .allSatisfy(
@@ -99,7 +96,7 @@ class TwoTranscriptionsTest {
     return ParameterTable.MEASURED.hint(place[0], place[1]).orElse("none");
   }
 
-  /** What the smallest file has to say, so that no server reports a default of it. */
+  /** Required parameters, which have no default. */
   private static final Set<String> SAID_BY_EVERY_FILE =
       Set.of(
           "service/cluster-name",
@@ -111,17 +108,17 @@ class TwoTranscriptionsTest {
           "namespace.memory/filesize",
           "namespace.device/filesize");
 
-  /** What a server finds by itself, and what it reports of it on the host of the measurements. */
+  /** Defaults that depend on the host, with their measured values. */
   private static final Map<String, String> FOUND_BY_THE_SERVER =
       Map.of(
           "service/batch-index-threads", "2",
-          "service/service-threads", "10", // Five for each processor, since one lies on a device.
+          "service/service-threads", "10", // Five per CPU, because one namespace uses a device.
           "service/node-id", "A1",
           "network.service/access-port", "0",
           "network.service/alternate-access-port", "0",
           "network.heartbeat/mtu", "65536");
 
-  /** A server reports no address that nobody configured. */
+  /** The server does not report addresses that are not configured. */
   private static final Set<String> FOUND_AND_NOT_REPORTED =
       Set.of("network.service/access-address", "network.heartbeat/address");
 
@@ -130,7 +127,7 @@ class TwoTranscriptionsTest {
   }
 
   @Test
-  void bothHaveTheSameDefaults() {
+  void defaultsMatch() {
     TreeMap<String, String> operator = new TreeMap<>();
     TreeMap<String, String> server = new TreeMap<>();
     TreeSet<String> found = new TreeSet<>();
@@ -154,7 +151,7 @@ class TwoTranscriptionsTest {
     assertThat(server.values().stream().filter(value -> !value.equals("null")))
         .hasSizeGreaterThan(170);
     assertThat(server)
-        .as("what is reported only where it is configured")
+        .as("parameters reported only if configured")
         .allSatisfy(
             (place, value) ->
                 assertThat(!isReportedWhenConfigured(place) || value.equals("null"))
@@ -168,7 +165,7 @@ class TwoTranscriptionsTest {
         .isEmpty();
   }
 
-  /** Values at the edges and beyond, wrong words, and each word of an enumeration. */
+  /** Returns boundary, out-of-range, invalid and enumerated values. */
   private static List<String> values(Parameter of) {
     List<String> values = new ArrayList<>(List.of("true", "FALSE", "yes", "x", "-2", "1.5", "1KB"));
     for (Optional<BigInteger> edge : List.of(of.least(), of.most())) {
@@ -185,7 +182,7 @@ class TwoTranscriptionsTest {
   }
 
   @Test
-  void bothAcceptTheSameValues() {
+  void acceptedValuesMatch() {
     List<String> differences = new ArrayList<>();
     for (io.acko.domain.aerospike.parameter.ConfigParameter theirs : OPERATOR.parameters()) {
       String[] place = place(theirs.context(), theirs.name()).split("/", 2);

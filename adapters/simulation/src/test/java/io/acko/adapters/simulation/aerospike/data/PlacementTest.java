@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Placement equals the values that real clusters showed. */
+/** Compares partition placement with that of real clusters. */
 class PlacementTest {
   private static final int PARTITIONS = 4096;
 
@@ -56,7 +56,7 @@ class PlacementTest {
   }
 
   @Test
-  void removingANodeOnlyClosesTheGap() {
+  void removingNodeKeepsOrderOfOthers() {
     for (int partition = 0; partition < PARTITIONS; partition++) {
       List<NodeId> without =
           of(4).sequence(partition).stream().filter(node -> node.bits() != 0xa4).toList();
@@ -93,7 +93,7 @@ class PlacementTest {
   }
 
   @Test
-  void theDigestOfAKeyGivesItsPartition() {
+  void keyDigestDeterminesPartition() {
     byte[] message = {'s', 1, 0, 0, 0, 0, 0, 0, 0, 5};
 
     byte[] digest = Digest160.of(message);

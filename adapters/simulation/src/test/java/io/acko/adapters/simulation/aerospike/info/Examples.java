@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Requests with the answers that were measured; {@code = NAME} begins those of another state. */
+/** Recorded requests and responses. A line {@code = NAME} starts the examples of a server state. */
 record Examples(List<Example> all) {
 
-  /** A request and its answer, or a pattern of it between slashes. */
+  /** A request and its response, or a regular expression between slashes. */
   record Example(String request, String answer) {
     boolean isMetBy(String given) {
       return answer.length() > 1 && answer.startsWith("/") && answer.endsWith("/")
@@ -51,7 +51,7 @@ record Examples(List<Example> all) {
     }
   }
 
-  /** What a server answers otherwise, asked in the order of the examples. */
+  /** Sends the requests in order and returns the mismatches. */
   List<String> differences(Lab lab, String id) {
     InfoHandler desk = new InfoHandler(lab.mesh(), lab.server(id), Connections.NONE);
     List<String> differences = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every example answer of the measured protocol is given in the same form. */
+/** Compares info responses with those recorded from server 8.1.2. */
 class InfoHandlerTest {
   private final Lab lab = Lab.measured(5);
 
@@ -33,21 +33,21 @@ class InfoHandlerTest {
   }
 
   @Test
-  void everyCommandAnswersAsInTheExamples() throws IOException {
+  void responsesMatchRecordings() throws IOException {
     Examples examples = Examples.read("examples.txt");
     assertThat(examples.all()).hasSizeGreaterThan(230);
     assertThat(examples.differences(lab, "A1")).isEmpty();
   }
 
   @Test
-  void everyMeasuredSetConfigIsAnsweredAlike() throws IOException {
+  void setConfigResponsesMatchRecordings() throws IOException {
     Examples examples = Examples.read("set-config.txt");
     assertThat(examples.all()).hasSize(109);
     assertThat(examples.differences(lab, "A1")).isEmpty();
   }
 
   @Test
-  void ofSeveralParametersOnlyTheFirstByNameIsSet() {
+  void setsOnlyAlphabeticallyFirstParameter() {
     InfoHandler desk = new InfoHandler(lab.mesh(), lab.server("A1"), Connections.NONE);
     assertThat(
             desk.answer(
@@ -71,7 +71,7 @@ class InfoHandlerTest {
   }
 
   @Test
-  void aNodeWithoutAClusterYetSaysSo() {
+  void newNodeReportsNoCluster() {
     Lab fresh = Lab.measured(6);
     fresh.start("A1").pass(200);
     InfoHandler desk = new InfoHandler(fresh.mesh(), fresh.server("A1"), Connections.NONE);
@@ -89,7 +89,7 @@ class InfoHandlerTest {
   }
 
   @Test
-  void peersCountTwoForAnArrivalAndOneForADeparture() {
+  void peersGenerationCountsArrivalsAndDepartures() {
     lab.stop("A3").pass(3_500);
     assertThat(ask("A1", "peers-clear-std")).isEqualTo("5,3000,[[A2,,[127.0.0.2]]]");
     assertThat(ask("A1", "peers-clear-std:generation=4")).isEqualTo("5,3000,[[A3,,]]");
@@ -140,7 +140,7 @@ class InfoHandlerTest {
   }
 
   @Test
-  void oneClusterNameMadeEqualLetsTheClustersMeet() {
+  void clustersMergeOnceNamesMatch() {
     Lab two = new Lab(MeshSettings.measured(), 9);
     two.startWith("A1", Lab.conf("A1", 2, "memory"));
     two.startWith("A2", Lab.conf("A2", 2, "memory").replace("name lab", "name other"));

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Answers of the measured protocol that a server gives only in a certain state. */
+/** Checks recorded responses that depend on the server's state. */
 class InfoSceneTest {
-  /** How each state comes about, and which server is asked. */
+  /** Sets up each state and returns the server to query. */
   private static final TreeMap<String, Function<Lab, String>> STATES = new TreeMap<>();
 
   static {
@@ -74,7 +74,7 @@ class InfoSceneTest {
 
   @ParameterizedTest
   @MethodSource("states")
-  void everyStateAnswersAsInTheExamples(String state) throws IOException {
+  void responsesMatchRecordingsInEachState(String state) throws IOException {
     Lab lab = Lab.measured(11);
     String id = STATES.get(state).apply(lab);
 
@@ -82,7 +82,7 @@ class InfoSceneTest {
   }
 
   @Test
-  void noStateIsForgotten() throws IOException {
+  void everyRecordedStateIsTested() throws IOException {
     assertThat(Examples.byState("scenes.txt")).containsOnlyKeys(STATES.keySet());
   }
 }

@@ -25,24 +25,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * A server takes every command of a change that is said to be live, in the order told, and then has
- * the settings of one that was started with the new file.
- */
+/** Checks that applying a dynamic change gives the same configuration as restarting with it. */
 class LiveChangesAreTakenTest {
   private static final long SEED = Long.getLong("live.seed", System.nanoTime());
 
-  /** Taken or not by what no file tells: the size of the cluster, the limit of the process. */
-  private static final Set<String> OF_THE_SURROUNDINGS = Set.of("min-cluster-size", "proto-fd-max");
+  /** Parameters whose valid values depend on the cluster size or the open-file limit. */
+  private static final Set<String> ENVIRONMENT_DEPENDENT =
+      Set.of("min-cluster-size", "proto-fd-max");
 
   private static final List<RawRow> ROWS =
       RawRow.parameters().stream()
           .filter(row -> row.setConfig().startsWith("live"))
-          .filter(row -> !OF_THE_SURROUNDINGS.contains(row.name()))
+          .filter(row -> !ENVIRONMENT_DEPENDENT.contains(row.name()))
           .toList();
 
   @Test
-  void andLeaveTheServerWithTheSettingsOfTheNewFile() {
+  void dynamicChangeMatchesRestart() {
     System.out.println("live.seed=" + SEED);
     Random random = new Random(SEED);
     int live = 0;

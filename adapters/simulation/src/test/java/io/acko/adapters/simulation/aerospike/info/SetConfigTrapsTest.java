@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How set-config surprises (CE 8.1.2): what it takes, what it makes of it, how long it lasts. */
+/** Surprising set-config behaviour of server 8.1.2. */
 class SetConfigTrapsTest {
   private static final String INVALID = "ERROR:4:invalid set-config parameter";
 
@@ -40,7 +40,7 @@ class SetConfigTrapsTest {
     "batch-max-buffers-per-queue=9999999999,batch-max-buffers-per-queue=9999999999",
     "advertise-ipv6=true,advertise-ipv6=true",
   })
-  void ofAServiceItTakesMoreThanTheFileDoes(String change, String shown) {
+  void acceptsServiceValuesThatStartupRejects(String change, String shown) {
     assertThat(set(change)).isEqualTo("ok");
     assertThat(ask("A1", "get-config:context=service").split(";")).contains(shown);
   }
@@ -54,39 +54,39 @@ class SetConfigTrapsTest {
     "geo2dsphere-within-max-level=10,geo2dsphere-within.max-level=10",
     "stop-writes-used-pct=60,storage-engine.stop-writes-used-pct=60",
   })
-  void ofANamespaceItTakesBareNamesAndUncheckedNumbers(String change, String shown) {
+  void acceptsBareNamesAndUncheckedNumbersForNamespaces(String change, String shown) {
     assertThat(setOfNamespace(change)).isEqualTo("ok");
     assertThat(ask("A1", "get-config:context=namespace;namespace=test").split(";")).contains(shown);
   }
 
   @ParameterizedTest
   @CsvSource({"advertise-ipv6=True", "advertise-ipv6=yes", "advertise-ipv6=1", "nosuch=1"})
-  void booleansAreOnlyKnownInLowerCase(String change) {
+  void booleansMustBeLowerCase(String change) {
     assertThat(set(change)).isEqualTo(INVALID);
   }
 
   @Test
-  void aNumberThatIsNoneCountsAsZeroForASet() {
+  void nonNumericSetValueIsZero() {
     assertThat(setOfNamespace("set=demo;stop-writes-count=7")).isEqualTo("ok");
     assertThat(setOfNamespace("set=demo;stop-writes-count=abc")).isEqualTo("ok");
     assertThat(ask("A1", "sets/test/demo")).contains("stop-writes-count=0");
   }
 
   @Test
-  void ofSeveralOneIsAppliedAndTheOthersAreForgottenWithoutAWord() {
+  void silentlyIgnoresAllButOneParameter() {
     assertThat(set("migrate-threads=3;info-threads=7;nosuch=1")).isEqualTo("ok");
     assertThat(ask("A1", "get-config:context=service").split(";"))
         .contains("info-threads=7", "migrate-threads=1");
   }
 
   @Test
-  void theProtocolCanBeResetAndHasNoFormOfThatInTheFile() {
+  void protocolResetIsDynamicOnly() {
     assertThat(set("heartbeat.protocol=reset")).isEqualTo("ok");
     assertThat(ask("A1", "get-config:context=network")).contains("heartbeat.protocol=v3");
   }
 
   @Test
-  void nobodyElseIsToldAndARestartForgetsIt() {
+  void changeIsLocalAndLostOnRestart() {
     assertThat(set("migrate-threads=4")).isEqualTo("ok");
     assertThat(ask("A2", "get-config:context=service")).contains("migrate-threads=1");
     lab.stop("A1").pass(4_000).start("A1").pass(3_000);
@@ -94,7 +94,7 @@ class SetConfigTrapsTest {
   }
 
   @Test
-  void aReplicationFactorTakesEffectAtTheNextRebalance() {
+  void replicationFactorAppliesAtNextRebalance() {
     assertThat(setOfNamespace("replication-factor=1")).isEqualTo("ok");
     assertThat(ask("A1", "namespace/test")).contains("effective_replication_factor=2");
     assertThat(ask("A2", "set-config:context=namespace;id=test;replication-factor=1"))
@@ -105,7 +105,7 @@ class SetConfigTrapsTest {
   }
 
   @Test
-  void onOneNodeOnlyAReclusterMakesItAConflict() {
+  void mismatchedReplicationFactorStallsRecluster() {
     assertThat(setOfNamespace("replication-factor=1")).isEqualTo("ok");
     assertThat(ask("A2", "recluster:")).isEqualTo("ok");
     lab.pass(20_000);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import org.junit.jupiter.api.Test;
 
-/** Records are lost as on real servers: without a word. */
+/** Checks that the model loses records in the same cases as a real cluster. */
 class DataLossTest {
   private static final int RECORDS = 20_000;
   private final Lab lab = Lab.measured(2);
@@ -15,7 +15,7 @@ class DataLossTest {
   }
 
   @Test
-  void twoOfThreeLostInSequenceLoseAThirdOfTheRecordsWithCleanCounters() {
+  void twoConsecutiveLossesSilentlyLoseOneThird() {
     lab.start("A1", "A2", "A3").pass(3_000).fill("A2", RECORDS);
     hold();
     lab.stop("A1").pass(5_000);
@@ -40,7 +40,7 @@ class DataLossTest {
   }
 
   @Test
-  void withPatienceBetweenTheLossesNothingIsLost() {
+  void waitingForMigrationsBetweenLossesKeepsRecords() {
     lab.start("A1", "A2", "A3").pass(3_000).fill("A2", 2_000);
     lab.stop("A1").pass(3_000).settle();
     lab.pass(100).stop("A2").pass(5_000);
@@ -48,7 +48,7 @@ class DataLossTest {
   }
 
   @Test
-  void aFileBringsItsRecordsBackAndAWipeDoesNot() {
+  void fileStorageSurvivesRestartUnlessWiped() {
     lab.startOnFiles("A1").pass(3_000).fill("A1", 100);
     lab.stop("A1").pass(3_000).startOnFiles("A1").pass(3_000);
     assertThat(lab.readable("A1", 100)).isEqualTo(100);
@@ -58,14 +58,14 @@ class DataLossTest {
   }
 
   @Test
-  void memoryForgetsWithItsProcess() {
+  void memoryStorageIsLostOnRestart() {
     lab.start("A1").pass(3_000).fill("A1", 100);
     lab.stop("A1").pass(3_000).start("A1").pass(3_000);
     assertThat(lab.readable("A1", 100)).isZero();
   }
 
   @Test
-  void aKilledProcessLosesWhatItHadNotFlushed() {
+  void killedProcessLosesUnflushedWrites() {
     lab.startOnFiles("A1").pass(3_000).fill("A1", 100).pass(5_000);
     lab.through("A1").write("late", "v", lab.now());
     lab.mesh().stop(lab.server("A1"), false, lab.now());
@@ -75,7 +75,7 @@ class DataLossTest {
   }
 
   @Test
-  void aWriteToALostMasterOrReplicaIsInDoubtUntilTheOthersKnow() {
+  void writesAreInDoubtUntilNodeLossIsDetected() {
     lab.start("A1", "A2", "A3").pass(3_000).stop("A1").pass(500);
     long doubtful = 0;
     for (int i = 0; i < 300; i++) {
@@ -89,7 +89,7 @@ class DataLossTest {
   }
 
   @Test
-  void aServerThatStopsWritesRefusesThemAndGoesOnReading() {
+  void stopWritesRejectsWritesButServesReads() {
     lab.start("A1").pass(3_000).fill("A1", 10);
     lab.server("A1")
         .settings()
@@ -104,7 +104,7 @@ class DataLossTest {
   }
 
   @Test
-  void whileARebalanceRunsEveryAcknowledgedWriteStaysReadable() {
+  void recordsStayReadableDuringMigrations() {
     lab.startOnFiles("A1", "A2", "A3").pass(3_000).fill("A1", 1_000);
     lab.stop("A1").pass(4_000);
     for (int i = 0; i < 1_000; i += 2) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Starts and stops servers of one mesh in a time of its own. */
+/** A test cluster of simulated servers with its own clock. */
 public final class Lab {
   private final Mesh mesh;
   private final TreeMap<String, Server> servers = new TreeMap<>();
@@ -53,13 +53,13 @@ public final class Lab {
     return servers.values().stream().filter(Server::isRunning).toList();
   }
 
-  /** What servers started from now on find on their machine. */
+  /** Sets the host properties for servers started later. */
   public Lab on(HostEnvironment machine) {
     host = machine;
     return this;
   }
 
-  /** Starts servers with the file below, as many at a time as there are ids. */
+  /** Starts one server per id with the default configuration. */
   public Lab start(String... ids) {
     for (String id : ids) {
       startWith(id, conf(id, 2, "memory"));
@@ -78,7 +78,7 @@ public final class Lab {
     return startAs(id, text, id);
   }
 
-  /** Starts a server under another name than its id, so that two may have the same id. */
+  /** Starts a server under a separate name, so that two can share a node id. */
   public Server startAs(String name, String text, String storage) {
     int number = Integer.parseInt(name.substring(1), 16);
     String address = "127.0.0." + number;
@@ -114,7 +114,7 @@ public final class Lab {
     };
   }
 
-  /** A complete file, with the first eight as seeds. */
+  /** Returns a configuration with the first eight servers as seeds. */
   public static String conf(String id, int replicationFactor, String engine) {
     StringBuilder seeds = new StringBuilder();
     for (int i = 1; i <= 8; i++) {
@@ -157,7 +157,7 @@ public final class Lab {
     return shelf(id).counters();
   }
 
-  /** Sent and received at the beginning of the last rebalance. */
+  /** Returns the initial migration counts of the last rebalance. */
   public String moves(String id) {
     return counters(id).sendInitial() + "/" + counters(id).receiveInitial();
   }
@@ -178,7 +178,7 @@ public final class Lab {
     return mesh.through(server(id), "test", now).orElseThrow();
   }
 
-  /** Writes that many records and requires that each is acknowledged. */
+  /** Writes records, and fails unless each is acknowledged. */
   public Lab fill(String through, int records) {
     for (int i = 0; i < records; i++) {
       DataPath.Write written = through(through).write("key-" + i, "v", now);
@@ -197,7 +197,7 @@ public final class Lab {
     return found;
   }
 
-  /** Waits until nothing remains to be moved on any running server. */
+  /** Waits until all migrations have finished. */
   public long settle() {
     long began = now;
     while (now - began < 120_000 && !isSettled()) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who belongs to a cluster, and when the others notice, as measured. */
+/** Compares membership changes with measurements of server 8.1.2. */
 class MembershipTest {
   private final Lab lab = Lab.measured(3);
 
@@ -15,7 +15,7 @@ class MembershipTest {
     lab.start("A1", "A2", "A3").pass(3_000);
   }
 
-  /** How long until the survivors show another size, for one seed. */
+  /** Returns the time until the other nodes report size two. */
   private static long untilSizeTwo(long seed, String lost) {
     Lab one = Lab.measured(seed);
     one.start("A1", "A2", "A3").pass(3_000 + seed);
@@ -53,7 +53,7 @@ class MembershipTest {
   }
 
   @Test
-  void theHighestIdIsPrincipalAndAJoinTakesAboutASecondAndAHalf() {
+  void joinTakesMeasuredTimeAndHighestIdIsPrincipal() {
     lab.start("A1", "A2").pass(3_000);
     assertThat(lab.standing("A1").principal()).isEqualTo("A2");
     String key = lab.standing("A1").key();
@@ -66,7 +66,7 @@ class MembershipTest {
   }
 
   @Test
-  void theSurvivorsOfAPrincipalAreOrphansForAWhile() {
+  void principalLossBrieflyOrphansOtherNodes() {
     three();
     lab.stop("A3").pass(1_700);
     assertThat(lab.standing("A1").isMember()).isFalse();
@@ -93,7 +93,7 @@ class MembershipTest {
   }
 
   @Test
-  void theNinthIsAnOrphanUntilOneOfTheEightIsGone() {
+  void ninthNodeIsOrphanUntilAnotherLeaves() {
     lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8").pass(4_000).start("A9");
     String key = lab.standing("A1").key();
     lab.pass(30_000);
@@ -114,7 +114,7 @@ class MembershipTest {
   }
 
   @Test
-  void aSharedNodeIdMakesOrphansOfBothAlsoOfAWorkingCluster() {
+  void duplicateNodeIdOrphansBothNodes() {
     lab.start("A1").pass(3_000);
     lab.startAs("A2", Lab.conf("A1", 2, "memory"), "other");
     lab.pass(1_000);
@@ -128,7 +128,7 @@ class MembershipTest {
   }
 
   @Test
-  void unequalReplicationFactorsFreezeTheClusterUntilAChangeWithEqualOnes() {
+  void mismatchedReplicationFactorsStallUntilMembershipChanges() {
     lab.start("A1", "A2").pass(3_000);
     String key = lab.standing("A1").key();
     lab.startWith("A3", Lab.conf("A3", 3, "memory"));
@@ -150,7 +150,7 @@ class MembershipTest {
   }
 
   @Test
-  void belowItsMinimumANodeIsAnOrphanAndGivesUpItsViewAfterTenSeconds() {
+  void nodeBelowMinClusterSizeDropsViewAfterTenSeconds() {
     String two = Lab.conf("A1", 2, "memory").replace("lab", "lab\n  min-cluster-size 2");
     lab.startWith("A1", two);
     lab.pass(5_000);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What moves after each change of a cluster, in the numbers that were measured. */
+/** Compares migration counts with measurements of server 8.1.2. */
 class MigrationTest {
   private final Lab lab = Lab.measured(1);
 
@@ -15,7 +15,7 @@ class MigrationTest {
   }
 
   @Test
-  void theFirstFormationFindsEveryPartitionFreshAndMovesNothing() {
+  void newClusterMigratesNothing() {
     three();
     assertThat(lab.running())
         .allSatisfy(
@@ -26,7 +26,7 @@ class MigrationTest {
   }
 
   @Test
-  void afterTheLossOfOneOfThreeTheOthersSendTheMeasuredNumbers() {
+  void memberLossMigratesMeasuredCounts() {
     three().stop("A1").pass(2_600);
     assertThat(lab.moves("A2")).isEqualTo("1421/1349");
     assertThat(lab.moves("A3")).isEqualTo("1349/1421");
@@ -34,14 +34,14 @@ class MigrationTest {
   }
 
   @Test
-  void afterTheLossOfThePrincipalToo() {
+  void principalLossMigratesMeasuredCounts() {
     three().stop("A3").pass(3_000);
     assertThat(lab.moves("A1")).isEqualTo("1349/1326");
     assertThat(lab.moves("A2")).isEqualTo("1326/1349");
   }
 
   @Test
-  void anEmptyNodeThatReturnsReceivesAllItShouldHold() {
+  void emptyNodeIsRefilled() {
     three().stop("A1").pass(6_000);
     lab.start("A1").pass(1_900);
     assertThat(lab.moves("A1")).isEqualTo("0/2770");
@@ -50,7 +50,7 @@ class MigrationTest {
   }
 
   @Test
-  void aNodeThatReturnsWithItsFileIsComparedInBothDirections() {
+  void nodeWithDataMigratesInBothDirections() {
     lab.startOnFiles("A1", "A2", "A3").pass(3_000);
     lab.stop("A1").pass(6_000);
     lab.startOnFiles("A1").pass(1_900);
@@ -84,7 +84,7 @@ class MigrationTest {
   }
 
   @Test
-  void aLargerReplicationFactorFillsThirdCopies() {
+  void higherReplicationFactorFillsNewReplicas() {
     three();
     lab.running()
         .forEach(s -> s.settings().namespace("test").orElseThrow().set("replication-factor", 3));
@@ -96,7 +96,7 @@ class MigrationTest {
   }
 
   @Test
-  void withoutThreadsNothingMovesAndAllStaysReadable() {
+  void zeroMigrateThreadsHaltsMigrationsButNotReads() {
     three().fill("A1", 500);
     lab.running().forEach(server -> server.settings().service().set("migrate-threads", 0));
     lab.stop("A1").pass(60_000);

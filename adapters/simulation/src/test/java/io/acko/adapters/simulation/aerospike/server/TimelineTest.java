@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** When what becomes visible with default settings, in milliseconds, as measured on CE 8.1.2. */
+/** Compares clustering delays, in milliseconds, with measurements of server 8.1.2. */
 class TimelineTest {
   private static final long PATIENCE = 60_000;
 
@@ -17,7 +17,7 @@ class TimelineTest {
     return LongStream.rangeClosed(1, 25);
   }
 
-  /** A cluster at any moment between two pulses, and how long it takes for something to show. */
+  /** Measures how long a change takes to show, starting at a random heartbeat phase. */
   private static final class Watch {
     private final Lab lab;
     private long began;
@@ -93,7 +93,9 @@ class TimelineTest {
     assertThat(watch.of("A1").principal()).isEqualTo("A2");
   }
 
-  /** Drawn times come within 0.2 s of both measured ends, and go beyond neither. */
+  /**
+   * The simulated times come within 0.2 s of both ends of the measured range and stay inside it.
+   */
   @ParameterizedTest
   @CsvSource({"A1,1900,2250,1750,2450", "A3,2050,2750,1850,2950"})
   void theOldViewLastsForTheWholeMeasuredRange(
@@ -114,7 +116,7 @@ class TimelineTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void anOrphanGivesUpItsOldViewAfterTenSeconds(long seed) {
+  void orphanDropsOldViewAfterTenSeconds(long seed) {
     Watch watch = new Watch(seed);
     for (String id : new String[] {"A1", "A2"}) {
       String conf = Lab.conf(id, 2, "memory");
@@ -127,7 +129,7 @@ class TimelineTest {
     assertThat(watch.until(() -> watch.of("A1").size() == 0)).isBetween(10_300L, 10_800L);
   }
 
-  /** Half a second is allowed around what was measured a few times only. */
+  /** Allows 0.5 s of tolerance, because these were measured only a few times. */
   @ParameterizedTest
   @CsvSource({
     "150,20,3300,3900",
@@ -135,7 +137,7 @@ class TimelineTest {
     "100,10,1300,1800",
     "50,10,600,1000",
   })
-  void otherHeartbeatsAreNoticedAsMeasured(int interval, int timeout, long least, long most) {
+  void detectionTimeFollowsHeartbeatSettings(int interval, int timeout, long least, long most) {
     for (long seed = 1; seed <= 10; seed++) {
       Lab lab = Lab.measured(seed);
       for (String id : new String[] {"A1", "A2", "A3"}) {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Records outlive a process where its files lie on something that outlives it. */
 class VolumeMountsTest {
   private static final VolumeMounts MOUNTS =
       new VolumeMounts(
@@ -36,12 +35,12 @@ class VolumeMountsTest {
     "/dev/sda, device",
     "/dev/sdb, disk"
   })
-  void aPathLiesOnTheVolumeMountedNearestAboveIt(String path, String volume) {
+  void pathUsesLongestMatchingMount(String path, String volume) {
     assertThat(MOUNTS.volume(path)).isEqualTo(volume);
   }
 
   @Test
-  void withoutAVolumeAPathLiesInThePod() {
+  void unmountedPathUsesPodStorage() {
     assertThat(new VolumeMounts(new TreeMap<>(Map.of("/data", "claim")), "pod").volume("/opt/x"))
         .isEqualTo("pod");
   }
@@ -75,17 +74,17 @@ class VolumeMountsTest {
   }
 
   @Test
-  void aFileOnAClaimSurvivesItsPod() {
+  void fileOnPvcSurvivesPod() {
     assertThat(survives("/data", "nothing")).isTrue();
   }
 
   @Test
-  void aFileBesideTheClaimGoesWithItsPod() {
+  void fileOutsidePvcIsLostWithPod() {
     assertThat(survives("/opt/aerospike", "nothing")).isFalse();
   }
 
   @Test
-  void aFileGoesWithItsClaim() {
+  void fileIsLostWithPvc() {
     assertThat(survives("/data", "claim")).isFalse();
   }
 }
