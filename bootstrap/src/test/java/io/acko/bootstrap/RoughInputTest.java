@@ -184,7 +184,9 @@ class RoughInputTest {
     Acko.Result result = simulated(command, "-n", "Bad Name", "-f", SAMPLE.toString());
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).contains("--namespace", "'Bad Name'", "take");
+    assertThat(result.err())
+        .hasLineCount(1)
+        .contains("--namespace", "'Bad Name'", "use at most 63");
   }
 
   @ParameterizedTest
@@ -206,7 +208,8 @@ class RoughInputTest {
     Acko.Result result = new Acko().typing(bad).run("validate", "-f", "-");
 
     assertThat(result.code()).isEqualTo(1);
-    assertThat(result.out()).contains("<stdin>:6  error  metadata.namespace", "'A_b'", "take");
+    assertThat(result.out())
+        .contains("<stdin>:6  error  metadata.namespace", "'A_b'", "use at most 63");
   }
 
   @Test

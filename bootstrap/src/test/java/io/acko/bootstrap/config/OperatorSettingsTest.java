@@ -113,7 +113,7 @@ class OperatorSettingsTest {
 
   @Test
   void rejectsUnknownVariableWithSuggestion() {
-    assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENFOR", "1m")))
+    assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENDURATION", "1m")))
         .isInstanceOf(InvalidSettingException.class)
         .hasMessageContaining("ACKO_OPEN_DURATION");
   }
