@@ -74,7 +74,8 @@ class BlockListOnTheApiServerTest {
           "a wait reason",
           _ -> rig.condition(NAME, "DisruptionBlocked").equals("True/NoEligibleNode"));
 
-      assertThat(rig.message(NAME, "DisruptionBlocked")).contains("block list", "no other node");
+      assertThat(rig.message(NAME, "DisruptionBlocked"))
+          .contains("k8sNodeBlockList", "no other Kubernetes node");
       assertThat(cluster.pods.madeAnew().values()).containsOnly(0);
       cluster.change(BusyCluster.yaml());
       cluster.awaitSettled();

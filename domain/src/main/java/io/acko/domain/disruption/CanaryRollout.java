@@ -15,43 +15,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first pod of a roll, which the user wants to see before the others follow.
+ * Pauses a rolling restart after its first pod until the user approves it.
  *
- * <p>The word that lets them follow names what the pods are to be: it is good for this roll only,
- * needs no memory, and a wish that is taken back needs none, since nobody is held who goes back to
- * what was there before.
+ * <p>The approval annotation holds a hash of the desired revision, so it is valid for one rollout
+ * only and needs no stored state. Reverting to the previously applied spec needs no approval.
  */
 public final class CanaryRollout {
-  /** The annotation by which a roll is released; its value is the {@linkplain #target target}. */
+  /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
   public static final String RELEASE = "acko.io/approve-canary";
 
   private CanaryRollout() {}
 
-  /** What a roll leads to, whatever recipe the pods are made by. */
-  public static String target(RackTopology formation) {
-    StringBuilder wish = new StringBuilder();
-    for (RackStatefulSet set : formation.sets()) {
-      DesiredRevision wanted = DesiredRevision.of(set.object());
-      wish.append(set.id()).append(' ').append(wanted.image()).append(' ');
-      wish.append(wanted.configHash()).append(' ').append(wanted.podSpecHash()).append('\n');
+  /**
+   * Returns the hash of the desired revision of all racks. It does not depend on the operator
+   * version.
+   */
+  public static String target(RackTopology topology) {
+    StringBuilder revisions = new StringBuilder();
+    for (RackStatefulSet set : topology.sets()) {
+      DesiredRevision desired = DesiredRevision.of(set.object());
+      revisions.append(set.id()).append(' ').append(desired.image()).append(' ');
+      revisions.append(desired.configHash()).append(' ').append(desired.podSpecHash()).append('\n');
     }
-    return JsonDigest.of(wish.toString());
+    return JsonDigest.of(revisions.toString());
   }
 
-  static List<String> held(SafetyContext scene) {
-    ClusterResource resource = scene.observed().resource();
-    boolean rolls = scene.subjects().stream().anyMatch(pod -> !scene.revisions().isCurrent(pod));
-    String target = target(scene.formation());
-    boolean released = target.equals(resource.annotations().get(RELEASE));
-    return rolls && !released && resource.lifecycle().hasCanary()
-        ? first(scene).map(pod -> told(pod, resource.key(), target)).stream().toList()
+  static List<String> held(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    boolean isRollout =
+        context.subjects().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
+    String target = target(context.formation());
+    boolean approved = target.equals(resource.annotations().get(RELEASE));
+    return isRollout && !approved && resource.lifecycle().hasCanary()
+        ? first(context).map(pod -> told(pod, resource.key(), target)).stream().toList()
         : List.of();
   }
 
   private static String told(String pod, ClusterKey cluster, String target) {
     return pod
-        + " runs what is wanted now, and spec.lifecycle.canary holds the others: once it is as it"
-        + " should be, run kubectl annotate --overwrite -n "
+        + " runs the new revision, and spec.lifecycle.canary pauses the rollout. To "
+        + "continue, run: kubectl annotate --overwrite -n "
         + cluster.namespace()
         + " asc "
         + cluster.name()
@@ -61,27 +64,29 @@ public final class CanaryRollout {
         + target;
   }
 
-  /** A pod that serves as it is wanted, where something else was wanted before. */
-  private static Optional<String> first(SafetyContext scene) {
+  /**
+   * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied one.
+   */
+  private static Optional<String> first(SafetyContext context) {
     Optional<ClusterSpec> before =
-        scene.observed().resource().status().appliedSpec().map(ClusterSpec::read);
-    return scene.formation().sets().stream()
+        context.observed().resource().status().appliedSpec().map(ClusterSpec::read);
+    return context.formation().sets().stream()
         .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
         .flatMap(set -> set.pods().reversed().stream())
-        .flatMap(name -> scene.pod(name).stream())
-        .filter(pod -> pod.isServerReady() && scene.revisions().isCurrent(pod.name()))
+        .flatMap(name -> context.pod(name).stream())
+        .filter(pod -> pod.isServerReady() && context.revisions().isCurrent(pod.name()))
         .map(ObservedPod::name)
         .findFirst();
   }
 
   private static boolean isTheSame(ClusterSpec before, RackStatefulSet set) {
-    DesiredRevision wanted = DesiredRevision.of(set.object());
+    DesiredRevision desired = DesiredRevision.of(set.object());
     Optional<Rack> rack = before.rack(set.id());
-    return before.image().equals(wanted.image())
+    return before.image().equals(desired.image())
         && rack.filter(
                 one ->
-                    ServerConfig.of(before, one).hash().equals(wanted.configHash())
-                        && PodSpecHash.digest(before, one).equals(wanted.podSpecHash()))
+                    ServerConfig.of(before, one).hash().equals(desired.configHash())
+                        && PodSpecHash.digest(before, one).equals(desired.podSpecHash()))
             .isPresent();
   }
 }

@@ -7,38 +7,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the servers that stay have room for the records of one that leaves. */
+/** Checks that the remaining Aerospike nodes have capacity for the data of a removed node. */
 final class CapacityChecks {
-  /** Partitions are spread by chance: one server may get a tenth more than its share. */
+  /** Partitions are distributed randomly, so a node may get 10% more than its even share. */
   private static final double UNEVENNESS = 1.1;
 
-  private static final double WHOLE = 100;
+  private static final double PERCENT = 100;
 
   private CapacityChecks() {}
 
-  static List<String> room(SafetyContext scene) {
-    return NamespaceHealthChecks.names(scene).stream()
-        .filter(name -> NamespacePresence.isWanted(scene, name))
-        .filter(name -> !NamespacePresence.holders(scene, scene.subjects(), name).isEmpty())
-        .flatMap(name -> room(scene, name))
+  static List<String> room(SafetyContext context) {
+    return NamespaceHealthChecks.names(context).stream()
+        .filter(name -> NamespacePresence.isWanted(context, name))
+        .filter(name -> !NamespacePresence.holders(context, context.subjects(), name).isEmpty())
+        .flatMap(name -> room(context, name))
         .toList();
   }
 
-  private static Stream<String> room(SafetyContext scene, String namespace) {
-    List<String> holders = NamespacePresence.holders(scene, scene.members(), namespace);
-    List<String> staying = holders.stream().filter(pod -> !scene.subjects().contains(pod)).toList();
-    Optional<Long> used = used(scene, holders, namespace);
+  private static Stream<String> room(SafetyContext context, String namespace) {
+    List<String> holders = NamespacePresence.holders(context, context.members(), namespace);
+    List<String> staying =
+        holders.stream().filter(pod -> !context.subjects().contains(pod)).toList();
+    Optional<Long> used = used(context, holders, namespace);
     return staying.stream()
-        .filter(pod -> !hasRoom(storage(scene, pod, namespace), used, staying.size()))
-        .map(pod -> pod + " has no room, or leaves it open, for more of namespace " + namespace);
+        .filter(pod -> !hasRoom(storage(context, pod, namespace), used, staying.size()))
+        .map(
+            pod ->
+                pod
+                    + " has insufficient or unknown free capacity to take over data of namespace "
+                    + namespace);
   }
 
-  /** What all servers together store; absent if one does not tell. */
-  private static Optional<Long> used(SafetyContext scene, List<String> holders, String namespace) {
+  /** Returns the bytes used on all nodes together; empty if any node did not report them. */
+  private static Optional<Long> used(
+      SafetyContext context, List<String> holders, String namespace) {
     long sum = 0;
     for (String member : holders) {
       Optional<Long> used =
-          storage(scene, member, namespace).flatMap(one -> one.usedBytes().known());
+          storage(context, member, namespace).flatMap(one -> one.usedBytes().known());
       if (used.isEmpty()) {
         return Optional.empty();
       }
@@ -48,8 +54,8 @@ final class CapacityChecks {
   }
 
   private static Optional<ObservedStorage> storage(
-      SafetyContext scene, String member, String namespace) {
-    return scene
+      SafetyContext context, String member, String namespace) {
+    return context
         .node(member)
         .then(node -> node.namespaces())
         .known()
@@ -64,19 +70,22 @@ final class CapacityChecks {
     }
     ObservedStorage one = storage.get();
     double share = used.get() * UNEVENNESS / staying;
-    return fills(one.totalBytes(), share, one.usedPercentLimit())
-        && leaves(one, share)
-        && hasMemory(one);
+    return isBelowUsedLimit(one.totalBytes(), share, one.usedPercentLimit())
+        && isAboveAvailableLimit(one, share)
+        && isMemoryLimitKnown(one);
   }
 
-  private static boolean fills(Reading<Long> total, double share, Reading<Integer> limit) {
+  private static boolean isBelowUsedLimit(
+      Reading<Long> total, double share, Reading<Integer> limit) {
     return total
-        .then(bytes -> limit.map(most -> share * WHOLE <= bytes * (most == 0 ? WHOLE : most)))
+        .then(bytes -> limit.map(most -> share * PERCENT <= bytes * (most == 0 ? PERCENT : most)))
         .is(true);
   }
 
-  /** Whether enough whole blocks stay free, if what is added takes as many. */
-  private static boolean leaves(ObservedStorage one, double share) {
+  /**
+   * Checks stop-writes-avail-pct, assuming that added data takes the same amount of free blocks.
+   */
+  private static boolean isAboveAvailableLimit(ObservedStorage one, double share) {
     return one.availablePercentLimit()
         .then(
             least ->
@@ -90,13 +99,13 @@ final class CapacityChecks {
                                             .map(
                                                 used ->
                                                     least == 0
-                                                        || free - (share - used) * WHOLE / total
+                                                        || free - (share - used) * PERCENT / total
                                                             >= least))))
         .is(true);
   }
 
-  /** A limit that is not known could stop writes. */
-  private static boolean hasMemory(ObservedStorage one) {
+  /** An unknown memory limit could trigger stop-writes. */
+  private static boolean isMemoryLimitKnown(ObservedStorage one) {
     return one.systemMemoryPercentLimit().known().isPresent();
   }
 }

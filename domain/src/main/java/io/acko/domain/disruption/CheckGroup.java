@@ -1,55 +1,72 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.SafetyCheckProfile.CALM;
-import static io.acko.domain.disruption.SafetyCheckProfile.DISCARD;
-import static io.acko.domain.disruption.SafetyCheckProfile.HALT;
-import static io.acko.domain.disruption.SafetyCheckProfile.REMOVAL;
-import static io.acko.domain.disruption.SafetyCheckProfile.REPAIR;
+import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE;
+import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE_UNCHECKED;
+import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_DEAD_POD;
+import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_UNREADY_POD;
 import static io.acko.domain.disruption.SafetyCheckProfile.RESTART;
-import static io.acko.domain.disruption.SafetyCheckProfile.SALVAGE;
-import static io.acko.domain.disruption.SafetyCheckProfile.SURRENDER;
-import static io.acko.domain.disruption.SafetyCheckProfile.THAW;
+import static io.acko.domain.disruption.SafetyCheckProfile.RESTART_STALLED_CLUSTER;
+import static io.acko.domain.disruption.SafetyCheckProfile.SCALE_DOWN;
+import static io.acko.domain.disruption.SafetyCheckProfile.SCALE_DOWN_NEVER_JOINED;
+import static io.acko.domain.disruption.SafetyCheckProfile.STABILITY;
 
 import java.util.Set;
 
 /** A group of safety checks that apply to the same profiles. Each check belongs to one group. */
 enum CheckGroup {
   /** Preconditions of every disruption. */
-  EVERY_DISRUPTION(RESTART, THAW, REPAIR, SALVAGE, REMOVAL, DISCARD, HALT, SURRENDER),
+  EVERY_DISRUPTION(
+      RESTART,
+      RESTART_STALLED_CLUSTER,
+      REPLACE_UNREADY_POD,
+      REPLACE_DEAD_POD,
+      SCALE_DOWN,
+      SCALE_DOWN_NEVER_JOINED,
+      HIBERNATE,
+      HIBERNATE_UNCHECKED),
   /**
    * The other nodes form one healthy cluster. Not required where the disruption puts no data at
    * risk.
    */
-  CLUSTER_HEALTH(CALM, RESTART, THAW, REPAIR, REMOVAL, DISCARD, HALT),
+  CLUSTER_HEALTH(
+      STABILITY,
+      RESTART,
+      RESTART_STALLED_CLUSTER,
+      REPLACE_UNREADY_POD,
+      SCALE_DOWN,
+      SCALE_DOWN_NEVER_JOINED,
+      HIBERNATE),
   /**
    * Like {@link #CLUSTER_HEALTH}, except for the restart that ends stalled migrations: a stalled
    * cluster never reports that it is rebalanced or stable.
    */
-  CLUSTER_SETTLED(CALM, RESTART, REPAIR, REMOVAL, DISCARD, HALT),
+  CLUSTER_SETTLED(
+      STABILITY, RESTART, REPLACE_UNREADY_POD, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
   /** Like {@link #CLUSTER_HEALTH}, except for removing a pod that never joined the cluster. */
-  MEMBER_COUNT(CALM, RESTART, THAW, REPAIR, REMOVAL, HALT),
+  MEMBER_COUNT(
+      STABILITY, RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, SCALE_DOWN, HIBERNATE),
   /**
    * Disruptions that wait for the previous one. A repair does not, because that one may need it.
    */
-  EXCLUSIVE(RESTART, THAW, REMOVAL, DISCARD, HALT),
+  EXCLUSIVE(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
   /** Planned changes that take a node out of a running cluster. */
-  PLANNED(RESTART, THAW, REMOVAL),
+  PLANNED(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN),
   /** Every disruption after which the pod is created again. */
-  POD_RECREATION(RESTART, THAW, REPAIR, SALVAGE),
+  POD_RECREATION(RESTART, RESTART_STALLED_CLUSTER, REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
   /** Restarting a ready pod. */
-  ROLLING_RESTART(RESTART, THAW),
+  ROLLING_RESTART(RESTART, RESTART_STALLED_CLUSTER),
   /** Replacing a pod that is not ready. */
-  POD_REPLACEMENT(REPAIR, SALVAGE),
+  POD_REPLACEMENT(REPLACE_UNREADY_POD, REPLACE_DEAD_POD),
   /** Replacing a pod whose server may hold data. */
-  UNREADY_POD_REPLACEMENT(REPAIR),
+  UNREADY_POD_REPLACEMENT(REPLACE_UNREADY_POD),
   /** Replacing a pod whose server is down or holds no data. */
-  DEAD_POD_REPLACEMENT(SALVAGE),
+  DEAD_POD_REPLACEMENT(REPLACE_DEAD_POD),
   /** Disruptions of a pod that may hold data and need not be ready. */
-  TARGET_MAY_BE_UNREADY(REPAIR, REMOVAL),
+  TARGET_MAY_BE_UNREADY(REPLACE_UNREADY_POD, SCALE_DOWN),
   /** Removing a cluster member. */
-  SCALE_DOWN(REMOVAL),
+  MEMBER_REMOVAL(SCALE_DOWN),
   /** Stopping all pods while keeping their data. */
-  HIBERNATION(HALT);
+  HIBERNATION(HIBERNATE);
 
   // Set.of returns an immutable set.
   @SuppressWarnings("ImmutableEnumChecker")

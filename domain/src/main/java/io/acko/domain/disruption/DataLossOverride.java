@@ -9,13 +9,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The namespaces whose records the user allows to be lost or out of reach for a while, by name.
+ * The namespaces for which the user accepts data loss or temporary unavailability.
  *
- * <p>Nothing stands for all of them: a consent given for a cache must not cover the orders that
- * come to live beside it later.
+ * <p>There is no wildcard: an override given for a cache must not cover a namespace that is added
+ * later.
  */
 public record DataLossOverride(Set<String> namespaces) {
-  /** The annotation that gives it. */
+  /** The annotation that lists the namespaces, separated by commas. */
   public static final String ANNOTATION = "acko.io/allow-data-loss";
 
   public DataLossOverride {
@@ -26,7 +26,7 @@ public record DataLossOverride(Set<String> namespaces) {
     return in(resource.annotations());
   }
 
-  /** What the annotations of a cluster say. */
+  /** Reads the override from the annotations of an AerospikeCluster. */
   public static DataLossOverride in(Map<String, String> annotations) {
     return new DataLossOverride(
         Arrays.stream(Optional.ofNullable(annotations.get(ANNOTATION)).orElse("").split(","))
@@ -39,8 +39,8 @@ public record DataLossOverride(Set<String> namespaces) {
     return namespaces.contains(namespace);
   }
 
-  /** How it would be given. */
+  /** Returns the message fragment that explains how to set the override for a namespace. */
   public static String how(String namespace) {
-    return "naming " + namespace + " in the annotation " + ANNOTATION + " permits it";
+    return "to accept the data loss, add " + namespace + " to the annotation " + ANNOTATION;
   }
 }

@@ -20,7 +20,7 @@ public sealed interface DisruptionApproval {
   /** Both phases have passed. The disruption is already recorded in the status. */
   record Granted() implements DisruptionApproval {}
 
-  /** The first phase has passed. Store {@code ledger} and check again after {@code remaining}. */
+  /** The first phase has passed. Store the state and check again after {@code remaining}. */
   record AwaitingConfirmation(OperatorState ledger, Duration remaining)
       implements DisruptionApproval {}
 
@@ -38,48 +38,51 @@ public sealed interface DisruptionApproval {
       DisruptionRequest request,
       Instant now,
       ReconcileDelays delays) {
-    SafetyContext scene = SafetyContext.of(observed, ledger, request, now);
-    return switch (DisruptionGuard.judge(scene, SafetyCheckProfile.of(request, scene))) {
+    SafetyContext context = SafetyContext.of(observed, ledger, request, now);
+    return switch (DisruptionGuard.judge(context, SafetyCheckProfile.of(request, context))) {
       case SafetyResult.Unsafe(List<DisruptionBlocker> objections) -> new Denied(objections);
       case SafetyResult.Safe(String key) ->
-          confirm(pending(scene, request, key), delay(request.type(), scene, delays), scene);
+          confirm(pending(context, request, key), delay(request.type(), context, delays), context);
     };
   }
 
   private static DisruptionApproval confirm(
-      PendingDisruption requested, Duration delay, SafetyContext scene) {
-    OperatorState ledger = scene.ledger();
+      PendingDisruption requested, Duration delay, SafetyContext context) {
+    OperatorState ledger = context.ledger();
     Optional<PendingDisruption> recorded =
         ledger
             .disruption()
             .current()
             .filter(one -> one.isSameAs(requested))
-            .filter(one -> !one.since().isAfter(scene.now()))
-            .filter(one -> !DisruptionProgress.isBegun(one, scene.observed()));
+            .filter(one -> !one.since().isAfter(context.now()))
+            .filter(one -> !DisruptionProgress.isBegun(one, context.observed()));
     if (recorded.isEmpty()) {
       return new AwaitingConfirmation(
           ledger.withDisruption(state -> state.withCurrent(requested)), delay);
     }
-    Duration remaining = delay.minus(Duration.between(recorded.get().since(), scene.now()));
+    Duration remaining = delay.minus(Duration.between(recorded.get().since(), context.now()));
     return remaining.isPositive() ? new AwaitingConfirmation(ledger, remaining) : new Granted();
   }
 
   private static PendingDisruption pending(
-      SafetyContext scene, DisruptionRequest request, String key) {
+      SafetyContext context, DisruptionRequest request, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
-    request.pods().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     DisruptionType type =
         request.type() instanceof DisruptionType.ScaleDown(String set, int replicas, var _)
-            ? new DisruptionType.ScaleDown(set, replicas, NamespaceHealthChecks.records(scene))
+            ? new DisruptionType.ScaleDown(set, replicas, NamespaceHealthChecks.records(context))
             : request.type();
     return new PendingDisruption(
-        type, pods, !scene.apart(), key, scene.now().truncatedTo(ChronoUnit.MILLIS));
+        type, pods, !context.apart(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
-  private static Duration delay(DisruptionType type, SafetyContext scene, ReconcileDelays delays) {
+  private static Duration delay(
+      DisruptionType type, SafetyContext context, ReconcileDelays delays) {
     return switch (type) {
       case DisruptionType.Restart _ ->
-          StalledMigrations.isWhole(scene) ? StalledMigrations.FOR_GOOD : delays.stabilityWindow();
+          StalledMigrations.isWhole(context)
+              ? StalledMigrations.FOR_GOOD
+              : delays.stabilityWindow();
       case DisruptionType.Repair _, DisruptionType.Hibernation _ -> delays.stabilityWindow();
       case DisruptionType.ScaleDown _ -> delays.scaleDownDelay();
     };

@@ -1,9 +1,9 @@
 package io.acko.domain.disruption;
 
 /**
- * Why the gate is shut.
+ * A failed safety check.
  *
- * @param text for a person; says nothing that changes from second to second, since it is told in a
- *     status
+ * @param text the message for the status; it must not contain fast-changing values, because each
+ *     change causes a status write
  */
 public record DisruptionBlocker(SafetyCheck rule, String text) {}

@@ -8,54 +8,63 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a disruption may be, from one look at the cluster and what is remembered of it.
+ * Runs the safety checks against one observation and the stored disruption state.
  *
- * <p>One look is not enough to act on: {@link DisruptionApproval} asks for two, some seconds apart.
+ * <p>One observation is not enough to act on: {@link DisruptionApproval} requires two, some seconds
+ * apart.
  */
 public final class DisruptionGuard {
   private DisruptionGuard() {}
 
-  /** Whether what somebody would like to do may be done. */
+  /** Checks whether the requested disruption is safe. */
   public static SafetyResult examine(
-      ObservedCluster observed, OperatorState ledger, DisruptionRequest request, Instant now) {
-    SafetyContext scene = SafetyContext.of(observed, ledger, request, now);
-    return judge(scene, SafetyCheckProfile.of(request, scene));
-  }
-
-  /** Whether all servers are one cluster at rest, and every departure has been noticed. */
-  public static SafetyResult rest(ObservedCluster observed, OperatorState ledger, Instant now) {
-    return judge(SafetyContext.atRest(observed, ledger, now), SafetyCheckProfile.CALM);
+      ObservedCluster observed, OperatorState state, DisruptionRequest request, Instant now) {
+    SafetyContext context = SafetyContext.of(observed, state, request, now);
+    return judge(context, SafetyCheckProfile.of(request, context));
   }
 
   /**
-   * The key of the cluster if all is calm. Whoever need not tell what speaks against it asks here:
-   * the first objection is enough, and while servers settle there always is one.
+   * Checks that the cluster is stable and that the Aerospike nodes have noticed every node loss.
    */
-  static Optional<String> calmKey(SafetyContext scene) {
+  public static SafetyResult rest(ObservedCluster observed, OperatorState state, Instant now) {
+    return judge(SafetyContext.atRest(observed, state, now), SafetyCheckProfile.STABILITY);
+  }
+
+  /**
+   * Returns the cluster key if the cluster is stable. It stops at the first failed check, which is
+   * cheaper for callers that need no blockers.
+   */
+  static Optional<String> calmKey(SafetyContext context) {
     for (SafetyCheck rule : SafetyCheck.values()) {
-      if (!rule.judge(scene, SafetyCheckProfile.CALM).isEmpty()) {
+      if (!rule.judge(context, SafetyCheckProfile.STABILITY).isEmpty()) {
         return Optional.empty();
       }
     }
-    return Optional.of(MembershipChecks.key(scene).orElse(""));
+    return Optional.of(MembershipChecks.key(context).orElse(""));
   }
 
-  /** Whether the user allows the loss of every namespace, and so of whatever a server has. */
-  public static boolean mayLoseAll(ObservedCluster observed, OperatorState ledger, Instant now) {
-    return SafetyContext.atRest(observed, ledger, now).isConsentedWhole();
+  /** Returns whether the user accepts data loss in every namespace. */
+  public static boolean mayLoseAll(ObservedCluster observed, OperatorState state, Instant now) {
+    return SafetyContext.atRest(observed, state, now).isConsentedWhole();
   }
 
-  static SafetyResult judge(SafetyContext scene, SafetyCheckProfile occasion) {
+  static SafetyResult judge(SafetyContext context, SafetyCheckProfile profile) {
     List<DisruptionBlocker> objections = new ArrayList<>();
     for (SafetyCheck rule : SafetyCheck.values()) {
-      objections.addAll(rule.judge(scene, occasion));
+      objections.addAll(rule.judge(context, profile));
     }
     return objections.isEmpty()
         ? new SafetyResult.Safe(
-            switch (occasion) {
-              case CALM, RESTART, THAW, REPAIR, REMOVAL, DISCARD, HALT ->
-                  MembershipChecks.key(scene).orElse("");
-              case SALVAGE, SURRENDER -> "";
+            switch (profile) {
+              case STABILITY,
+                  RESTART,
+                  RESTART_STALLED_CLUSTER,
+                  REPLACE_UNREADY_POD,
+                  SCALE_DOWN,
+                  SCALE_DOWN_NEVER_JOINED,
+                  HIBERNATE ->
+                  MembershipChecks.key(context).orElse("");
+              case REPLACE_DEAD_POD, HIBERNATE_UNCHECKED -> "";
             })
         : new SafetyResult.Unsafe(List.copyOf(objections));
   }

@@ -9,28 +9,30 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PendingDisruption;
 import java.util.List;
 
-/** How far an undertaking has come, read from the world and not from what was meant to be done. */
+/**
+ * Derives the progress of a recorded disruption from the observed state, not from stored intent.
+ */
 public final class DisruptionProgress {
   private DisruptionProgress() {}
 
-  /** Whether somebody it takes away is gone or going, by whomever. */
-  public static boolean isBegun(PendingDisruption undertaking, ObservedCluster observed) {
-    return switch (undertaking.type()) {
+  /** Returns whether one of its pods is gone or terminating, regardless of who deleted it. */
+  public static boolean isBegun(PendingDisruption disruption, ObservedCluster observed) {
+    return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
           RackTopology.of(observed).named(set).filter(one -> one.held() >= replicas).isEmpty();
       case DisruptionType.Hibernation _ ->
-          false; // Once it is begun the ledger has a sleep instead.
+          false; // Once it starts, the hibernation state replaces this record.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
-          !undertaking.pods().entrySet().stream()
-              .allMatch(pod -> stays(observed, pod.getKey(), pod.getValue()));
+          !disruption.pods().entrySet().stream()
+              .allMatch(pod -> isStillRunning(observed, pod.getKey(), pod.getValue()));
     };
   }
 
-  /** The objects that its writes are made to, as far as those are still to come. */
-  public static List<ObjectRef> untouched(PendingDisruption undertaking, ObservedCluster observed) {
-    return switch (undertaking.type()) {
+  /** Returns the objects that the disruption has yet to write to. */
+  public static List<ObjectRef> untouched(PendingDisruption disruption, ObservedCluster observed) {
+    return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, var _, var _) ->
-          isBegun(undertaking, observed)
+          isBegun(disruption, observed)
               ? List.of()
               : List.of(new ObjectRef(ObjectKind.STATEFUL_SET, set));
       case DisruptionType.Hibernation _ ->
@@ -39,14 +41,14 @@ public final class DisruptionProgress {
               .map(set -> set.object().ref())
               .toList();
       case DisruptionType.Restart _, DisruptionType.Repair _ ->
-          undertaking.pods().entrySet().stream()
-              .filter(pod -> stays(observed, pod.getKey(), pod.getValue()))
+          disruption.pods().entrySet().stream()
+              .filter(pod -> isStillRunning(observed, pod.getKey(), pod.getValue()))
               .map(pod -> new ObjectRef(ObjectKind.POD, pod.getKey()))
               .toList();
     };
   }
 
-  private static boolean stays(ObservedCluster observed, String name, Uid uid) {
+  private static boolean isStillRunning(ObservedCluster observed, String name, Uid uid) {
     return observed.pods().stream()
         .anyMatch(pod -> pod.name().equals(name) && pod.uid().equals(uid) && !pod.terminating());
   }

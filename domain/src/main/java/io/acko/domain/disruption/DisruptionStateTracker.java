@@ -21,12 +21,12 @@ public final class DisruptionStateTracker {
   /** Returns the stored state, updated with what this observation shows. */
   public static OperatorState follow(ObservedCluster observed, Instant time) {
     OperatorState stored = observed.resource().status().ledger();
-    SafetyContext scene =
+    SafetyContext context =
         SafetyContext.atRest(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     return stored
-        .withDisruption(state -> trackMembership(state, scene))
-        .withDisruption(state -> trackScaleDown(state, scene))
-        .withDisruption(state -> expireRollback(state, scene))
+        .withDisruption(state -> trackMembership(state, context))
+        .withDisruption(state -> trackScaleDown(state, context))
+        .withDisruption(state -> expireRollback(state, context))
         .withDisruption(
             state ->
                 state.withCancelled(
@@ -35,28 +35,30 @@ public final class DisruptionStateTracker {
                         .toList()));
   }
 
-  private static DisruptionState trackMembership(DisruptionState state, SafetyContext scene) {
-    Optional<String> stableKey = DisruptionGuard.calmKey(scene);
+  private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {
+    Optional<String> stableKey = DisruptionGuard.calmKey(context);
     if (stableKey.isPresent()) {
       return completeRestart(
-          state.withStable(snapshot(state, scene, stableKey.get())), scene.observed());
+          state.withStable(snapshot(state, context, stableKey.get())), context.observed());
     }
     // Hibernated nodes are not lost: they return with their data.
-    return scene.ledger().hibernation().isPresent()
+    return context.ledger().hibernation().isPresent()
         ? state
-        : state.withLostNodes(NodeLossChecks.found(scene));
+        : state.withLostNodes(NodeLossChecks.found(context));
   }
 
   private static StableClusterSnapshot snapshot(
-      DisruptionState state, SafetyContext scene, String key) {
+      DisruptionState state, SafetyContext context, String key) {
     TreeMap<String, Uid> pods = new TreeMap<>();
-    scene.members().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
-    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods, scene.now());
+    context
+        .members()
+        .forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods, context.now());
     return state
         .lastStable()
         .filter(seen::isSameAs)
         // A time in the future means that the clock was set back. Start again from now.
-        .filter(stable -> !stable.since().isAfter(scene.now()))
+        .filter(stable -> !stable.since().isAfter(context.now()))
         .orElse(seen);
   }
 
@@ -75,11 +77,11 @@ public final class DisruptionStateTracker {
    * Starts tracking a scale-down once its StatefulSet has shrunk, even if it was cancelled and a
    * delayed write carried it out. Stops tracking it if the StatefulSet has grown back.
    */
-  private static DisruptionState trackScaleDown(DisruptionState state, SafetyContext scene) {
+  private static DisruptionState trackScaleDown(DisruptionState state, SafetyContext context) {
     Optional<PendingDisruption> begun =
         Stream.concat(state.current().stream(), state.cancelled().stream())
             .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
-            .filter(one -> DisruptionProgress.isBegun(one, scene.observed()))
+            .filter(one -> DisruptionProgress.isBegun(one, context.observed()))
             .findFirst();
     if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
       PendingDisruption started = begun.get();
@@ -89,27 +91,28 @@ public final class DisruptionStateTracker {
     }
     return state
             .scaleDown()
-            .filter(one -> !isSmaller(scene, one.removal().statefulSet(), one.removal().replicas()))
+            .filter(
+                one -> !isSmaller(context, one.removal().statefulSet(), one.removal().replicas()))
             .isPresent()
         ? state.withoutScaleDown()
         : state;
   }
 
   /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */
-  private static DisruptionState expireRollback(DisruptionState state, SafetyContext scene) {
-    long generation = scene.observed().resource().generation();
+  private static DisruptionState expireRollback(DisruptionState state, SafetyContext context) {
+    long generation = context.observed().resource().generation();
     return state.withScaleDownRollback(
         state
             .scaleDownRollback()
             .filter(
                 rollback ->
                     rollback.generation() == generation
-                        || isSmaller(scene, rollback.statefulSet(), rollback.replicas())));
+                        || isSmaller(context, rollback.statefulSet(), rollback.replicas())));
   }
 
   /** A StatefulSet that no longer exists counts as smaller. */
-  private static boolean isSmaller(SafetyContext scene, String set, int replicas) {
-    return scene.formation().named(set).filter(one -> one.held() >= replicas).isEmpty();
+  private static boolean isSmaller(SafetyContext context, String set, int replicas) {
+    return context.formation().named(set).filter(one -> one.held() >= replicas).isEmpty();
   }
 
   /** Drops the current disruption unless it has started. */
@@ -140,7 +143,7 @@ public final class DisruptionStateTracker {
         .orElse(next);
   }
 
-  private static boolean mayYetHappen(PendingDisruption undertaking, ObservedCluster observed) {
-    return !DisruptionProgress.untouched(undertaking, observed).isEmpty();
+  private static boolean mayYetHappen(PendingDisruption disruption, ObservedCluster observed) {
+    return !DisruptionProgress.untouched(disruption, observed).isEmpty();
   }
 }

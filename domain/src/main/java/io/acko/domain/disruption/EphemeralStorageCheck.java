@@ -19,23 +19,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Volumes that are emptied with their pod and have records on them.
+ * Finds emptyDir volumes that hold Aerospike data.
  *
- * <p>One that no namespace names a file on, such as a work directory, has none. What a pod runs
- * with may be the spec of now or the one that was brought about last, so both are asked.
+ * <p>A volume that no namespace uses, such as a work directory, holds none. A pod may run with the
+ * current spec or the last applied one, so both are checked.
  */
 final class EphemeralStorageCheck {
   private EphemeralStorageCheck() {}
 
-  /** Those of a rack's pods. */
+  /** Returns the emptyDir volumes of a rack that may hold data. */
   static List<Volume> holdingRecords(ClusterResource resource, Rack rack) {
     return resource.spec().storageOf(rack).volumes().stream()
-        .filter(EphemeralStorageCheck::diesWithThePod)
+        .filter(EphemeralStorageCheck::isEphemeral)
         .filter(volume -> mayHoldRecords(resource, rack, volume))
         .toList();
   }
 
-  private static boolean diesWithThePod(Volume volume) {
+  private static boolean isEphemeral(Volume volume) {
     return volume.aerospike().isPresent()
         && volume.source() instanceof VolumeSource.PassedThrough(String field, var _)
         && field.equals("emptyDir");
@@ -47,21 +47,21 @@ final class EphemeralStorageCheck {
             Stream.of(resource.spec()),
             resource.status().appliedSpec().map(ClusterSpec::read).stream())
         .map(spec -> ServerConfig.of(spec, rack).document())
-        .anyMatch(config -> names(config, path.endsWith("/") ? path : path + "/"));
+        .anyMatch(config -> usesDirectory(config, path.endsWith("/") ? path : path + "/"));
   }
 
-  /** Unknown is not no. */
-  private static boolean names(Optional<JsonObject> config, String directory) {
+  /** An unknown configuration counts as using the directory. */
+  private static boolean usesDirectory(Optional<JsonObject> config, String directory) {
     return config
         .flatMap(known -> known.get("namespaces"))
-        .map(namespaces -> words(namespaces).anyMatch(word -> word.startsWith(directory)))
+        .map(namespaces -> tokens(namespaces).anyMatch(word -> word.startsWith(directory)))
         .orElse(true);
   }
 
-  private static Stream<String> words(JsonValue value) {
+  private static Stream<String> tokens(JsonValue value) {
     return switch (value) {
-      case JsonObject map -> map.entries().values().stream().flatMap(EphemeralStorageCheck::words);
-      case JsonArray list -> list.items().stream().flatMap(EphemeralStorageCheck::words);
+      case JsonObject map -> map.entries().values().stream().flatMap(EphemeralStorageCheck::tokens);
+      case JsonArray list -> list.items().stream().flatMap(EphemeralStorageCheck::tokens);
       case JsonString(String text) -> Stream.of(text.split("\\s+", -1));
       case JsonNumber _, JsonBoolean _, JsonNull _ -> Stream.empty();
     };

@@ -14,22 +14,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Servers that are no pods of the cluster and meddle with it: whoever reaches the heartbeat port
- * and names the same cluster is taken in, and whoever has the node id of a member makes an orphan
- * of it (8.1.2). Nobody here can make them go, so they are named, and every disruption waits.
+ * Detects Aerospike nodes that interfere with the cluster but are not its pods.
+ *
+ * <p>Any server that reaches the heartbeat port with the same cluster name is admitted, and one
+ * that has the node ID of a member turns that member into an orphan (server 8.1.2). The operator
+ * cannot remove them, so it reports them and blocks all disruptions.
  */
 public final class ForeignNodes {
   static final String TWINS =
-      "two servers with one node-id, so that neither is taken in; the one that is no pod of this"
-          + " cluster has to be stopped, or given another node-id or cluster-name";
+      "two Aerospike nodes with the same node-id, so neither can join; stop the one"
+          + " that is not a pod of this cluster, or change its node-id or cluster-name";
 
-  /** A member that left is counted for seconds more, after the time that it takes to stop. */
-  private static final Duration LEAVING = Duration.ofMinutes(2);
+  /** A removed member is still counted during its shutdown and for some seconds afterwards. */
+  private static final Duration REMOVAL_GRACE = Duration.ofMinutes(2);
 
   private ForeignNodes() {}
 
-  /** What speaks for one, if anything does. */
-  public static Optional<String> told(ObservedCluster observed, OperatorState ledger, Instant now) {
+  /** Returns a message if there is evidence of a foreign node. */
+  public static Optional<String> told(ObservedCluster observed, OperatorState state, Instant now) {
     List<AerospikeNodeInfo> nodes =
         observed.servers().stream()
             .flatMap(server -> observed.node(server.pod()).known().stream())
@@ -39,16 +41,16 @@ public final class ForeignNodes {
         .filter(twins -> !twins.equals(ObservedMembership.NO_TWINS))
         .findFirst()
         .map(twins -> "there are " + TWINS + " (" + twins + ")")
-        .or(() -> hasJustLeft(ledger, now) ? Optional.empty() : joined(observed, nodes));
+        .or(() -> hasJustLeft(state, now) ? Optional.empty() : joined(observed, nodes));
   }
 
-  private static boolean hasJustLeft(OperatorState ledger, Instant now) {
+  private static boolean hasJustLeft(OperatorState state, Instant now) {
     return Stream.of(
-            ledger.disruption().current().map(PendingDisruption::since).stream(),
-            ledger.disruption().scaleDown().map(ScaleDownProgress::since).stream(),
-            ledger.disruption().lostNodes().values().stream().map(LostNode::since))
+            state.disruption().current().map(PendingDisruption::since).stream(),
+            state.disruption().scaleDown().map(ScaleDownProgress::since).stream(),
+            state.disruption().lostNodes().values().stream().map(LostNode::since))
         .flatMap(times -> times)
-        .anyMatch(since -> now.isBefore(since.plus(LEAVING)));
+        .anyMatch(since -> now.isBefore(since.plus(REMOVAL_GRACE)));
   }
 
   private static Optional<String> joined(ObservedCluster observed, List<AerospikeNodeInfo> nodes) {
@@ -59,11 +61,11 @@ public final class ForeignNodes {
         .filter(size -> size > pods)
         .map(
             size ->
-                "the servers count "
+                "Aerospike reports cluster size "
                     + size
-                    + " members, and the cluster has "
+                    + ", but the cluster has "
                     + pods
-                    + " pods: a server from elsewhere has joined, which asinfo -v peers-clear-std"
-                    + " names; stop it, or give it another cluster-name");
+                    + " pods: a foreign Aerospike node has joined. Find it with asinfo -v "
+                    + "peers-clear-std, then stop it or change its cluster-name");
   }
 }

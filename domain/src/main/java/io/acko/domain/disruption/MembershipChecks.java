@@ -16,172 +16,195 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What every server says of the cluster that it is in. */
+/** Checks the cluster membership and migration state that each Aerospike node reports. */
 final class MembershipChecks {
   private static final String NO_CLUSTER = "0";
 
-  /** What a server says to a question for a smaller cluster than its own (8.1.2). */
+  /**
+   * The cluster-stable error when the requested size differs from the actual one (server 8.1.2).
+   */
   private static final String OTHER_SIZE = "cluster not specified size";
 
   private MembershipChecks() {}
 
-  static List<String> answers(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    if (scene.members().isEmpty() && !(scene.apart() && scene.isConsentedWhole())) {
-      against.add(
-          "no other server can tell that no record is lost; naming every namespace in the"
-              + " annotation "
-              + DataLossOverride.ANNOTATION
-              + " permits it");
+  static List<String> answers(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (context.members().isEmpty() && !(context.apart() && context.isConsentedWhole())) {
+      failures.add(
+          "no other Aerospike node can confirm that the data is replicated; to accept "
+              + "the data loss, add every namespace to the annotation "
+              + DataLossOverride.ANNOTATION);
     }
-    for (String member : scene.members()) {
-      scene
+    for (String member : context.members()) {
+      context
           .node(member)
           .unknown()
-          .ifPresent(why -> against.add(member + " does not answer: " + why));
+          .ifPresent(why -> failures.add(member + " does not respond: " + why));
     }
-    return against;
+    return failures;
   }
 
-  static List<String> size(SafetyContext scene) {
-    List<String> against =
-        each(
-            scene,
-            node -> node.membership().size(),
-            size -> scene.sizes().contains(size),
-            "sees a cluster of another size than " + scene.members().size());
-    return against.isEmpty() ? against : Stream.concat(strangers(scene), against.stream()).toList();
+  static List<String> size(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    String expected = "has a cluster size other than " + context.members().size();
+    for (String member : context.members()) {
+      context
+          .node(member)
+          .known()
+          .map(node -> node.membership().size())
+          .flatMap(
+              size ->
+                  objection(
+                      size,
+                      context.sizes()::contains,
+                      size.known()
+                          .map(
+                              seen ->
+                                  "reports cluster size "
+                                      + seen
+                                      + " instead of "
+                                      + context.members().size())
+                          .orElse(expected)))
+          .ifPresent(text -> failures.add(member + " " + text));
+    }
+    return failures.isEmpty()
+        ? failures
+        : Stream.concat(foreignNodes(context), failures.stream()).toList();
   }
 
-  private static Stream<String> strangers(SafetyContext scene) {
-    return ForeignNodes.told(scene.observed(), scene.ledger(), scene.now()).stream();
+  private static Stream<String> foreignNodes(SafetyContext context) {
+    return ForeignNodes.told(context.observed(), context.ledger(), context.now()).stream();
   }
 
-  static List<String> ids(SafetyContext scene) {
+  static List<String> ids(SafetyContext context) {
     TreeMap<String, String> first = new TreeMap<>();
-    List<String> against = new ArrayList<>();
-    for (String member : scene.members()) {
-      Optional<String> id = scene.node(member).then(AerospikeNodeInfo::nodeId).known();
+    List<String> failures = new ArrayList<>();
+    for (String member : context.members()) {
+      Optional<String> id = context.node(member).then(AerospikeNodeInfo::nodeId).known();
       Optional<String> other =
           id.flatMap(one -> Optional.ofNullable(first.putIfAbsent(one, member)));
       other.ifPresent(
-          one -> against.add(one + " and " + member + " have one node-id, " + id.orElse("")));
+          one -> failures.add(one + " and " + member + " have the same node-id " + id.orElse("")));
     }
-    return against.isEmpty() ? twins(scene) : against;
+    return failures.isEmpty() ? twins(context) : failures;
   }
 
-  /** One of them is no pod of this cluster, or the ids of its pods would tell. */
-  private static List<String> twins(SafetyContext scene) {
+  /** The pods have unique IDs here, so a reported duplicate belongs to a foreign node. */
+  private static List<String> twins(SafetyContext context) {
     return each(
-        scene,
+        context,
         node -> node.membership().twins(),
         ObservedMembership.NO_TWINS::equals,
-        "hears " + ForeignNodes.TWINS);
+        "detects " + ForeignNodes.TWINS);
   }
 
-  static List<String> integrity(SafetyContext scene) {
+  static List<String> integrity(SafetyContext context) {
     return each(
-        scene, node -> node.membership().integrity(), Boolean.TRUE::equals, "misses members");
+        context,
+        node -> node.membership().integrity(),
+        Boolean.TRUE::equals,
+        "has lost cluster integrity");
   }
 
-  static List<String> membership(SafetyContext scene) {
+  static List<String> membership(SafetyContext context) {
     return each(
-        scene, node -> node.membership().member(), Boolean.TRUE::equals, "is in no cluster");
+        context,
+        node -> node.membership().member(),
+        Boolean.TRUE::equals,
+        "is not a member of any cluster");
   }
 
-  static List<String> rebalanced(SafetyContext scene) {
-    List<String> against =
+  static List<String> rebalanced(SafetyContext context) {
+    List<String> failures =
         new ArrayList<>(
             each(
-                scene,
+                context,
                 node -> node.migrations().allowed(),
                 Boolean.TRUE::equals,
                 "has not rebalanced yet"));
-    if (StalledMigrations.isFrozen(scene)) {
-      against.addFirst(StalledMigrations.TEXT);
+    if (StalledMigrations.isFrozen(context)) {
+      failures.addFirst(StalledMigrations.TEXT);
     }
-    against.addAll(
+    failures.addAll(
         each(
-            scene,
+            context,
             node -> node.migrations().partitionGeneration(),
             generation -> generation >= 0,
-            "does not serve clients yet"));
-    return against;
+            "is not accepting client requests yet"));
+    return failures;
   }
 
-  static List<String> migrations(SafetyContext scene) {
+  static List<String> migrations(SafetyContext context) {
     return each(
-        scene,
+        context,
         node -> node.migrations().partitionsRemaining(),
         left -> left == 0,
-        "still migrates partitions");
+        "is still migrating partitions");
   }
 
-  static List<String> oneKey(SafetyContext scene) {
-    List<String> against =
+  static List<String> oneKey(SafetyContext context) {
+    List<String> failures =
         new ArrayList<>(
             each(
-                scene,
+                context,
                 node -> node.membership().key(),
                 key -> !key.isEmpty() && !key.equals(NO_CLUSTER),
                 "has no cluster key"));
-    if (keys(scene).size() > 1) {
-      against.add("the servers do not agree on one cluster key");
+    if (keys(context).size() > 1) {
+      failures.add("the Aerospike nodes report different cluster keys");
     }
-    return against;
+    return failures;
   }
 
-  /** The key on which all members agree. */
-  static Optional<String> key(SafetyContext scene) {
-    Set<String> keys = keys(scene);
+  /** Returns the cluster key if all responding members report the same one. */
+  static Optional<String> key(SafetyContext context) {
+    Set<String> keys = keys(context);
     return keys.size() == 1 ? keys.stream().findFirst() : Optional.empty();
   }
 
-  private static Set<String> keys(SafetyContext scene) {
-    return scene.nodes().stream()
+  private static Set<String> keys(SafetyContext context) {
+    return context.nodes().stream()
         .flatMap(node -> node.membership().key().known().stream())
         .collect(Collectors.toSet());
   }
 
-  static List<String> stable(SafetyContext scene) {
-    Optional<String> key = key(scene);
+  static List<String> stable(SafetyContext context) {
+    Optional<String> key = key(context);
     return each(
-        scene,
+        context,
         node -> node.membership().stability(),
-        stability -> isStable(stability, scene, key),
-        "does not call its cluster stable");
+        stability -> isStable(stability, context, key),
+        "fails the cluster-stable check");
   }
 
   /**
-   * The question names the number of servers asked. Where a broken pod is one of the cluster and
-   * not asked, or asked and not one of it, the answer is that the size is another; what the
-   * question would have told is then known from the other facts, each of which has its own rule.
+   * The cluster-stable request contains the number of queried nodes. If an unready target is a
+   * member but was not queried, or the reverse, the response is a size error. That is accepted,
+   * because the other checks cover everything that cluster-stable would have verified.
    */
   private static boolean isStable(
-      ClusterStability stability, SafetyContext scene, Optional<String> key) {
+      ClusterStability stability, SafetyContext context, Optional<String> key) {
     return switch (stability) {
       case ClusterStability.Stable(int size, String stable) ->
-          size == scene.members().size() && key.equals(Optional.of(stable));
+          size == context.members().size() && key.equals(Optional.of(stable));
       case ClusterStability.Unstable(String why) ->
-          scene.apart() && why.contains(OTHER_SIZE) && wasAskedForAnotherSize(scene);
+          context.apart() && why.contains(OTHER_SIZE) && wasQueriedWithOtherSize(context);
     };
   }
 
-  private static boolean wasAskedForAnotherSize(SafetyContext scene) {
-    int asked = scene.observed().servers().size();
-    return scene.sizes().stream().anyMatch(size -> size != asked && areAllOfSize(scene, size));
+  private static boolean wasQueriedWithOtherSize(SafetyContext context) {
+    int queried = context.observed().servers().size();
+    return context.sizes().stream()
+        .anyMatch(size -> size != queried && areAllOfSize(context, size));
   }
 
-  private static boolean areAllOfSize(SafetyContext scene, int size) {
-    return scene.nodes().stream().allMatch(node -> node.membership().size().is(size));
+  private static boolean areAllOfSize(SafetyContext context, int size) {
+    return context.nodes().stream().allMatch(node -> node.membership().size().is(size));
   }
 
-  static List<String> clocks(SafetyContext scene) {
+  static List<String> clocks(SafetyContext context) {
     return each(
-        scene,
-        node -> agrees(node.host()),
-        Boolean.TRUE::equals,
-        "has a clock too far from the others'");
+        context, node -> agrees(node.host()), Boolean.TRUE::equals, "exceeds the clock skew limit");
   }
 
   private static Reading<Boolean> agrees(AerospikeProcessInfo host) {
@@ -192,28 +215,28 @@ final class MembershipChecks {
                     .map(skew -> limit.equals(Duration.ZERO) || skew.compareTo(limit) < 0));
   }
 
-  /** What members say that is not good or not known; who does not answer at all is told once. */
+  /** Reports members whose value is bad or unknown. Unreachable members have their own check. */
   static <T> List<String> each(
-      SafetyContext scene,
+      SafetyContext context,
       Function<AerospikeNodeInfo, Reading<T>> fact,
       Predicate<T> good,
       String bad) {
-    List<String> against = new ArrayList<>();
-    for (String member : scene.members()) {
-      scene
+    List<String> failures = new ArrayList<>();
+    for (String member : context.members()) {
+      context
           .node(member)
           .known()
           .flatMap(node -> objection(fact.apply(node), good, bad))
-          .ifPresent(text -> against.add(member + " " + text));
+          .ifPresent(text -> failures.add(member + " " + text));
     }
-    return against;
+    return failures;
   }
 
   static <T> Optional<String> objection(Reading<T> reading, Predicate<T> good, String bad) {
     return switch (reading) {
       case Reading.Known<T>(T value) -> good.test(value) ? Optional.empty() : Optional.of(bad);
       case Reading.Unknown<T>(String why) ->
-          Optional.of("leaves open whether it " + bad + ": " + why);
+          Optional.of("did not report whether it " + bad + ": " + why);
     };
   }
 }

@@ -18,268 +18,280 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What every server says of every namespace. */
+/** Checks the state that each Aerospike node reports for each namespace. */
 final class NamespaceHealthChecks {
   private NamespaceHealthChecks() {}
 
-  static List<String> agree(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    if (NamespacePresence.differForGood(scene)) {
-      against.add("the servers do not have the same namespaces");
+  static List<String> agree(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (NamespacePresence.differForGood(context)) {
+      failures.add("the Aerospike nodes have different namespaces");
     }
-    names(scene).forEach(name -> against.addAll(spread(scene, name)));
-    against.addAll(
+    names(context).forEach(name -> failures.addAll(spread(context, name)));
+    failures.addAll(
         each(
-            scene,
+            context,
             one -> one.partitions().unavailable(),
             count -> count == 0,
             "has unavailable partitions"));
-    against.addAll(
-        each(scene, one -> one.partitions().dead(), count -> count == 0, "has dead partitions"));
-    against.addAll(factors(scene, ObservedNamespace::replicationFactor));
-    against.addAll(factors(scene, ObservedNamespace::wantedReplicationFactor));
-    return against;
+    failures.addAll(
+        each(context, one -> one.partitions().dead(), count -> count == 0, "has dead partitions"));
+    failures.addAll(factors(context, ObservedNamespace::replicationFactor));
+    failures.addAll(factors(context, ObservedNamespace::wantedReplicationFactor));
+    return failures;
   }
 
-  /** Whether all who have a namespace have it together. */
-  private static List<String> spread(SafetyContext scene, String name) {
+  /** Checks that ns_cluster_size equals the number of members that have the namespace. */
+  private static List<String> spread(SafetyContext context, String name) {
     int without =
-        scene.members().size() - NamespacePresence.holders(scene, scene.members(), name).size();
+        context.members().size()
+            - NamespacePresence.holders(context, context.members(), name).size();
     return each(
-        scene,
+        context,
         name::equals,
         ObservedNamespace::clusterSize,
-        size -> scene.sizes().contains(size + without),
-        "is not on every server");
+        size -> context.sizes().contains(size + without),
+        "is not present on every Aerospike node");
   }
 
   private static List<String> factors(
-      SafetyContext scene, Function<ObservedNamespace, Reading<Integer>> factor) {
-    List<String> against =
-        new ArrayList<>(each(scene, factor, number -> number > 0, "has no replication factor"));
-    for (String name : names(scene)) {
-      if (values(scene, name, factor).distinct().count() > 1) {
-        against.add("namespace " + name + " has another replication factor on another server");
+      SafetyContext context, Function<ObservedNamespace, Reading<Integer>> factor) {
+    List<String> failures =
+        new ArrayList<>(
+            each(context, factor, number -> number > 0, "has no effective replication factor"));
+    for (String name : names(context)) {
+      if (values(context, name, factor).distinct().count() > 1) {
+        failures.add(
+            "namespace "
+                + name
+                + " has different replication factors on different Aerospike nodes");
       }
     }
-    return against;
+    return failures;
   }
 
   /**
-   * Servers with unequal factors do not migrate any more until they are equal and one of them has
-   * left (8.1.2): the running ones are to be told first, and files follow.
+   * Nodes with different replication factors stop migrating until the factors are equal and one
+   * node has left (server 8.1.2). Running nodes must therefore get a new factor before any pod
+   * starts with it.
    */
-  static List<String> factorsKept(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
+  static List<String> factorsKept(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Integer> namespace :
-        ReplicationFactors.of(scene.spec()).byNamespace().entrySet()) {
-      if (values(scene, namespace.getKey(), ObservedNamespace::wantedReplicationFactor)
+        ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
+      if (values(context, namespace.getKey(), ObservedNamespace::wantedReplicationFactor)
           .anyMatch(running -> !running.equals(namespace.getValue()))) {
-        against.add(
+        failures.add(
             "namespace "
                 + namespace.getKey()
-                + " is to have replication factor "
+                + " is changing to replication factor "
                 + namespace.getValue()
-                + ", which the running servers must be set to before any starts with it");
+                + ", which must be set on all running Aerospike nodes before a pod starts with it");
       }
     }
-    return against;
+    return failures;
   }
 
-  /** One that is taken away may fill up the last who have it. */
-  static List<String> writes(SafetyContext scene) {
-    Predicate<String> wanted = name -> NamespacePresence.isWanted(scene, name);
-    List<String> against =
+  /** Ignores stop-writes in a namespace that is being removed: its last nodes may fill up. */
+  static List<String> writes(SafetyContext context) {
+    Predicate<String> desired = name -> NamespacePresence.isWanted(context, name);
+    List<String> failures =
         new ArrayList<>(
             each(
-                scene,
-                wanted,
+                context,
+                desired,
                 ObservedNamespace::stopWrites,
                 stopped -> !stopped,
-                "refuses writes"));
-    against.addAll(
+                "is in stop-writes"));
+    failures.addAll(
         each(
-            scene,
+            context,
             ObservedNamespace::clockSkewStopWrites,
             stopped -> !stopped,
-            "refuses writes since clocks differ"));
-    return against;
+            "is in stop-writes because of clock skew"));
+    return failures;
   }
 
-  /** A restart counts as the loss of a copy: what is kept in memory is gone with the process. */
-  static List<String> copies(SafetyContext scene) {
-    return tooFew(scene, names(scene), ObservedNamespace::replicationFactor);
+  /** A restart counts as losing a replica, because in-memory data ends with the process. */
+  static List<String> copies(SafetyContext context) {
+    return tooFew(context, names(context), ObservedNamespace::replicationFactor);
   }
 
-  /** Whoever keeps records for the others stops with them. */
-  static List<String> forgetful(SafetyContext scene) {
-    return NonPersistentNamespaces.namespaces(scene.spec(), scene.observed().resource().names())
+  /** When all pods stop together, no replica survives unless it is on a PVC. */
+  static List<String> forgetful(SafetyContext context) {
+    return NonPersistentNamespaces.namespaces(context.spec(), context.observed().resource().names())
         .stream()
-        .filter(name -> !scene.consent().covers(name))
+        .filter(name -> !context.consent().covers(name))
         .map(
             name ->
                 "namespace "
                     + name
-                    + " has no file or device in a claim, and its records end with the servers; "
+                    + " is not stored on a PVC, so its data is lost when all pods stop; "
                     + DataLossOverride.how(name))
         .toList();
   }
 
-  static List<String> losses(SafetyContext scene) {
-    Set<String> names = names(scene);
-    if (!names.isEmpty() && NamespacePresence.subjectMayHaveOthers(scene)) {
-      names.addAll(ReplicationFactors.of(scene.spec()).namespaces());
+  static List<String> losses(SafetyContext context) {
+    Set<String> names = names(context);
+    if (!names.isEmpty() && NamespacePresence.subjectMayHaveOthers(context)) {
+      names.addAll(ReplicationFactors.of(context.spec()).namespaces());
     }
-    return tooFew(scene, names, ObservedNamespace::wantedReplicationFactor);
+    return tooFew(context, names, ObservedNamespace::wantedReplicationFactor);
   }
 
   private static List<String> tooFew(
-      SafetyContext scene,
+      SafetyContext context,
       Set<String> names,
       Function<ObservedNamespace, Reading<Integer>> factor) {
-    List<String> against = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
     for (String name : names) {
       Optional<String> danger =
-          NamespacePresence.isWanted(scene, name)
-              ? lastCopy(scene, name, factor)
-              : givenUp(scene, name);
+          NamespacePresence.isWanted(context, name)
+              ? lastReplica(context, name, factor)
+              : removedNamespace(context, name);
       danger
-          .filter(_ -> !scene.consent().covers(name))
+          .filter(_ -> !context.consent().covers(name))
           .ifPresent(
-              text -> against.add("namespace " + name + text + "; " + DataLossOverride.how(name)));
+              text -> failures.add("namespace " + name + text + "; " + DataLossOverride.how(name)));
     }
-    return against;
+    return failures;
   }
 
-  private static Optional<String> lastCopy(
-      SafetyContext scene, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
-    Set<String> taken = new TreeSet<>(NamespacePresence.holders(scene, scene.subjects(), name));
-    taken.addAll(scene.ledger().disruption().lostNodes().keySet());
-    Optional<Integer> copies = values(scene, name, factor).min(Integer::compare);
-    return copies.filter(count -> taken.size() < count).isPresent()
+  private static Optional<String> lastReplica(
+      SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
+    Set<String> down = new TreeSet<>(NamespacePresence.holders(context, context.subjects(), name));
+    down.addAll(context.ledger().disruption().lostNodes().keySet());
+    Optional<Integer> copies = values(context, name, factor).min(Integer::compare);
+    return copies.filter(count -> down.size() < count).isPresent()
         ? Optional.empty()
         : Optional.of(
-            copies.map(count -> " has " + copies(count)).orElse(" has nobody knows how many copies")
+            copies
+                    .map(count -> " has replication factor " + count)
+                    .orElse(" has an unknown replication factor")
                 + ", and "
-                + String.join(", ", taken)
-                + " may hold all of one record");
+                + String.join(", ", down)
+                + " may hold the only replicas of some records");
   }
 
-  /** Asked at the first pod and not at the last: its name may only be mistyped. */
-  private static Optional<String> givenUp(SafetyContext scene, String name) {
+  /**
+   * Blocks at the first pod rather than the last, because the namespace name may just be mistyped.
+   */
+  private static Optional<String> removedNamespace(SafetyContext context, String name) {
     boolean empty =
         each(
-                scene,
+                context,
                 name::equals,
                 ObservedNamespace::masterObjects,
                 count -> count == 0,
                 "has records")
             .isEmpty();
-    return empty || NamespacePresence.holders(scene, scene.subjects(), name).isEmpty()
+    return empty || NamespacePresence.holders(context, context.subjects(), name).isEmpty()
         ? Optional.empty()
-        : Optional.of(" has records and is not in the spec any more");
+        : Optional.of(" has records but was removed from the spec");
   }
 
-  private static String copies(int count) {
-    return count == 1 ? "one copy" : count + " copies";
-  }
-
-  static List<String> nodes(SafetyContext scene) {
+  static List<String> nodes(SafetyContext context) {
     int remaining =
-        scene.formation().pods().size() - scene.subjects().size() - scene.ignored().size();
-    List<String> against = new ArrayList<>();
-    for (String name : names(scene)) {
-      if (NamespacePresence.isWanted(scene, name)
-          && values(scene, name, ObservedNamespace::wantedReplicationFactor)
+        context.formation().pods().size() - context.subjects().size() - context.ignored().size();
+    List<String> failures = new ArrayList<>();
+    for (String name : names(context)) {
+      if (NamespacePresence.isWanted(context, name)
+          && values(context, name, ObservedNamespace::wantedReplicationFactor)
               .anyMatch(copies -> copies > remaining)) {
-        against.add(
-            "namespace " + name + " is to have more copies than the " + remaining + " nodes left");
+        failures.add(
+            "namespace "
+                + name
+                + " has a replication factor above the "
+                + remaining
+                + " Aerospike nodes that would remain");
       }
     }
-    scene.spec().racks().stream()
-        .map(rack -> ServerConfig.of(scene.spec(), rack).leastServers())
+    context.spec().racks().stream()
+        .map(rack -> ServerConfig.of(context.spec(), rack).leastServers())
         .filter(least -> least > remaining)
         .findFirst()
-        .ifPresent(least -> against.add("servers want a cluster of at least " + least));
-    return against;
+        .ifPresent(
+            least ->
+                failures.add("fewer Aerospike nodes would remain than min-cluster-size " + least));
+    return failures;
   }
 
-  static List<String> counted(SafetyContext scene) {
+  static List<String> counted(SafetyContext context) {
     return each(
-        scene, ObservedNamespace::masterObjects, count -> count >= 0, "has no record count");
+        context, ObservedNamespace::masterObjects, count -> count >= 0, "has no record count");
   }
 
-  /** How many records there are of each namespace, as far as servers tell. */
-  static SortedMap<String, Long> records(SafetyContext scene) {
+  /** Returns the record count of each namespace, summed over the nodes that report it. */
+  static SortedMap<String, Long> records(SafetyContext context) {
     SortedMap<String, Long> records = new TreeMap<>();
-    for (String name : names(scene)) {
+    for (String name : names(context)) {
       records.put(
           name,
-          values(scene, name, ObservedNamespace::masterObjects).mapToLong(Long::longValue).sum());
+          values(context, name, ObservedNamespace::masterObjects).mapToLong(Long::longValue).sum());
     }
     return records;
   }
 
-  /** The namespaces that any server has. */
-  static Set<String> names(SafetyContext scene) {
+  /** Returns the namespaces that exist on at least one node. */
+  static Set<String> names(SafetyContext context) {
     Set<String> names = new TreeSet<>();
-    scene
+    context
         .nodes()
         .forEach(node -> node.namespaces().known().ifPresent(all -> names.addAll(all.keySet())));
     return names;
   }
 
   private static <T> Stream<T> values(
-      SafetyContext scene, String name, Function<ObservedNamespace, Reading<T>> fact) {
-    return scene.nodes().stream()
+      SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> fact) {
+    return context.nodes().stream()
         .flatMap(node -> node.namespaces().known().stream())
         .flatMap(all -> Optional.ofNullable(all.get(name)).stream())
         .flatMap(one -> fact.apply(one).known().stream());
   }
 
   private static <T> List<String> each(
-      SafetyContext scene,
+      SafetyContext context,
       Function<ObservedNamespace, Reading<T>> fact,
       Predicate<T> good,
       String bad) {
-    return each(scene, _ -> true, fact, good, bad);
+    return each(context, _ -> true, fact, good, bad);
   }
 
   private static <T> List<String> each(
-      SafetyContext scene,
-      Predicate<String> meant,
+      SafetyContext context,
+      Predicate<String> selected,
       Function<ObservedNamespace, Reading<T>> fact,
       Predicate<T> good,
       String bad) {
-    List<String> against = new ArrayList<>();
-    for (String member : scene.members()) {
-      scene
+    List<String> failures = new ArrayList<>();
+    for (String member : context.members()) {
+      context
           .node(member)
           .known()
-          .ifPresent(node -> against.addAll(each(member, node, meant, fact, good, bad)));
+          .ifPresent(node -> failures.addAll(each(member, node, selected, fact, good, bad)));
     }
-    return against;
+    return failures;
   }
 
   private static <T> List<String> each(
       String member,
       AerospikeNodeInfo node,
-      Predicate<String> meant,
+      Predicate<String> selected,
       Function<ObservedNamespace, Reading<T>> fact,
       Predicate<T> good,
       String bad) {
     return switch (node.namespaces()) {
       case Reading.Unknown<SortedMap<String, ObservedNamespace>>(String why) ->
-          List.of(member + " leaves open which namespaces it has: " + why);
+          List.of(member + " did not report its namespaces: " + why);
       case Reading.Known<SortedMap<String, ObservedNamespace>>(var all) -> {
-        List<String> against = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         all.forEach(
             (name, one) ->
                 MembershipChecks.objection(fact.apply(one), good, bad)
-                    .filter(_ -> meant.test(name))
+                    .filter(_ -> selected.test(name))
                     .ifPresent(
-                        text -> against.add("namespace " + name + " on " + member + " " + text)));
-        yield against;
+                        text -> failures.add("namespace " + name + " on " + member + " " + text)));
+        yield failures;
       }
     };
   }

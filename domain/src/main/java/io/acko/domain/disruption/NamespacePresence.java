@@ -11,55 +11,62 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which server has which namespace. One that is added or taken away reaches the servers one restart
- * after the other, and meanwhile its records are spread over those that have it (8.1.2).
+ * Tracks which Aerospike node has which namespace. An added or removed namespace reaches the nodes
+ * one restart at a time, and meanwhile its data is distributed over the nodes that have it (server
+ * 8.1.2).
  */
 public final class NamespacePresence {
   private NamespacePresence() {}
 
-  /** Whether the server of a pod is known to be without one that the spec names. */
+  /** Returns whether the pod is known to lack a namespace that is in the spec. */
   public static boolean lacksAny(ObservedCluster observed, String pod) {
     return wanted(observed).stream().anyMatch(name -> lacks(observed, pod, name));
   }
 
-  static boolean isWanted(SafetyContext scene, String name) {
-    return wanted(scene.observed()).contains(name);
+  static boolean isWanted(SafetyContext context, String name) {
+    return wanted(context.observed()).contains(name);
   }
 
-  /** Those of some pods that have a namespace, or do not say. */
-  static List<String> holders(SafetyContext scene, List<String> pods, String name) {
-    return pods.stream().filter(pod -> !lacks(scene.observed(), pod, name)).toList();
+  /** Returns the pods that have the namespace or did not report their namespaces. */
+  static List<String> holders(SafetyContext context, List<String> pods, String name) {
+    return pods.stream().filter(pod -> !lacks(context.observed(), pod, name)).toList();
   }
 
-  static boolean differ(SafetyContext scene) {
-    return scene.members().stream()
-            .flatMap(pod -> of(scene.observed(), pod).stream())
+  static boolean differ(SafetyContext context) {
+    return context.members().stream()
+            .flatMap(pod -> of(context.observed(), pod).stream())
             .distinct()
             .count()
         > 1;
   }
 
-  /** Whether members differ, and no restart that is still to come would make them alike. */
-  static boolean differForGood(SafetyContext scene) {
-    ObservedCluster observed = scene.observed();
-    return differ(scene)
-        && scene.members().stream()
-            .filter(scene.revisions()::isCurrent)
+  /**
+   * Returns whether members have different namespaces and the pending restarts would not fix that.
+   */
+  static boolean differForGood(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    return differ(context)
+        && context.members().stream()
+            .filter(context.revisions()::isCurrent)
             .flatMap(pod -> of(observed, pod).stream())
             .anyMatch(names -> !names.equals(wanted(observed)));
   }
 
-  /** Whether one that does not answer may run with a file that no member has, as a roll's first. */
-  static boolean subjectMayHaveOthers(SafetyContext scene) {
+  /**
+   * Returns whether an unreachable target may run a configuration that no member has, as the first
+   * pod of a rollout does.
+   */
+  static boolean subjectMayHaveOthers(SafetyContext context) {
     List<String> known =
         hashes(
-            scene, scene.members().stream().filter(pod -> of(scene.observed(), pod).isPresent()));
+            context,
+            context.members().stream().filter(pod -> of(context.observed(), pod).isPresent()));
     return !known.containsAll(
-        hashes(scene, scene.subjects().stream().filter(scene::mayHoldRecords)));
+        hashes(context, context.subjects().stream().filter(context::mayHoldRecords)));
   }
 
-  private static List<String> hashes(SafetyContext scene, Stream<String> pods) {
-    return pods.flatMap(pod -> scene.pod(pod).stream()).map(ObservedPod::runningHash).toList();
+  private static List<String> hashes(SafetyContext context, Stream<String> pods) {
+    return pods.flatMap(pod -> context.pod(pod).stream()).map(ObservedPod::runningHash).toList();
   }
 
   private static boolean lacks(ObservedCluster observed, String pod, String name) {

@@ -14,166 +14,171 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** What has to be remembered, since no server tells it. */
+/** Checks based on the recorded history of lost nodes, which Aerospike itself does not report. */
 final class NodeLossChecks {
   private NodeLossChecks() {}
 
-  static List<String> known(SafetyContext scene) {
+  static List<String> known(SafetyContext context) {
     boolean known =
-        scene.ledger().disruption().lastStable().isPresent()
-            || (scene.members().isEmpty() && scene.isConsentedWhole());
+        context.ledger().disruption().lastStable().isPresent()
+            || (context.members().isEmpty() && context.isConsentedWhole());
     return known
         ? List.of()
         : List.of(
-            "the cluster was never seen whole, so nobody knows which nodes left before; once all"
-                + " servers are one cluster at rest it is known, and a pod that keeps them from it"
-                + " can be deleted by hand: it may hold the last copy of a record");
+            "the cluster has never been observed stable, so earlier node losses are "
+                + "unknown. If a pod prevents it from becoming stable, delete that pod manually"
+                + " (it may hold the last replica of some records)");
   }
 
-  /**
-   * A pod that does not serve is broken, and so is one that left and serves in a cluster of its
-   * own.
-   */
-  static List<String> broken(SafetyContext scene) {
-    return scene.subjects().stream()
-        .filter(name -> !scene.apart() || isOneOfThem(scene, name))
-        .map(name -> name + " serves, or nobody knows that it left the others")
+  /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */
+  static List<String> broken(SafetyContext context) {
+    return context.subjects().stream()
+        .filter(name -> !context.apart() || isHealthyMember(context, name))
+        .map(name -> name + " is ready and is not known to have left the cluster")
         .toList();
   }
 
-  private static boolean isOneOfThem(SafetyContext scene, String name) {
-    return serves(scene, name)
-        && !hasLeft(scene, name)
-        && !OrphanNodes.isShutOut(scene.observed(), name);
+  private static boolean isHealthyMember(SafetyContext context, String name) {
+    return isReady(context, name)
+        && !hasLeft(context, name)
+        && !OrphanNodes.isShutOut(context.observed(), name);
   }
 
-  private static boolean serves(SafetyContext scene, String name) {
-    return scene.pod(name).filter(ObservedPod::isServerReady).isPresent();
+  private static boolean isReady(SafetyContext context, String name) {
+    return context.pod(name).filter(ObservedPod::isServerReady).isPresent();
   }
 
-  private static boolean hasLeft(SafetyContext scene, String name) {
-    return scene.ledger().disruption().lostNodes().containsKey(name);
+  private static boolean hasLeft(SafetyContext context, String name) {
+    return context.ledger().disruption().lostNodes().containsKey(name);
   }
 
-  static List<String> keyChanged(SafetyContext scene) {
-    Optional<String> key = MembershipChecks.key(scene);
-    List<String> against = new ArrayList<>();
+  static List<String> keyChanged(SafetyContext context) {
+    Optional<String> key = MembershipChecks.key(context);
+    List<String> failures = new ArrayList<>();
     for (Map.Entry<String, LostNode> lost :
-        scene.ledger().disruption().withLostNodes(replaced(scene)).lostNodes().entrySet()) {
+        context.ledger().disruption().withLostNodes(replaced(context)).lostNodes().entrySet()) {
       if (key.equals(Optional.of(lost.getValue().clusterKey()))
-          && !hasStayed(scene, lost.getKey(), lost.getValue().pod())) {
-        against.add(unnoticed(lost.getKey()));
+          && !hasStayed(context, lost.getKey(), lost.getValue().pod())) {
+        failures.add(unnoticed(lost.getKey()));
       }
     }
-    scene
+    context
         .ledger()
         .disruption()
         .current()
         .filter(one -> key.equals(Optional.of(one.clusterKey())))
-        .ifPresent(one -> unnoticed(scene, one).forEach(against::add));
-    scene
+        .ifPresent(one -> unnoticed(context, one).forEach(failures::add));
+    context
         .ledger()
         .disruption()
         .scaleDown()
         .filter(one -> one.served() && key.equals(Optional.of(one.clusterKey())))
-        .ifPresent(one -> one.pods().keySet().forEach(pod -> against.add(unnoticed(pod))));
-    return against.stream().distinct().toList();
+        .ifPresent(one -> one.pods().keySet().forEach(pod -> failures.add(unnoticed(pod))));
+    return failures.stream().distinct().toList();
   }
 
   /**
-   * A pod that did not serve was none of them, so that its leaving changes no key, and one that
-   * serves in its place under this key had joined before it was read: the view was behind.
+   * Removing an unready pod does not change the cluster key. If its replacement is ready under the
+   * recorded key, it had joined before the key was read, and the pod cache was stale.
    */
-  private static List<String> unnoticed(SafetyContext scene, PendingDisruption undertaking) {
-    return undertaking.pods().entrySet().stream()
-        .filter(pod -> scene.members().contains(pod.getKey()))
-        .filter(pod -> !hasStayed(scene, pod.getKey(), pod.getValue()))
-        .filter(pod -> undertaking.served() || !serves(scene, pod.getKey()))
+  private static List<String> unnoticed(SafetyContext context, PendingDisruption disruption) {
+    return disruption.pods().entrySet().stream()
+        .filter(pod -> context.members().contains(pod.getKey()))
+        .filter(pod -> !hasStayed(context, pod.getKey(), pod.getValue()))
+        .filter(pod -> disruption.served() || !isReady(context, pod.getKey()))
         .map(pod -> unnoticed(pod.getKey()))
         .toList();
   }
 
   private static String unnoticed(String pod) {
-    return "the servers still answer as before " + pod + " left";
+    return "the cluster key has not changed since " + pod + " left";
   }
 
-  /** Whether a member's pod is the very one it was when all was calm. */
-  private static boolean hasStayed(SafetyContext scene, String name, Uid uid) {
-    return scene.members().contains(name) && isSame(scene, name, uid);
+  /** Returns whether the pod is a member and still has the given UID. */
+  private static boolean hasStayed(SafetyContext context, String name, Uid uid) {
+    return context.members().contains(name) && isSame(context, name, uid);
   }
 
-  private static boolean isSame(SafetyContext scene, String name, Uid uid) {
-    return scene.pod(name).filter(pod -> pod.uid().equals(uid)).isPresent();
+  private static boolean isSame(SafetyContext context, String name, Uid uid) {
+    return context.pod(name).filter(pod -> pod.uid().equals(uid)).isPresent();
   }
 
-  /** Nodes of the last calm that are not there as they were, with the cluster they left. */
-  static Map<String, LostNode> found(SafetyContext scene) {
-    return losses(scene, (name, uid) -> isMissed(scene, name, uid));
+  /** Returns the nodes of the last stable snapshot that have since been lost or restarted. */
+  static Map<String, LostNode> found(SafetyContext context) {
+    return losses(context, (name, uid) -> isNodeLost(context, name, uid));
   }
 
-  private static Map<String, LostNode> replaced(SafetyContext scene) {
-    return losses(scene, (name, uid) -> !isSame(scene, name, uid));
+  private static Map<String, LostNode> replaced(SafetyContext context) {
+    return losses(context, (name, uid) -> !isSame(context, name, uid));
   }
 
   private static Map<String, LostNode> losses(
-      SafetyContext scene, BiPredicate<String, Uid> isLost) {
+      SafetyContext context, BiPredicate<String, Uid> isLost) {
     Map<String, LostNode> found = new TreeMap<>();
-    scene
+    context
         .ledger()
         .disruption()
         .lastStable()
         .ifPresent(
-            calm ->
-                calm.pods()
+            stable ->
+                stable
+                    .pods()
                     .forEach(
                         (name, uid) -> {
                           if (isLost.test(name, uid)) {
-                            found.put(name, new LostNode(uid, calm.clusterKey(), scene.now()));
+                            found.put(name, new LostNode(uid, stable.clusterKey(), context.now()));
                           }
                         }));
     return found;
   }
 
-  private static boolean isMissed(SafetyContext scene, String name, Uid uid) {
-    Optional<ObservedPod> same = scene.pod(name).filter(pod -> pod.uid().equals(uid));
+  private static boolean isNodeLost(SafetyContext context, String name, Uid uid) {
+    Optional<ObservedPod> same = context.pod(name).filter(pod -> pod.uid().equals(uid));
     return same.filter(ObservedPod::isServerReady).isEmpty()
-        || hasRestarted(scene, name)
-        || (isSilent(scene, name) && hasChanged(scene));
+        || hasRestarted(context, name)
+        || (isUnreachable(context, name) && hasChanged(context));
   }
 
-  private static boolean isSilent(SafetyContext scene, String name) {
-    return scene.node(name).then(node -> node.membership().key()).known().isEmpty();
+  private static boolean isUnreachable(SafetyContext context, String name) {
+    return context.node(name).then(node -> node.membership().key()).known().isEmpty();
   }
 
-  /** Whether any server tells of another cluster than that of the last calm. */
-  private static boolean hasChanged(SafetyContext scene) {
+  /** Returns whether any node reports a cluster key other than the last stable one. */
+  private static boolean hasChanged(SafetyContext context) {
     String before =
-        scene.ledger().disruption().lastStable().map(StableClusterSnapshot::clusterKey).orElse("");
-    return scene.nodes().stream()
+        context
+            .ledger()
+            .disruption()
+            .lastStable()
+            .map(StableClusterSnapshot::clusterKey)
+            .orElse("");
+    return context.nodes().stream()
         .flatMap(node -> node.membership().key().known().stream())
         .anyMatch(key -> !key.equals(before));
   }
 
-  /** A server that ended and was started again in its pod while nobody looked. */
-  private static boolean hasRestarted(SafetyContext scene, String name) {
-    return started(scene, name).filter(start -> !start.isBefore(calmSince(scene))).isPresent();
+  /** Detects a server container that restarted between two reconciles. */
+  private static boolean hasRestarted(SafetyContext context, String name) {
+    return started(context, name)
+        .filter(start -> !start.isBefore(stableSince(context)))
+        .isPresent();
   }
 
   /**
-   * When a process started, or a few seconds later: its uptime is told in whole seconds gone by,
-   * and a moment ago.
+   * Returns the process start time. It may be a few seconds late, because uptime is rounded down
+   * and was read earlier.
    */
-  private static Optional<Instant> started(SafetyContext scene, String name) {
-    return scene
+  private static Optional<Instant> started(SafetyContext context, String name) {
+    return context
         .node(name)
         .known()
         .map(AerospikeNodeInfo::host)
         .flatMap(host -> host.uptime().known())
-        .map(scene.now()::minus);
+        .map(context.now()::minus);
   }
 
-  private static Instant calmSince(SafetyContext scene) {
-    return scene
+  private static Instant stableSince(SafetyContext context) {
+    return context
         .ledger()
         .disruption()
         .lastStable()

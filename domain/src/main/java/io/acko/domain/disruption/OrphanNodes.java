@@ -7,20 +7,22 @@ import io.acko.domain.state.topology.RackTopology;
 import java.util.Map;
 
 /**
- * Servers that started into a cluster whose replication factors were unequal. They are members and
- * belong to no cluster, and nothing migrates any more even when the factors are equal again, until
- * one of the members leaves (8.1.2). They hold no place in any map, so nothing is lost with them.
+ * Detects Aerospike nodes that started while replication factors differed.
  *
- * <p>One that met the others only after a while has a map of its own and stays in it alone. Such a
- * one counts only if it has stood so for minutes, in which a cluster comes together, and nobody has
- * written to it.
+ * <p>Such a node reports that it is a member but belongs to no cluster. Migrations stay stalled,
+ * even after the factors are equal again, until a member leaves (server 8.1.2). The node owns no
+ * partitions, so restarting it loses no data.
+ *
+ * <p>A node that discovered the others late stays in a single-node cluster with its own partition
+ * map. It counts as an orphan only if it is empty and has been up for longer than a cluster takes
+ * to form.
  */
 public final class OrphanNodes {
   private static final String NO_CLUSTER = "0";
 
   private OrphanNodes() {}
 
-  /** Whether a pod's server is one; not where anything about it is unknown. */
+  /** Returns whether the pod is an orphan; false if any required value is unknown. */
   public static boolean isShutOut(ObservedCluster observed, String pod) {
     boolean alone = RackTopology.of(observed).pods().size() == 1;
     return observed

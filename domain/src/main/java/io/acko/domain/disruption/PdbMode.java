@@ -11,68 +11,72 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Whether others, who ask nobody but Kubernetes, may evict a pod now.
+ * Decides whether the PDB allows evictions.
  *
- * <p>They may under the same condition as this operator itself: all servers are one cluster at
- * rest, in two looks some seconds apart. Kubernetes counts ready pods, and a pod is ready while it
- * still fills.
+ * <p>Evictions have the same condition as the operator's own disruptions: the cluster is stable in
+ * two observations some seconds apart. Kubernetes only counts ready pods, and a pod is ready while
+ * it is still receiving migrations.
  */
 public enum PdbMode {
-  /** As many as the spec says. */
+  /** Evictions are allowed up to the limit in the spec. */
   ALLOWED,
-  /** Rest was seen for the first time: what was said before goes on until the second look. */
+  /** Stability was observed once. The PDB keeps its previous value until it is confirmed. */
   UNDECIDED,
-  /** None: a pod is taken or is about to be, data move, or nobody knows. */
+  /**
+   * No evictions: a disruption is pending or running, data is migrating, or the state is unknown.
+   */
   HELD;
 
-  /** What holds for a cluster as it was seen and is remembered. */
+  /** Returns the mode for the observed cluster and its stored state. */
   public static PdbMode of(
-      ObservedCluster observed, OperatorState ledger, Instant now, ReconcileDelays delays) {
-    SafetyContext scene = SafetyContext.atRest(observed, ledger, now);
-    if (scene.isNew()) {
+      ObservedCluster observed, OperatorState state, Instant now, ReconcileDelays delays) {
+    SafetyContext context = SafetyContext.atRest(observed, state, now);
+    if (context.isNew()) {
       return ALLOWED;
     }
-    if (ledger.disruption().current().isPresent()
-        || !ledger.disruption().cancelled().isEmpty()
-        || ledger.disruption().scaleDown().isPresent()
-        || ledger.hibernation().isPresent()
-        // One of them may be the only one that has a namespace.
-        || NamespacePresence.differ(scene)) {
+    if (state.disruption().current().isPresent()
+        || !state.disruption().cancelled().isEmpty()
+        || state.disruption().scaleDown().isPresent()
+        || state.hibernation().isPresent()
+        // One pod may be the only one that has a namespace.
+        || NamespacePresence.differ(context)) {
       return HELD;
     }
-    return DisruptionGuard.calmKey(scene)
-        .map(key -> isSeenTwice(scene, key, delays) ? ALLOWED : UNDECIDED)
+    return DisruptionGuard.calmKey(context)
+        .map(key -> isSeenTwice(context, key, delays) ? ALLOWED : UNDECIDED)
         .orElse(HELD);
   }
 
-  private static boolean isSeenTwice(SafetyContext scene, String key, ReconcileDelays delays) {
-    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods(scene), scene.now());
-    return scene
+  private static boolean isSeenTwice(SafetyContext context, String key, ReconcileDelays delays) {
+    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods(context), context.now());
+    return context
         .ledger()
         .disruption()
         .lastStable()
         .filter(seen::isSameAs)
-        .filter(calm -> !confirmedAt(calm, delays).isAfter(scene.now()))
+        .filter(stable -> !confirmedAt(stable, delays).isAfter(context.now()))
         .isPresent();
   }
 
-  private static SortedMap<String, Uid> pods(SafetyContext scene) {
+  private static SortedMap<String, Uid> pods(SafetyContext context) {
     TreeMap<String, Uid> pods = new TreeMap<>();
-    scene.members().forEach(name -> scene.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    context
+        .members()
+        .forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
     return pods;
   }
 
-  /** When rest is to be looked at a second time; absent once that time has come. */
+  /** Returns the time until stability can be confirmed; empty once that time has passed. */
   public static Optional<Duration> untilSecondLook(
-      OperatorState ledger, Instant now, ReconcileDelays delays) {
-    return ledger
+      OperatorState state, Instant now, ReconcileDelays delays) {
+    return state
         .disruption()
         .lastStable()
-        .map(calm -> Duration.between(now, confirmedAt(calm, delays)))
+        .map(stable -> Duration.between(now, confirmedAt(stable, delays)))
         .filter(Duration::isPositive);
   }
 
-  private static Instant confirmedAt(StableClusterSnapshot calm, ReconcileDelays delays) {
-    return calm.since().plus(delays.stabilityWindow());
+  private static Instant confirmedAt(StableClusterSnapshot stable, ReconcileDelays delays) {
+    return stable.since().plus(delays.stabilityWindow());
   }
 }

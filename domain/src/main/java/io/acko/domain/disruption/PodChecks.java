@@ -8,131 +8,139 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What Kubernetes knows of the pods. */
+/** Checks based on the state of pods and StatefulSets in Kubernetes. */
 final class PodChecks {
   private PodChecks() {}
 
-  static List<String> sets(SafetyContext scene) {
-    return scene.formation().sets().stream()
+  static List<String> sets(SafetyContext context) {
+    return context.formation().sets().stream()
         .filter(set -> !set.isSettled())
-        .map(set -> "the controller of StatefulSet " + set.name() + " has not caught up")
+        .map(
+            set ->
+                "the controller has not observed the latest generation of StatefulSet "
+                    + set.name())
         .toList();
   }
 
-  static List<String> subjectServes(SafetyContext scene) {
-    return scene.subjects().stream()
-        .filter(name -> !scene.members().contains(name))
-        .map(name -> name + " is not one of the cluster")
+  static List<String> subjectServes(SafetyContext context) {
+    return context.subjects().stream()
+        .filter(name -> !context.members().contains(name))
+        .map(name -> name + " is not a member of the cluster")
         .toList();
   }
 
-  static List<String> superseded(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    for (String name : scene.subjects()) {
-      Optional<ObservedPod> pod = scene.pod(name);
+  static List<String> superseded(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.subjects()) {
+      Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
-        against.add(name + " does not exist");
+        failures.add(name + " does not exist");
       } else if (pod.get().terminating()) {
-        against.add(name + " is on its way out");
-      } else if (scene.revisions().isCurrent(name)
-          && !OrphanNodes.isShutOut(scene.observed(), name)
-          && !isAskedFor(scene, pod.get())
-          && !scene.isStranded(name)
-          && !pod.get().isOnAnyNodeOf(scene.spec().blockedMachines())) {
-        against.add(name + " is as wanted" + trouble(pod.get()));
+        failures.add(name + " is terminating");
+      } else if (context.revisions().isCurrent(name)
+          && !OrphanNodes.isShutOut(context.observed(), name)
+          && !isRestartRequested(context, pod.get())
+          && !context.isStranded(name)
+          && !pod.get().isOnAnyNodeOf(context.spec().blockedMachines())) {
+        failures.add(name + " is already up to date" + problemSuffix(pod.get()));
       }
     }
-    return against;
+    return failures;
   }
 
-  /** Whether an operation on demand asks for this very pod to be made anew. */
-  private static boolean isAskedFor(SafetyContext scene, ObservedPod pod) {
-    return scene.ledger().operation().filter(run -> run.isDue(pod.name(), pod.uid())).isPresent();
+  /** Returns whether an on-demand operation requests the restart of this pod UID. */
+  private static boolean isRestartRequested(SafetyContext context, ObservedPod pod) {
+    return context.ledger().operation().filter(run -> run.isDue(pod.name(), pod.uid())).isPresent();
   }
 
-  static List<String> stateKnown(SafetyContext scene) {
-    return scene.subjects().stream()
+  static List<String> stateKnown(SafetyContext context) {
+    return context.subjects().stream()
         .filter(
             name ->
-                scene
+                context
                     .pod(name)
                     .filter(pod -> pod.server() != ServerContainerState.UNKNOWN)
                     .isEmpty())
-        .map(name -> "nobody can tell whether the server of " + name + " runs")
+        .map(name -> "the state of the Aerospike container in " + name + " is unknown")
         .toList();
   }
 
-  static List<String> nothingDies(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    for (String name : scene.subjects()) {
+  static List<String> nothingDies(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.subjects()) {
       Rack rack =
-          scene.formation().setOf(name).flatMap(RackStatefulSet::wanted).orElse(Rack.IMPLICIT);
-      EphemeralStorageCheck.holdingRecords(scene.observed().resource(), rack)
+          context.formation().setOf(name).flatMap(RackStatefulSet::wanted).orElse(Rack.IMPLICIT);
+      EphemeralStorageCheck.holdingRecords(context.observed().resource(), rack)
           .forEach(
               volume ->
-                  against.add("volume " + volume.name() + " of " + name + " would be emptied"));
+                  failures.add(
+                      "emptyDir volume "
+                          + volume.name()
+                          + " of "
+                          + name
+                          + " may hold data that would be lost"));
     }
-    return scene.isNew() || scene.subjects().stream().allMatch(scene::isStrange)
+    return context.isNew() || context.subjects().stream().allMatch(context::isStrange)
         ? List.of()
-        : against;
+        : failures;
   }
 
-  static List<String> brokenLeaves(SafetyContext scene) {
-    return !scene.apart()
+  static List<String> brokenLeaves(SafetyContext context) {
+    return !context.apart()
         ? List.of()
-        : scene.subjects().stream()
-            .filter(name -> !mayBeIgnored(scene, name))
+        : context.subjects().stream()
+            .filter(name -> !mayBeIgnored(context, name))
             .map(
                 name ->
                     name
-                        + " does not serve and may hold the last copy of a record; repair it, or"
-                        + " allow its loss with rackConfig.maxIgnorablePods")
+                        + " is not ready and may hold the last replica of some records; fix the pod, or"
+                        + " accept its loss with spec.rackConfig.maxIgnorablePods")
             .toList();
   }
 
-  private static boolean mayBeIgnored(SafetyContext scene, String name) {
-    return scene
+  private static boolean mayBeIgnored(SafetyContext context, String name) {
+    return context
         .formation()
         .setOf(name)
-        .filter(set -> scene.spec().rackConfig().maxIgnorablePods().of(set.replicas()) > 0)
+        .filter(set -> context.spec().rackConfig().maxIgnorablePods().of(set.replicas()) > 0)
         .isPresent();
   }
 
-  static List<String> others(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    for (String name : scene.members()) {
-      Optional<ObservedPod> pod = scene.pod(name);
+  static List<String> others(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.members()) {
+      Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
-        against.add(name + " does not exist yet");
+        failures.add(name + " does not exist yet");
       } else if (pod.get().terminating()) {
-        against.add(name + " is on its way out");
+        failures.add(name + " is terminating");
       } else if (pod.get().server() != ServerContainerState.READY) {
-        String wanted = scene.revisions().isCurrent(name) ? ", which is as wanted, " : " ";
-        against.add(name + wanted + "does not serve" + trouble(pod.get()));
+        String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
+        failures.add(name + desired + "not ready" + problemSuffix(pod.get()));
       }
     }
-    return against;
+    return failures;
   }
 
-  private static String trouble(ObservedPod pod) {
+  private static String problemSuffix(ObservedPod pod) {
     return pod.problem().map(problem -> ": " + problem).orElse("");
   }
 
-  static List<String> leftOver(SafetyContext scene) {
-    List<String> told = scene.formation().pods();
-    return scene.observed().pods().stream()
+  static List<String> leftOver(SafetyContext context) {
+    List<String> expected = context.formation().pods();
+    return context.observed().pods().stream()
         .map(ObservedPod::name)
-        .filter(name -> !told.contains(name))
-        .map(name -> name + " has not gone yet")
+        .filter(name -> !expected.contains(name))
+        .map(name -> name + " was scaled down but still exists")
         .toList();
   }
 
-  static List<String> twoRemain(SafetyContext scene) {
-    return scene.ignored().isEmpty() || scene.members().size() >= 2
+  static List<String> twoRemain(SafetyContext context) {
+    return context.ignored().isEmpty() || context.members().size() >= 2
         ? List.of()
         : List.of(
             "without "
-                + String.join(", ", scene.ignored())
-                + " fewer than two servers are left to be asked");
+                + String.join(", ", context.ignored())
+                + ", fewer than two Aerospike nodes are left to confirm that the cluster is stable");
   }
 }

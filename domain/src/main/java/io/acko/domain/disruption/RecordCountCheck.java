@@ -10,30 +10,34 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Whether records are missing after a node has left: the one trace of a loss that every counter of
- * the servers keeps silent about.
+ * Compares record counts before and after a scale-down. On Community Edition, no other statistic
+ * shows data loss.
  */
 public final class RecordCountCheck {
-  /** Clients delete and records expire meanwhile; the smallest loss of two nodes is 3.6 in 100. */
-  private static final double BEARABLE_SHARE = 0.01;
+  /** Allows for deletions and expirations. Losing two nodes loses at least 3.6% of the records. */
+  private static final double TOLERATED_FRACTION = 0.01;
 
-  private static final long BEARABLE_COUNT = 10;
+  private static final long TOLERATED_COUNT = 10;
 
   private RecordCountCheck() {}
 
-  /** What is missing of a count taken before, for a person; namespaces given up are left out. */
+  /**
+   * Returns a message if too many records are missing. Namespaces with a data loss override are
+   * skipped.
+   */
   public static Optional<String> missing(
-      SortedMap<String, Long> before, ObservedCluster observed, OperatorState ledger, Instant now) {
+      SortedMap<String, Long> before, ObservedCluster observed, OperatorState state, Instant now) {
     SortedMap<String, Long> after =
-        NamespaceHealthChecks.records(SafetyContext.atRest(observed, ledger, now));
-    DataLossOverride consent = DataLossOverride.of(observed.resource());
+        NamespaceHealthChecks.records(SafetyContext.atRest(observed, state, now));
+    DataLossOverride override = DataLossOverride.of(observed.resource());
     List<String> missing = new ArrayList<>();
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
-      if (had - has > Math.max(BEARABLE_COUNT, had * BEARABLE_SHARE)
-          && !consent.covers(namespace.getKey())) {
-        missing.add("namespace " + namespace.getKey() + " had " + had + " records and has " + has);
+      if (had - has > Math.max(TOLERATED_COUNT, had * TOLERATED_FRACTION)
+          && !override.covers(namespace.getKey())) {
+        missing.add(
+            "namespace " + namespace.getKey() + " had " + had + " records and now has " + has);
       }
     }
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));

@@ -7,30 +7,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How many copies there are of every record, and so how many nodes may be missing at once. */
+/** Derives from the effective replication factors how many nodes may be down at once. */
 public final class ReplicaTolerance {
   private ReplicaTolerance() {}
 
-  /** One less than the copies of the namespace that has fewest; 0 if servers leave it open. */
+  /**
+   * Returns the smallest replication factor minus one; 0 if any node did not report its factors.
+   */
   public static int spare(ObservedCluster observed) {
-    List<Optional<Integer>> copies =
+    List<Optional<Integer>> factors =
         observed.servers().stream()
-            .flatMap(server -> copies(observed.node(server.pod()).known()))
+            .flatMap(server -> factors(observed.node(server.pod()).known()))
             .toList();
-    return copies.isEmpty() || copies.contains(Optional.<Integer>empty())
+    return factors.isEmpty() || factors.contains(Optional.<Integer>empty())
         ? 0
-        : copies.stream().flatMap(Optional::stream).min(Integer::compare).orElse(1) - 1;
+        : factors.stream().flatMap(Optional::stream).min(Integer::compare).orElse(1) - 1;
   }
 
-  /** The copies of the namespace that has fewest, as far as servers tell; absent if none does. */
+  /** Returns the smallest reported replication factor; empty if no node reported one. */
   public static Optional<Integer> fewest(ObservedCluster observed) {
     return observed.servers().stream()
-        .flatMap(server -> copies(observed.node(server.pod()).known()))
+        .flatMap(server -> factors(observed.node(server.pod()).known()))
         .flatMap(Optional::stream)
         .min(Integer::compare);
   }
 
-  private static Stream<Optional<Integer>> copies(Optional<AerospikeNodeInfo> node) {
+  private static Stream<Optional<Integer>> factors(Optional<AerospikeNodeInfo> node) {
     return node.flatMap(one -> one.namespaces().known())
         .map(
             all ->

@@ -3,98 +3,100 @@ package io.acko.domain.disruption;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Every rule of the gate, in the order in which they are told.
- *
- * <p>Each finds what speaks against a disruption, and finds something wherever it does not know.
- */
+/** All safety checks, in reporting order. A check fails if a value that it needs is unknown. */
 public enum SafetyCheck {
-  /** What was decided on is what the user wants now, and the status says so. */
+  /** The status reflects the current generation of the spec. */
   GENERATION_OBSERVED(
       "GenerationNotObserved", TimingChecks::generation, CheckGroup.EVERY_DISRUPTION),
-  /** Nobody works on the cluster by hand. */
+  /** The cluster is neither paused nor being deleted. */
   NOT_PAUSED("Paused", TimingChecks::paused, CheckGroup.EVERY_DISRUPTION),
-  /** The user lets serving pods be taken at this time; broken ones are no matter of time. */
-  MAINTENANCE_TIME("OutsideMaintenanceWindow", TimingChecks::maintenance, CheckGroup.PLANNED),
+  /** A maintenance window is open. Repairs are exempt. */
+  IN_MAINTENANCE_WINDOW("OutsideMaintenanceWindow", TimingChecks::maintenance, CheckGroup.PLANNED),
   /**
-   * One disruption at a time in the whole cluster. A repair does not wait for another to end, which
-   * may need it: it asks that all others serve, and counts who left before.
+   * Only one disruption runs in the cluster at a time. A repair is exempt, because the running
+   * disruption may depend on it; it requires all other pods to be ready and counts earlier node
+   * losses instead.
    */
-  ALONE("DisruptionInProgress", TimingChecks::alone, CheckGroup.EXCLUSIVE),
-  /** It is known of what a pod would be made, and how many there are to be. */
-  SETS_SETTLED("StatefulSetNotObserved", PodChecks::sets, CheckGroup.EVERY_DISRUPTION),
-  /** Who is to be restarted is one of the cluster. */
-  SUBJECT_SERVES("TargetPodNotReady", PodChecks::subjectServes, CheckGroup.ROLLING_RESTART),
+  NO_OTHER_DISRUPTION("DisruptionInProgress", TimingChecks::alone, CheckGroup.EXCLUSIVE),
+  /** The StatefulSet controller has observed the current pod template and replica count. */
+  STATEFULSETS_OBSERVED("StatefulSetNotObserved", PodChecks::sets, CheckGroup.EVERY_DISRUPTION),
+  /** The pod to restart is a member of the cluster. */
+  TARGET_READY("TargetPodNotReady", PodChecks::subjectServes, CheckGroup.ROLLING_RESTART),
   /**
-   * A pod that is as wanted is never replaced for not being ready, since the next would be as it
-   * is, unless a person asks for it, or it is where the next would not be.
+   * An up-to-date pod is not replaced just because it is unready, since its replacement would be
+   * identical. Exceptions are orphans, restarts that the user requests, and pods that must move to
+   * a different Kubernetes node.
    */
-  SUPERSEDED("PodUpToDate", PodChecks::superseded, CheckGroup.POD_REPLACEMENT),
-  /** What serves as one of the cluster is restarted, under the rules for that, and not repaired. */
-  SUBJECT_BROKEN("PodHealthy", NodeLossChecks::broken, CheckGroup.POD_REPLACEMENT),
-  /** A pod of which nobody can tell whether its server runs is left alone. */
+  TARGET_OUTDATED("PodUpToDate", PodChecks::superseded, CheckGroup.POD_REPLACEMENT),
+  /** A healthy member needs a rolling restart with its checks, not a repair. */
+  TARGET_UNHEALTHY("PodHealthy", NodeLossChecks::broken, CheckGroup.POD_REPLACEMENT),
+  /** It is known whether the target's server container is running. */
   STATE_KNOWN("PodStateUnknown", PodChecks::stateKnown, CheckGroup.TARGET_MAY_BE_UNREADY),
-  /** No directory that dies with the pod holds records. */
-  NOTHING_DIES_WITH_THE_POD(
-      "EphemeralData", PodChecks::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
-  /** A broken pod may hold the last copy of a record, so the user has a say in its leaving. */
-  BROKEN_LEAVES_BY_CONSENT("UnreadyPodMayHoldData", PodChecks::brokenLeaves, CheckGroup.SCALE_DOWN),
-  /** Every other server is ready, and none is about to go. */
-  OTHERS_SERVE("PodNotReady", PodChecks::others, CheckGroup.CLUSTER_HEALTH),
-  /** Who was told to go has gone. */
-  NOBODY_LEFT_OVER("PodTerminating", PodChecks::leftOver, CheckGroup.CLUSTER_HEALTH),
-  /** With pods left out of account, one server alone proves nothing. */
-  TWO_REMAIN("TooFewServers", PodChecks::twoRemain, CheckGroup.MEMBER_COUNT),
-  /** Every server answers. */
-  SERVERS_ANSWER("AerospikeUnreachable", MembershipChecks::answers, CheckGroup.CLUSTER_HEALTH),
-  /** No two servers have one id: both would be left out of the cluster. */
-  IDS_DIFFER("DuplicateNodeId", MembershipChecks::ids, CheckGroup.CLUSTER_HEALTH),
-  /** All see a cluster of the expected size. */
+  /** No emptyDir volume of the target holds data. */
+  NO_EPHEMERAL_DATA("EphemeralData", PodChecks::nothingDies, CheckGroup.DEAD_POD_REPLACEMENT),
+  /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
+  UNREADY_POD_IGNORABLE(
+      "UnreadyPodMayHoldData", PodChecks::brokenLeaves, CheckGroup.MEMBER_REMOVAL),
+  /** Every other server is ready and not terminating. */
+  OTHER_PODS_READY("PodNotReady", PodChecks::others, CheckGroup.CLUSTER_HEALTH),
+  /** Pods that were scaled down no longer exist. */
+  REMOVED_PODS_GONE("PodTerminating", PodChecks::leftOver, CheckGroup.CLUSTER_HEALTH),
+  /** If pods are ignored, at least two nodes remain, because a single node always looks stable. */
+  MIN_TWO_NODES("TooFewServers", PodChecks::twoRemain, CheckGroup.MEMBER_COUNT),
+  /** Every Aerospike node responds. */
+  NODES_REACHABLE("AerospikeUnreachable", MembershipChecks::answers, CheckGroup.CLUSTER_HEALTH),
+  /** Node IDs are unique. Two nodes with the same ID are both excluded from the cluster. */
+  NODE_IDS_UNIQUE("DuplicateNodeId", MembershipChecks::ids, CheckGroup.CLUSTER_HEALTH),
+  /** Every node reports the expected cluster size. */
   SIZE("ClusterSizeMismatch", MembershipChecks::size, CheckGroup.CLUSTER_HEALTH),
-  /** No server knows of members that are gone. */
+  /** Every node reports cluster integrity. */
   INTEGRITY("ClusterIntegrity", MembershipChecks::integrity, CheckGroup.CLUSTER_HEALTH),
-  /** Every server belongs to a cluster. */
+  /** Every node is a member of a cluster. */
   MEMBERSHIP("ServerNotMember", MembershipChecks::membership, CheckGroup.CLUSTER_HEALTH),
-  /** The rebalance after the last change is decided on: before it, counters read 0. */
+  /** The rebalance after the last cluster change has run. Before it, migration counters read 0. */
   REBALANCED("RebalancePending", MembershipChecks::rebalanced, CheckGroup.CLUSTER_SETTLED),
-  /** No partition waits for its records. */
-  NOTHING_MIGRATES("PartitionsMigrating", MembershipChecks::migrations, CheckGroup.CLUSTER_HEALTH),
-  /** All mean the same cluster. */
-  ONE_KEY("ClusterKeyMismatch", MembershipChecks::oneKey, CheckGroup.CLUSTER_HEALTH),
-  /** All call that cluster stable. */
+  /** No migrations are pending. */
+  NO_MIGRATIONS("PartitionsMigrating", MembershipChecks::migrations, CheckGroup.CLUSTER_HEALTH),
+  /** All nodes report the same cluster key. */
+  SAME_CLUSTER_KEY("ClusterKeyMismatch", MembershipChecks::oneKey, CheckGroup.CLUSTER_HEALTH),
+  /** {@code cluster-stable} returns that key on every node. */
   STABLE("ClusterUnstable", MembershipChecks::stable, CheckGroup.CLUSTER_SETTLED),
-  /** Who left has been noticed: an answer from before proves nothing. */
+  /** The cluster key has changed since a node left. Responses with the old key are stale. */
   KEY_CHANGED("ClusterKeyUnchanged", NodeLossChecks::keyChanged, CheckGroup.CLUSTER_HEALTH),
-  /** Every namespace is alike and whole, and on every server unless a roll adds or removes it. */
+  /**
+   * Each namespace is complete and configured alike on all nodes, unless a rollout is adding or
+   * removing it.
+   */
   NAMESPACES_AGREE("NamespaceMismatch", NamespaceHealthChecks::agree, CheckGroup.CLUSTER_HEALTH),
-  /** No server comes back with another replication factor: unequal ones freeze a cluster. */
-  FACTORS_KEPT(
+  /** No pod would restart with a different replication factor, which would stall migrations. */
+  REPLICATION_FACTOR_UNCHANGED(
       "ReplicationFactorChanges", NamespaceHealthChecks::factorsKept, CheckGroup.POD_RECREATION),
-  /** No server refuses writes. */
-  WRITES_GO_ON("StopWrites", NamespaceHealthChecks::writes, CheckGroup.PLANNED),
-  /** Clocks are near enough to each other. */
-  CLOCKS_AGREE("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
-  /** Every record keeps a copy, or its user has consented by name. */
-  COPIES_REMAIN("LastReplica", NamespaceHealthChecks::copies, CheckGroup.PLANNED),
-  /** No record lives in the servers alone, or its user has consented by name. */
-  RECORDS_KEPT("DataNotPersisted", NamespaceHealthChecks::forgetful, CheckGroup.HIBERNATION),
+  /** No namespace is in stop-writes. */
+  NO_STOP_WRITES("StopWrites", NamespaceHealthChecks::writes, CheckGroup.PLANNED),
+  /** Clock skew is below the stop-writes limit. */
+  NO_CLOCK_SKEW("ClockSkew", MembershipChecks::clocks, CheckGroup.PLANNED),
+  /** A replica of every record remains, or the user accepts data loss in that namespace. */
+  REPLICA_AVAILABLE("LastReplica", NamespaceHealthChecks::copies, CheckGroup.PLANNED),
+  /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
+  DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::forgetful, CheckGroup.HIBERNATION),
 
-  /** The user has seen the first pod of a roll, and lets it go on. */
-  CANARY_RELEASED("AwaitingCanaryApproval", CanaryRollout::held, CheckGroup.ROLLING_RESTART),
-  /** It is known who left before. */
-  PAST_KNOWN("NodeHistoryUnknown", NodeLossChecks::known, CheckGroup.UNREADY_POD_REPLACEMENT),
-  /** With who has left, some copy of every record is still among the others. */
-  LOSSES_BEARABLE(
+  /** The user has approved the canary pod, if one is required. */
+  CANARY_APPROVED("AwaitingCanaryApproval", CanaryRollout::held, CheckGroup.ROLLING_RESTART),
+  /** The cluster has been stable before, so later node losses are known. */
+  LOSS_HISTORY_KNOWN(
+      "NodeHistoryUnknown", NodeLossChecks::known, CheckGroup.UNREADY_POD_REPLACEMENT),
+  /** Fewer nodes are lost, including the target, than the replication factor. */
+  LOSSES_BELOW_REPLICATION_FACTOR(
       "TooManyNodesLost", NamespaceHealthChecks::losses, CheckGroup.UNREADY_POD_REPLACEMENT),
-  /** Who serves in a cluster of its own has nothing that would end with it (chaos 83). */
-  STRAY_HAS_NOTHING(
+  /** A target that formed a separate cluster holds no data that a restart would lose. */
+  ISOLATED_NODE_EMPTY(
       "IsolatedNodeHasData", SplitBrainNodes::records, CheckGroup.UNREADY_POD_REPLACEMENT),
-  /** As many nodes remain as there are to be copies, and as servers want for a cluster. */
-  NODES_REMAIN("InsufficientNodes", NamespaceHealthChecks::nodes, CheckGroup.SCALE_DOWN),
-  /** The others have room for what the leaving one holds. */
-  ROOM_REMAINS("InsufficientCapacity", CapacityChecks::room, CheckGroup.SCALE_DOWN),
-  /** The records are counted, so that it shows if some are missing afterwards. */
-  RECORDS_COUNTED("RecordCountUnknown", NamespaceHealthChecks::counted, CheckGroup.SCALE_DOWN);
+  /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
+  ENOUGH_NODES("InsufficientNodes", NamespaceHealthChecks::nodes, CheckGroup.MEMBER_REMOVAL),
+  /** The remaining nodes have capacity for the data of the removed node. */
+  ENOUGH_CAPACITY("InsufficientCapacity", CapacityChecks::room, CheckGroup.MEMBER_REMOVAL),
+  /** Record counts are known, so that they can be compared after the scale-down. */
+  RECORDS_COUNTED("RecordCountUnknown", NamespaceHealthChecks::counted, CheckGroup.MEMBER_REMOVAL);
 
   private final String reason;
 
@@ -119,9 +121,9 @@ public enum SafetyCheck {
     return group.appliesTo(profile);
   }
 
-  List<DisruptionBlocker> judge(SafetyContext scene, SafetyCheckProfile profile) {
+  List<DisruptionBlocker> judge(SafetyContext context, SafetyCheckProfile profile) {
     return appliesTo(profile)
-        ? objections.apply(scene).stream().map(text -> new DisruptionBlocker(this, text)).toList()
+        ? objections.apply(context).stream().map(text -> new DisruptionBlocker(this, text)).toList()
         : List.of();
   }
 }

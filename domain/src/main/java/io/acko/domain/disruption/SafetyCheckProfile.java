@@ -2,55 +2,58 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.status.DisruptionType;
 
-/** On what occasion the rules are asked; not every rule has to do with each. */
+/** The situation that determines which safety checks apply. */
 enum SafetyCheckProfile {
-  /** Nothing is wanted: is this one cluster at rest? */
-  CALM,
-  /** Serving pods are to be made anew. */
+  /** No disruption is requested; only checks whether the cluster is stable. */
+  STABILITY,
+  /** Restarts ready pods. */
   RESTART,
   /**
-   * A serving pod is to be made anew in a cluster that only this can free: it cannot be at rest,
-   * and is known to hold all that it held when it was.
+   * Restarts a ready pod to resume stalled migrations. The cluster cannot become stable, but it is
+   * known to hold all data of its last stable state.
    */
-  THAW,
+  RESTART_STALLED_CLUSTER,
   /**
-   * A pod that does not serve, though its server may run, or whose claims or files go with it, is
-   * to be made anew.
+   * Replaces an unready pod whose server may be running, or whose PVCs or emptyDir data are deleted
+   * with it.
    */
-  REPAIR,
+  REPLACE_UNREADY_POD,
   /**
-   * A pod whose server is known to be down or shut out, or of a cluster that never came together
-   * and in which it cannot have taken a write, is to be made anew: nothing that serves is taken, so
-   * it waits for nobody's health.
+   * Replaces a pod whose server is down, is an orphan, or cannot have accepted a write because the
+   * cluster never formed. Nothing that serves clients is stopped, so cluster health is not
+   * required.
    */
-  SALVAGE,
-  /** A pod is to leave for good. */
-  REMOVAL,
-  /** A pod that never was part of the cluster is to leave: no record lives in it. */
-  DISCARD,
-  /** All pods are to stop together and to keep what they have. */
-  HALT,
+  REPLACE_DEAD_POD,
+  /** Removes a pod permanently. */
+  SCALE_DOWN,
+  /** Removes a pod that never joined the cluster and so holds no data. */
+  SCALE_DOWN_NEVER_JOINED,
+  /** Stops all pods together and keeps their data. */
+  HIBERNATE,
   /**
-   * All pods are to stop together, of a cluster that never had a record or all of whose records may
-   * go: it waits for nobody's health.
+   * Stops all pods of a cluster that never held data or whose data may all be lost. Cluster health
+   * is not required.
    */
-  SURRENDER;
+  HIBERNATE_UNCHECKED;
 
-  static SafetyCheckProfile of(DisruptionRequest request, SafetyContext scene) {
+  static SafetyCheckProfile of(DisruptionRequest request, SafetyContext context) {
     return switch (request.type()) {
-      case DisruptionType.Restart _ -> StalledMigrations.isWhole(scene) ? THAW : RESTART;
-      case DisruptionType.Repair _ -> isDead(request.pod(), scene) ? SALVAGE : REPAIR;
+      case DisruptionType.Restart _ ->
+          StalledMigrations.isWhole(context) ? RESTART_STALLED_CLUSTER : RESTART;
+      case DisruptionType.Repair _ ->
+          isDead(request.pod(), context) ? REPLACE_DEAD_POD : REPLACE_UNREADY_POD;
       case DisruptionType.Hibernation _ ->
-          scene.isNew() || scene.isConsentedWhole() ? SURRENDER : HALT;
-      case DisruptionType.ScaleDown _ -> scene.isStrange(request.pod()) ? DISCARD : REMOVAL;
+          context.isNew() || context.isConsentedWhole() ? HIBERNATE_UNCHECKED : HIBERNATE;
+      case DisruptionType.ScaleDown _ ->
+          context.isStrange(request.pod()) ? SCALE_DOWN_NEVER_JOINED : SCALE_DOWN;
     };
   }
 
-  private static boolean isDead(String pod, SafetyContext scene) {
-    return (scene.isNew() && (!scene.mayHoldRecords(pod) || scene.isConsentedWhole()))
-        || OrphanNodes.isShutOut(scene.observed(), pod)
-        || (scene.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
-            && !scene.isStranded(pod)
-            && PodChecks.nothingDies(scene).isEmpty());
+  private static boolean isDead(String pod, SafetyContext context) {
+    return (context.isNew() && (!context.mayHoldRecords(pod) || context.isConsentedWhole()))
+        || OrphanNodes.isShutOut(context.observed(), pod)
+        || (context.pod(pod).filter(one -> one.server().isKnownToBeDown()).isPresent()
+            && !context.isStranded(pod)
+            && PodChecks.nothingDies(context).isEmpty());
   }
 }

@@ -22,13 +22,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the rules of the gate judge: a cluster, what is remembered of it, and who is meant.
+ * The input of the safety checks.
  *
- * @param subjects whom the disruption takes away; nobody when only calm is asked for
- * @param apart whether the subject is left out of what the others must be, since it does not serve
- * @param ignored pods that do not start and that are left out of account
- * @param members whose servers must be one cluster
- * @param nodes the servers of members that answered
+ * @param subjects the pods to disrupt; empty when only stability is checked
+ * @param apart whether the target is unhealthy and so excluded from the members
+ * @param ignored pods that never started and are excluded from the checks
+ * @param members the pods that must form one cluster
+ * @param nodes the info responses of the members that responded
  */
 record SafetyContext(
     ObservedCluster observed,
@@ -73,20 +73,20 @@ record SafetyContext(
       OperatorState ledger,
       List<String> subjects,
       boolean apart,
-      boolean leaving,
+      boolean isScaleDown,
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
     RackTopology formation = RackTopology.of(observed);
     PodRevisions revisions = PodRevisions.of(observed);
-    List<String> told = formation.pods();
+    List<String> expected = formation.pods();
     SafetyContext whole =
         new SafetyContext(
-            observed, ledger, formation, revisions, pods, subjects, apart, Set.of(), told,
+            observed, ledger, formation, revisions, pods, subjects, apart, Set.of(), expected,
             List.of(), now);
-    Set<String> ignored = whole.ignorable(leaving);
+    Set<String> ignored = whole.ignorable(isScaleDown);
     List<String> members =
-        told.stream()
+        expected.stream()
             .filter(pod -> !ignored.contains(pod) && !(apart && subjects.contains(pod)))
             .toList();
     return new SafetyContext(
@@ -110,18 +110,18 @@ record SafetyContext(
   }
 
   /**
-   * Pods that were never started, up to the number the user names for each rack; what this operator
-   * itself restarted is never among them, or a bad change would run on into the next pod. Where a
-   * pod leaves for good, those that are to follow it and never belonged to the cluster need no such
-   * leave; those that are to stay do, since growing comes before shrinking.
+   * Returns pods that never started, up to {@code maxIgnorablePods} per rack. A pod that the
+   * operator restarted is never ignored, or a bad change would spread to the next pod. In a
+   * scale-down, surplus pods that never joined are ignored without that limit. Pods that will stay
+   * are subject to it, because scale-up comes before scale-down.
    */
-  private Set<String> ignorable(boolean leaving) {
+  private Set<String> ignorable(boolean isScaleDown) {
     Set<String> own =
         ledger
             .disruption()
             .current()
-            .filter(undertaking -> undertaking.type() instanceof DisruptionType.Restart)
-            .map(undertaking -> undertaking.pods().keySet())
+            .filter(disruption -> disruption.type() instanceof DisruptionType.Restart)
+            .map(disruption -> disruption.pods().keySet())
             .orElse(Set.of());
     Set<String> ignorable = new TreeSet<>();
     for (RackStatefulSet set : formation.sets()) {
@@ -130,7 +130,7 @@ record SafetyContext(
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
-    if (leaving) {
+    if (isScaleDown) {
       formation.sets().stream()
           .flatMap(set -> set.pods().stream().skip(set.target()))
           .filter(pod -> !subjects.contains(pod) && isStrange(pod))
@@ -145,17 +145,17 @@ record SafetyContext(
         .isPresent();
   }
 
-  /** Whether a pod was never started, and none of its name was in the cluster at its last calm. */
+  /** Returns whether the pod never started and is not in the last stable snapshot. */
   boolean isStrange(String name) {
     return server(pods, name) == ServerContainerState.ABSENT
         && ledger
             .disruption()
             .lastStable()
-            .filter(calm -> !calm.pods().containsKey(name))
+            .filter(stable -> !stable.pods().containsKey(name))
             .isPresent();
   }
 
-  /** Whether a pod waits for a volume that went with its Kubernetes node. */
+  /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */
   boolean isStranded(String name) {
     return pod(name).filter(pod -> LostLocalPvcs.hold(observed, pod)).isPresent();
   }
@@ -164,15 +164,14 @@ record SafetyContext(
     return Optional.ofNullable(pods.get(name));
   }
 
-  /** What a member's server answered. */
+  /** Returns the info response of a pod. */
   Reading<AerospikeNodeInfo> node(String pod) {
     return observed.node(pod);
   }
 
   /**
-   * Whether nobody ever saw this cluster come together, so that it has no records. The status may
-   * have been lost, and clients write into a cluster that is not whole: servers that hold records
-   * are proof against it.
+   * Returns whether the cluster never formed and so has no data. Records on any node disprove that:
+   * the status may have been lost, and clients can write to an incomplete cluster.
    */
   boolean isNew() {
     return ledger.disruption().lastStable().isEmpty()
@@ -181,14 +180,14 @@ record SafetyContext(
   }
 
   /**
-   * Whether the server of a pod may run and does not say what it holds: clients reach one whose
-   * probe fails, also before the others of its cluster are there.
+   * Returns whether the server may be running but did not report its data. Clients can reach a
+   * server whose probe fails, even before the other nodes have started.
    */
   boolean mayHoldRecords(String name) {
     return !server(pods, name).isKnownToBeDown() && node(name).known().isEmpty();
   }
 
-  /** Whether the user allows the loss of every namespace that is configured. */
+  /** Returns whether the user accepts data loss in every configured namespace. */
   boolean isConsentedWhole() {
     List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
     return !names.isEmpty() && names.stream().allMatch(consent()::covers);
@@ -203,8 +202,8 @@ record SafetyContext(
   }
 
   /**
-   * The sizes that the members' cluster may have. A subject whose server is not ready may be in it
-   * all the same, as when only its probe fails.
+   * Returns the acceptable cluster sizes. An unready target may still be a member, for example if
+   * only its probe fails.
    */
   Set<Integer> sizes() {
     int size = members.size();

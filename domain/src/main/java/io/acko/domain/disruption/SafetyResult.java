@@ -2,17 +2,17 @@ package io.acko.domain.disruption;
 
 import java.util.List;
 
-/** Whether a disruption may be, as far as one look at a cluster tells. */
+/** The result of the safety checks for one observation. */
 public sealed interface SafetyResult {
 
   /**
-   * Everything speaks for it.
+   * All checks passed.
    *
-   * @param clusterKey what all servers answered; empty where none had to be asked
+   * @param clusterKey the key that all nodes reported; empty if the profile queries no nodes
    */
   record Safe(String clusterKey) implements SafetyResult {}
 
-  /** Something is not as it must be, or not known. */
+  /** At least one check failed or lacked a value. */
   record Unsafe(List<DisruptionBlocker> objections) implements SafetyResult {
     public Unsafe {
       objections = List.copyOf(objections);

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Servers that serve and are in another cluster than all the others, as after a change of the
- * cluster's name or of a port. Kubernetes calls them ready.
+ * Detects a ready pod that is in a different Aerospike cluster than all the others, for example
+ * after a change of the cluster name or a port.
  */
 public final class SplitBrainNodes {
   private static final String NO_CLUSTER = "0";
 
   private SplitBrainNodes() {}
 
-  /** Whether a pod's server is one; not where anything about it or the others is unknown. */
+  /** Returns whether the pod is in a separate cluster; false if any cluster key is unknown. */
   public static boolean isStray(ObservedCluster observed, String pod) {
     List<Optional<String>> others =
         observed.servers().stream()
@@ -31,22 +31,23 @@ public final class SplitBrainNodes {
         && !others.getFirst().equals(own);
   }
 
-  /** What clients wrote to one, as during a split of the network, is nowhere else. */
-  static List<String> records(SafetyContext scene) {
-    ObservedCluster observed = scene.observed();
-    return scene.subjects().stream()
+  /** Records that clients wrote to such a node, as in a network partition, exist nowhere else. */
+  static List<String> records(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    return context.subjects().stream()
         .filter(pod -> isStray(observed, pod) && !OrphanNodes.isShutOut(observed, pod))
         .flatMap(
             pod ->
-                NonPersistentNamespaces.namespaces(scene.spec(), observed.resource().names())
+                NonPersistentNamespaces.namespaces(context.spec(), observed.resource().names())
                     .stream()
-                    .filter(name -> !scene.consent().covers(name) && !isEmpty(observed, pod, name))
+                    .filter(
+                        name -> !context.consent().covers(name) && !isEmpty(observed, pod, name))
                     .map(
                         name ->
                             pod
-                                + " is in a cluster of its own and may have records of namespace "
+                                + " formed a separate cluster and may hold records of namespace "
                                 + name
-                                + " that no other has; let it find the others, or "
+                                + " that no other node has; restore its connection to the other pods or, "
                                 + DataLossOverride.how(name)))
         .toList();
   }

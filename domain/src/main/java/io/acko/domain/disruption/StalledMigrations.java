@@ -14,74 +14,87 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A cluster whose members met with unequal replication factors. They go on serving by their old
- * maps, but nothing migrates any more. Making the factors equal does not end it, and no order does:
- * {@code recluster} is refused. It ends when a member leaves (8.1.2).
+ * Detects a cluster whose nodes joined with different replication factors.
+ *
+ * <p>The nodes keep serving with their old partition maps, but never migrate. Making the factors
+ * equal does not help, and {@code recluster} is rejected. The stall ends only when a member leaves
+ * (server 8.1.2).
  */
 public final class StalledMigrations {
-  /** For milliseconds every cluster looks so after each change, and for seconds on a slow host. */
+  /**
+   * After each cluster change every cluster looks stalled for milliseconds, or seconds on a slow
+   * host.
+   */
   static final Duration FOR_GOOD = Duration.ofMinutes(2);
 
   static final String TEXT =
-      "all are one cluster and none may migrate; if that lasts for minutes, its members met with"
-          + " unequal replication factors, and it ends when one of them leaves. The operator makes"
-          + " one anew if the servers are as they were when last seen at rest; else only you can"
-          + " tell: kubectl delete pod, at the cost of what that server alone holds in memory";
+      "no Aerospike node allows migrations. If this lasts for minutes, the nodes "
+          + "joined with different replication factors and one of them must restart. The "
+          + "operator restarts one if no node has changed since the cluster was last "
+          + "stable. Otherwise run kubectl delete pod on one pod, which loses the "
+          + "in-memory data that only this pod holds";
 
   private StalledMigrations() {}
 
   /**
-   * Whether a frozen cluster is known to hold every copy of every record: it still goes by the key
-   * under which all were seen at rest, and the same processes run since. A restart then costs what
-   * any restart costs.
+   * Returns whether a stalled cluster is known to hold every replica: it has the last stable
+   * cluster key and no process has restarted since. A restart is then as safe as in a stable
+   * cluster.
    */
-  public static boolean isWhole(ObservedCluster observed, OperatorState ledger, Instant now) {
-    return isWhole(SafetyContext.atRest(observed, ledger, now));
+  public static boolean isWhole(ObservedCluster observed, OperatorState state, Instant now) {
+    return isWhole(SafetyContext.atRest(observed, state, now));
   }
 
-  static boolean isWhole(SafetyContext scene) {
-    return scene.members().size() > 1
-        && isFrozen(scene)
+  static boolean isWhole(SafetyContext context) {
+    return context.members().size() > 1
+        && isFrozen(context)
         && all(
-            scene,
+            context,
             node ->
-                node.membership().stability().known().filter(StalledMigrations::isNot).isPresent())
-        && all(scene, node -> node.migrations().partitionGeneration().map(n -> n >= 0).is(true))
-        && isAsAtRest(scene);
+                node.membership()
+                    .stability()
+                    .known()
+                    .filter(StalledMigrations::isUnstable)
+                    .isPresent())
+        && all(context, node -> node.migrations().partitionGeneration().map(n -> n >= 0).is(true))
+        && matchesLastStable(context);
   }
 
-  private static boolean isNot(ClusterStability stability) {
+  private static boolean isUnstable(ClusterStability stability) {
     return stability instanceof ClusterStability.Unstable;
   }
 
-  private static boolean isAsAtRest(SafetyContext scene) {
+  private static boolean matchesLastStable(SafetyContext context) {
     Map<String, Uid> pods = new TreeMap<>();
-    scene
+    context
         .members()
         .forEach(
-            name -> scene.pod(name).map(ObservedPod::uid).ifPresent(uid -> pods.put(name, uid)));
-    return scene.ledger().disruption().lostNodes().isEmpty()
-        && NodeLossChecks.found(scene).isEmpty()
-        && scene
+            name -> context.pod(name).map(ObservedPod::uid).ifPresent(uid -> pods.put(name, uid)));
+    return context.ledger().disruption().lostNodes().isEmpty()
+        && NodeLossChecks.found(context).isEmpty()
+        && context
             .ledger()
             .disruption()
             .lastStable()
-            .filter(calm -> calm.pods().equals(pods))
-            .filter(calm -> MembershipChecks.key(scene).equals(Optional.of(calm.clusterKey())))
+            .filter(stable -> stable.pods().equals(pods))
+            .filter(
+                stable -> MembershipChecks.key(context).equals(Optional.of(stable.clusterKey())))
             .isPresent();
   }
 
-  /** For a moment after each change of members, or for good. */
-  static boolean isFrozen(SafetyContext scene) {
-    return !scene.members().isEmpty()
-        && scene.nodes().size() == scene.members().size()
-        && all(scene, node -> node.migrations().allowed().is(false))
-        && all(scene, node -> node.membership().member().is(true))
-        && MembershipChecks.size(scene).isEmpty()
-        && MembershipChecks.oneKey(scene).isEmpty();
+  /**
+   * Returns whether all nodes form one cluster and none allows migrations, which may be temporary.
+   */
+  static boolean isFrozen(SafetyContext context) {
+    return !context.members().isEmpty()
+        && context.nodes().size() == context.members().size()
+        && all(context, node -> node.migrations().allowed().is(false))
+        && all(context, node -> node.membership().member().is(true))
+        && MembershipChecks.size(context).isEmpty()
+        && MembershipChecks.oneKey(context).isEmpty();
   }
 
-  private static boolean all(SafetyContext scene, Predicate<AerospikeNodeInfo> fact) {
-    return scene.nodes().stream().allMatch(fact);
+  private static boolean all(SafetyContext context, Predicate<AerospikeNodeInfo> fact) {
+    return context.nodes().stream().allMatch(fact);
   }
 }

@@ -7,78 +7,79 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Whether this is a time for disruptions at all. */
+/** Checks whether a disruption may start at this time. */
 final class TimingChecks {
   private TimingChecks() {}
 
-  static List<String> generation(SafetyContext scene) {
-    ClusterResource resource = scene.observed().resource();
+  static List<String> generation(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
     return resource.status().observedGeneration() == resource.generation()
         ? List.of()
-        : List.of("the status does not tell of this spec yet");
+        : List.of("status.observedGeneration is behind metadata.generation");
   }
 
-  static List<String> paused(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    if (scene.spec().paused()) {
-      against.add("the cluster is paused");
+  static List<String> paused(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (context.spec().paused()) {
+      failures.add("the cluster is paused");
     }
-    if (scene.observed().resource().deleting()) {
-      against.add("the cluster is being deleted");
+    if (context.observed().resource().deleting()) {
+      failures.add("the cluster is being deleted");
     }
-    return against;
+    return failures;
   }
 
-  static List<String> maintenance(SafetyContext scene) {
-    return scene.spec().isMaintenanceTime(scene.now())
+  static List<String> maintenance(SafetyContext context) {
+    return context.spec().isMaintenanceTime(context.now())
         ? List.of()
         : List.of(
-            scene
+            context
                 .spec()
-                .nextMaintenance(scene.now())
-                .map(next -> "no maintenance window is open before " + next)
-                .orElse("no maintenance window can be read"));
+                .nextMaintenance(context.now())
+                .map(next -> "the next maintenance window opens at " + next)
+                .orElse("spec.maintenanceWindows has no valid window"));
   }
 
-  static List<String> alone(SafetyContext scene) {
-    List<String> against = new ArrayList<>();
-    scene
+  static List<String> alone(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    context
         .ledger()
         .disruption()
         .current()
-        .filter(other -> isUnderWay(other, scene))
-        .ifPresent(other -> against.add(unfinished(other.pods().keySet())));
-    scene
+        .filter(other -> isUnderWay(other, context))
+        .ifPresent(other -> failures.add(unfinished(other.pods().keySet())));
+    context
         .ledger()
         .disruption()
         .scaleDown()
-        .ifPresent(leaving -> against.add(unfinished(leaving.pods().keySet())));
-    scene
+        .ifPresent(leaving -> failures.add(unfinished(leaving.pods().keySet())));
+    context
         .ledger()
         .disruption()
         .scaleDownRollback()
-        .filter(undone -> isMissing(undone, scene))
-        .ifPresent(undone -> against.add(undone.statefulSet() + " is being put back"));
-    return against;
+        .filter(rollback -> isMissing(rollback, context))
+        .ifPresent(
+            rollback -> failures.add(rollback.statefulSet() + " is rolling back a scale-down"));
+    return failures;
   }
 
   private static String unfinished(Set<String> pods) {
-    return "what was done to "
-        + (pods.isEmpty() ? "a pod that was not there" : String.join(", ", pods))
-        + " is not over yet";
+    return "the disruption of "
+        + (pods.isEmpty() ? "a missing pod" : String.join(", ", pods))
+        + " is still in progress";
   }
 
-  /** Whether another disruption has begun than that of the very same pods. */
-  private static boolean isUnderWay(PendingDisruption other, SafetyContext scene) {
-    return DisruptionProgress.isBegun(other, scene.observed())
-        && !other.pods().keySet().equals(Set.copyOf(scene.subjects()));
+  /** Returns whether a disruption of different pods has started. */
+  private static boolean isUnderWay(PendingDisruption other, SafetyContext context) {
+    return DisruptionProgress.isBegun(other, context.observed())
+        && !other.pods().keySet().equals(Set.copyOf(context.subjects()));
   }
 
-  private static boolean isMissing(ScaleDownRollback undone, SafetyContext scene) {
-    return scene
+  private static boolean isMissing(ScaleDownRollback rollback, SafetyContext context) {
+    return context
         .formation()
-        .named(undone.statefulSet())
-        .filter(set -> set.held() >= undone.replicas())
+        .named(rollback.statefulSet())
+        .filter(set -> set.held() >= rollback.replicas())
         .isEmpty();
   }
 }

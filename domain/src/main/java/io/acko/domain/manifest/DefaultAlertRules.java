@@ -34,14 +34,17 @@ final class DefaultAlertRules {
                 "up{%1$s} == 0 or aerospike_node_up{%1$s} == 0".formatted(job),
                 "1m",
                 "critical",
-                "{{ $labels.instance }} of " + cluster + " or its exporter does not answer."),
+                "Aerospike node {{ $labels.instance }} of cluster "
+                    + cluster
+                    + " or its exporter is not responding."),
             alert(
                 cluster,
                 "AerospikeNamespaceStopWrites",
                 "aerospike_namespace_stop_writes{" + job + "} == 1",
                 "0m",
                 "critical",
-                "Namespace {{ $labels.ns }} on {{ $labels.instance }} refuses writes."),
+                "Namespace {{ $labels.ns }} on {{ $labels.instance }} is in stop-writes and "
+                    + "rejects writes."),
             usageAlert(cluster, "AerospikeHighDiskUsage", job, "device"),
             usageAlert(cluster, "AerospikeHighMemoryUsage", job, "memory"),
             // Compares with the due time, so it stays silent for a paused or idle cluster.
@@ -53,7 +56,9 @@ final class DefaultAlertRules {
                     + " > 300",
                 "5m",
                 "warning",
-                "The operator should have looked after " + cluster + " {{ $value }} seconds ago."),
+                "The reconcile of cluster "
+                    + cluster
+                    + " is overdue. Check that the operator is running."),
             // A range, because the node of an exporter that is down may still be a member.
             alert(
                 cluster,
@@ -61,15 +66,17 @@ final class DefaultAlertRules {
                 "%1$s < scalar(count(%1$s)) or %1$s > scalar(count(up{%2$s}))".formatted(size, job),
                 "5m",
                 "warning",
-                "{{ $labels.instance }} sees a cluster of {{ $value }}, which is not how many there"
-                    + " are."),
+                "Aerospike node {{ $labels.instance }} reports cluster size {{ $value }}, "
+                    + "which differs from the number of pods."),
             alert(
                 cluster,
                 "AerospikeOperatorCircuitBreakerActive",
                 operatorMetric(names, "acko_circuit_breaker_active") + " == 1",
                 "5m",
                 "critical",
-                "The operator has stopped trying; kubectl describe asc " + cluster + " says why."));
+                "The circuit breaker is open and reconciles are suspended. For the cause, "
+                    + "run: kubectl describe asc "
+                    + cluster));
     return JsonObject.of("name", cluster + ".rules").with("rules", rules);
   }
 
@@ -81,8 +88,8 @@ final class DefaultAlertRules {
             .formatted(job, engine, USED_PERCENT),
         "5m",
         "warning",
-        "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }} % full; at 70 %"
-            + " writes stop by default.");
+        "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }}% full. "
+            + "By default, writes stop at 70%.");
   }
 
   /** Matches both label names: Prometheus renames {@code namespace} unless it honors labels. */

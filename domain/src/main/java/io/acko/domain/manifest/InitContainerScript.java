@@ -3,17 +3,17 @@ package io.acko.domain.manifest;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.observation.ConfigHash;
 
-/** What the init container runs before the server starts. */
+/** The script of the init container that writes {@code aerospike.conf}. */
 final class InitContainerScript {
 
-  /** Copies the configuration and fills in what only the running pod knows. */
+  /** Copies the configuration and fills in the pod's addresses, name and node ID. */
   static final String TEXT =
       """
       #!/usr/bin/env bash
-      # Puts aerospike.conf where the server reads it, with this pod's own addresses and name.
+      # Writes aerospike.conf for the server, with this pod's addresses and name filled in.
       set -euo pipefail
 
-      # The kubelet changes all files at once, by a link: file and hash are read behind it.
+      # The kubelet swaps a symlink on updates. Resolve it once, so that file and hash match.
       source_file=$(readlink -f /configmap/aerospike.conf)
       target_file=/etc/aerospike/aerospike.conf
 
@@ -22,7 +22,7 @@ final class InitContainerScript {
         exit 1
       fi
 
-      # The fixed node id of CLUSTER-RACK-ORDINAL; a pod that is made again stays the same node.
+      # The node ID is derived from CLUSTER-RACK-ORDINAL, so a recreated pod keeps it.
       NODE_ID=""
       if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
         NODE_ID=$(printf 'NODE_ID_FORMAT' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
@@ -31,13 +31,13 @@ final class InitContainerScript {
       text=$(cat "$source_file")
       seal=$(cat "${source_file%/*}/HASH_KEY" || true)
       hash=${seal%% *}
-      # A file that somebody has edited is of no wish.
+      # A manually edited file reports its own digest, which matches no spec.
       if [ -n "$seal" ] && digest=$(sha256sum < "$source_file") &&
         [ "${digest:0:16}" != "${seal##* }" ]; then
         hash=${digest:0:16}
       fi
 
-      # fill NAME VALUE: where the name stands by itself, and not inside a longer one.
+      # fill NAME VALUE: replaces NAME where it is a whole word.
       edge='[^[:alnum:]_]'
       fill() {
         while [[ "$text" =~ (^|$edge)$1($|$edge) ]]; do
@@ -52,24 +52,24 @@ final class InitContainerScript {
         fi
       done
 
-      # Addresses that only the operator knows: it writes them on this pod, and here they appear.
-      told_file=/advertised/addresses
+      # The operator annotates the pod with its access addresses; the downward API exposes them.
+      addresses_file=/advertised/addresses
       awaited="(^|$edge)(MY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT))($|$edge)"
       while [[ "$text" =~ $awaited ]]; do
-        if [ ! -d "${told_file%/*}" ]; then
-          echo "aerospike-init: this pod is older than its configuration; delete it" >&2
+        if [ ! -d "${addresses_file%/*}" ]; then
+          echo "aerospike-init: this pod predates its configuration; delete the pod" >&2
           exit 1
         fi
-        for pair in $(cat "$told_file" 2>/dev/null || true); do
+        for pair in $(cat "$addresses_file" 2>/dev/null || true); do
           fill "${pair%%=*}" "${pair#*=}"
         done
         if [[ "$text" =~ $awaited ]]; then
-          echo "aerospike-init: waits for ${BASH_REMATCH[2]}, see condition AddressesResolved"
+          echo "aerospike-init: waiting for ${BASH_REMATCH[2]}, see condition AddressesResolved"
           sleep 2
         fi
       done
       printf '%s\\n' "$text" > "$target_file"
-      # For the operator, which finds it in the pod's status. No server stays down for want of it.
+      # The operator reads the hash from the pod status. A failure here must not block the server.
       printf '%s' "$hash" > /dev/termination-log || true
       echo "aerospike-init: wrote $target_file"
       """

@@ -20,21 +20,21 @@ public final class PvcManifest {
   private PvcManifest() {}
 
   /** The desired state of a PVC. It never shrinks, and it can grow only once it is bound. */
-  public static Manifest of(ClusterResource owner, Pvc claim) {
+  public static Manifest of(ClusterResource owner, Pvc pvc) {
     CustomMetadata user = CustomMetadata.NONE;
-    String size = claim.requested();
-    if (claim.volumeIn(owner.spec()).map(Volume::source).orElse(null)
+    String size = pvc.requested();
+    if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
         instanceof VolumeSource.Claim desired) {
       user = desired.metadata();
-      size = claim.isBound() && isLarger(desired.size(), size) ? desired.size() : size;
+      size = pvc.isBound() && isLarger(desired.size(), size) ? desired.size() : size;
     }
-    ObjectRef ref = claim.object().ref();
+    ObjectRef ref = pvc.object().ref();
     JsonObject metadata =
         JsonObject.build()
             .put("name", ref.name())
             .put("namespace", owner.key().namespace())
-            .put("labels", labels(owner, claim.rack(), claim.volume(), user))
-            .put("annotations", annotations(user, claim.goesWithItsPod(owner.spec())))
+            .put("labels", labels(owner, pvc.rack(), pvc.volume(), user))
+            .put("annotations", annotations(user, pvc.goesWithItsPod(owner.spec())))
             .build();
     return new Manifest(
         ref,

@@ -62,10 +62,10 @@ public final class StatefulSetManifest {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, existing);
     List<JsonValue> templates = new ArrayList<>();
     for (Volume volume : owner.spec().storageOf(rack).volumes()) {
-      if (volume.source() instanceof VolumeSource.Claim claim) {
+      if (volume.source() instanceof VolumeSource.Claim pvc) {
         Optional<JsonObject> old = existing.flatMap(set -> claimTemplate(set, volume.name()));
         JsonObjectBuilder metadata = JsonObject.build().put("name", volume.name());
-        String size = claim.size();
+        String size = pvc.size();
         if (old.isPresent()) {
           JsonObject kept = old.get().map("metadata");
           metadata.putUnlessEmpty("labels", kept.map("labels"));
@@ -79,12 +79,12 @@ public final class StatefulSetManifest {
                       ObjectNames.VOLUME_STATE, mark.flatMap(one -> one.firstState(volume.name())))
                   .build();
           metadata.put(
-              "labels", PvcManifest.labels(owner, rack.id(), volume.name(), claim.metadata()));
+              "labels", PvcManifest.labels(owner, rack.id(), volume.name(), pvc.metadata()));
           metadata.put(
               "annotations",
-              PvcManifest.annotations(claim.metadata(), volume.cascadeDelete()).overlaidBy(state));
+              PvcManifest.annotations(pvc.metadata(), volume.cascadeDelete()).overlaidBy(state));
         }
-        templates.add(claimTemplate(metadata.build(), claim, size));
+        templates.add(claimTemplate(metadata.build(), pvc, size));
       }
     }
     return JsonArray.of(templates);
@@ -97,13 +97,13 @@ public final class StatefulSetManifest {
   }
 
   private static JsonObject claimTemplate(
-      JsonObject metadata, VolumeSource.Claim claim, String size) {
+      JsonObject metadata, VolumeSource.Claim pvc, String size) {
     JsonObject spec =
         JsonObject.build()
-            .put("accessModes", claim.accessModes())
-            .put("volumeMode", claim.mode())
-            .putText("storageClassName", claim.storageClass())
-            .put("selector", claim.selector())
+            .put("accessModes", pvc.accessModes())
+            .put("volumeMode", pvc.mode())
+            .putText("storageClassName", pvc.storageClass())
+            .put("selector", pvc.selector())
             .put("resources", PvcManifest.resources(size))
             .build();
     return JsonObject.build()

@@ -1,20 +1,19 @@
 package io.acko.domain.manifest;
 
-/** What the init containers run that empty volumes and let the server start. */
+/** The script of the init containers that erase volumes and delay the server's start. */
 final class VolumeInitScript {
 
   /**
-   * Does what it is told, and nothing while it is told nothing.
+   * Polls the command file and does nothing until it contains a known command.
    *
-   * <p>The order is read anew until it says something. A volume is emptied once by a pod: that it
-   * was done is kept beside the configuration, in a directory that lives as long as the pod, should
-   * the node start the pod's containers again and show an older order.
+   * <p>A pod erases its volumes at most once. Completion is recorded in an emptyDir, because the
+   * kubelet may rerun the init containers with a stale command.
    */
   static final String TEXT =
       """
       #!/usr/bin/env bash
-      # prepare: empties this pod's volumes as the operator orders, each once.
-      # wait:    ends when the operator lets the server start.
+      # prepare: erases the volumes that the operator lists, once per pod.
+      # wait:    exits when the operator allows the server to start.
       set -euo pipefail
       shopt -s dotglob nullglob
 
@@ -27,7 +26,7 @@ final class VolumeInitScript {
       say() { echo "aerospike-volumes: $*"; }
       fail() { say "$*" >&2; exit 1; }
 
-      # Bytes of a device; of a file too, so that this can be tried without one.
+      # Size of a device in bytes. Also accepts a file, for tests.
       size_of() {
         if [ -b "$1" ]; then blockdev --getsize64 "$1"; else stat -L -c %s "$1"; fi
       }
@@ -41,33 +40,33 @@ final class VolumeInitScript {
           conv=notrunc,fsync status=none
       }
 
-      # What a server keeps before its records.
+      # Size of the Aerospike device header.
       header=$((8 * 1024 * 1024))
 
       # empty NAME METHOD
       empty() {
         local path=$volumes/$1
-        [ -e "$path" ] || fail "volume $1 is not there"
+        [ -e "$path" ] || fail "volume $1 is not mounted"
         say "$1: $2"
         case $2 in
           deleteFiles)
-            [ -d "$path" ] || fail "volume $1 is no directory, so no files can be deleted"
+            [ -d "$path" ] || fail "volume $1 is not a directory, which deleteFiles requires"
             for file in "$path"/*; do
               # Belongs to the file system itself.
               [ "${file##*/}" = lost+found ] || rm -rf -- "$file"
             done
             ;;
           dd | blkdiscard | headerCleanup | blkdiscardWithHeaderCleanup)
-            [ ! -d "$path" ] || fail "volume $1 is a directory, which $2 cannot empty"
+            [ ! -d "$path" ] || fail "volume $1 is a directory, but $2 requires a block device"
             case $2 in
               dd) zero "$path" "$(size_of "$path")" ;;
               headerCleanup) zero "$path" "$header" ;;
-              *) blkdiscard "$path" || fail "volume $1 cannot discard; take dd or headerCleanup" ;;
+              *) blkdiscard "$path" || fail "volume $1 does not support discard; use dd or headerCleanup" ;;
             esac
             if [ "$2" = blkdiscardWithHeaderCleanup ]; then zero "$path" "$header"; fi
             ;;
           none) ;;
-          *) fail "'$2' is no way to empty volume $1" ;;
+          *) fail "unknown method '$2' for volume $1" ;;
         esac
       }
 
@@ -84,7 +83,7 @@ final class VolumeInitScript {
           fi
         done
         for process in "${running[@]}"; do wait "$process" || failed=1; done
-        [ "$failed" = 0 ] || fail "a volume could not be emptied"
+        [ "$failed" = 0 ] || fail "failed to erase a volume"
       }
 
       while true; do

@@ -1,4 +1,4 @@
 package io.acko.domain.observation;
 
-/** Where the server of a pod answers. */
+/** The address for info commands to a pod's Aerospike node. */
 public record AerospikeEndpoint(String pod, String host, int port) {}

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What one server says of itself and its cluster, each fact as its answer or why there is none.
+ * The state that one Aerospike node reports. Each value is either known or has a reason why not.
  *
  * @param nodeId upper-case hex
- * @param build the version that runs, such as {@code 8.1.2.0}
+ * @param build the server version, such as {@code 8.1.2.0}
  * @param endpoints {@code service-clear-std}
  * @param namespaces by name
  */
@@ -23,7 +23,7 @@ public record AerospikeNodeInfo(
     AerospikeProcessInfo host,
     Reading<SortedMap<String, ObservedNamespace>> namespaces) {
 
-  /** Of how many records of a namespace it is the master; 0 where it has no such namespace. */
+  /** Returns the node's master record count in a namespace; 0 if it does not have the namespace. */
   public Reading<Long> masterObjects(String namespace) {
     return namespaces.then(
         all ->

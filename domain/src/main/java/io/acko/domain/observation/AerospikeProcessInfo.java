@@ -4,11 +4,11 @@ import io.acko.domain.failure.Reading;
 import java.time.Duration;
 
 /**
- * The process and the machine under it.
+ * Statistics of the server process and its host.
  *
  * @param freeMemoryPercent {@code system_free_mem_pct}
  * @param clockSkew {@code cluster_clock_skew_ms}
- * @param clockSkewLimit {@code cluster_clock_skew_stop_writes_sec}; zero where nothing stops writes
+ * @param clockSkewLimit {@code cluster_clock_skew_stop_writes_sec}; zero if there is no limit
  */
 public record AerospikeProcessInfo(
     Reading<Duration> uptime,

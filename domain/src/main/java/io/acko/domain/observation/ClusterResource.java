@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The AerospikeCluster resource as the API server last told.
+ * An AerospikeCluster, as last read from the API server.
  *
- * @param spec with the template's values where its author leaves them open
- * @param status what earlier passes wrote; read for the breaker and for transition times only
- * @param written the spec as its author wrote it
- * @param template what is had of the template that it refers to
+ * @param spec the effective spec, with the template's values as defaults
+ * @param status the status written by earlier reconciles
+ * @param written the spec as the user wrote it
+ * @param template the resolution of {@code spec.templateRef}
  */
 public record ClusterResource(
     ClusterKey key,
@@ -41,7 +41,7 @@ public record ClusterResource(
     JsonObject written,
     TemplateResolution template) {
 
-  /** A resource whose spec is as it is written: no template lies under it. */
+  /** Creates a resource whose template has not been resolved. */
   public ClusterResource(
       ClusterKey key,
       Uid uid,
@@ -82,25 +82,28 @@ public record ClusterResource(
     return new ObjectNames(key);
   }
 
-  /** What is asked for the cluster as a whole; no template has a say in it. */
+  /** Returns {@code spec.lifecycle}, which a template cannot set. */
   public LifecycleSettings lifecycle() {
     return spec.lifecycle();
   }
 
   /**
-   * Whether it sleeps, is to sleep or is not awake yet: then no pod comes new, and none is taken
-   * for what may as well be when all are made anew.
+   * Returns whether the cluster is hibernating, hibernated or resuming. It is then neither scaled
+   * up nor restarted, because pods get the current revision when they resume.
    */
   public boolean rests() {
     return lifecycle().isHibernated() || status.ledger().hibernation().isPresent();
   }
 
-  /** The user's wish for a trial, if the resource carries one. */
+  /** Returns the force-reconcile annotation, if there is one. */
   public Optional<ForceRetryAnnotation> retryToken() {
     return retryTokens().stream().findFirst();
   }
 
-  /** Every form of the wish that the resource carries; one trial serves all. */
+  /**
+   * Returns all spellings of the force-reconcile annotation that are set. One retry satisfies them
+   * all.
+   */
   public List<ForceRetryAnnotation> retryTokens() {
     List<ForceRetryAnnotation> tokens = new ArrayList<>();
     for (String name : ForceRetryAnnotation.KEYS) {
@@ -120,38 +123,38 @@ public record ClusterResource(
     return bearing(finalizers, rest);
   }
 
-  /** The same with other metadata. */
+  /** Returns a copy with different finalizers and annotations. */
   public ClusterResource bearing(
       SortedSet<String> otherFinalizers, SortedMap<String, String> otherAnnotations) {
     return copy(otherFinalizers, otherAnnotations, spec, status, template);
   }
 
-  /** What there is to choose a copy of the template by. */
+  /** Returns the resolver that selects the template snapshot. */
   public TemplateResolver templateChoice() {
     boolean asked = "true".equals(annotations.get(TemplateResolver.RESYNC));
     return new TemplateResolver(written, status.templateSnapshot(), asked);
   }
 
-  /** The resource with what it has of its template under its own values. */
+  /** Returns a copy whose spec has the template's values as defaults. */
   public ClusterResource with(TemplateResolution use) {
     JsonObject below = use.values().found().orElse(JsonObject.EMPTY);
     JsonObject effective = EffectiveSpec.of(written, below, names());
-    ClusterSpec laid = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
-    return copy(finalizers, annotations, laid, laidUnder(status), use);
+    ClusterSpec merged = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
+    return copy(finalizers, annotations, merged, withTemplateDefaults(status), use);
   }
 
   /**
-   * The peer keeps the spec that it brought about as it is written, the operator with the
-   * template's values: as it stands, every pod of a cluster that is taken over would count as
-   * wanted otherwise.
+   * ACKO stores the applied spec without the template's values, and this operator with them.
+   * Without the merge, every pod would be outdated after a takeover.
    */
-  private ClusterStatus laidUnder(ClusterStatus told) {
-    return told.templateSnapshot()
-        .filter(_ -> told.isForeign())
+  private ClusterStatus withTemplateDefaults(ClusterStatus stored) {
+    return stored
+        .templateSnapshot()
+        .filter(_ -> stored.isForeign())
         .flatMap(
-            copy -> told.appliedSpec().map(spec -> EffectiveSpec.of(spec, copy.spec(), names())))
-        .map(told::applied)
-        .orElse(told);
+            copy -> stored.appliedSpec().map(spec -> EffectiveSpec.of(spec, copy.spec(), names())))
+        .map(stored::applied)
+        .orElse(stored);
   }
 
   private ClusterResource copy(

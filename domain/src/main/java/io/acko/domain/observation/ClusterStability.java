@@ -1,11 +1,11 @@
 package io.acko.domain.observation;
 
-/** What one server says of the question whether its cluster is one of a size and at rest. */
+/** One node's response to {@code cluster-stable}. */
 public sealed interface ClusterStability {
 
-  /** A cluster of this size in which nothing migrates and no partition is missing. */
+  /** The cluster has the requested size, no migrations and no missing partitions. */
   record Stable(int size, String key) implements ClusterStability {}
 
-  /** Another size, or migrations, or a cluster in change. */
+  /** The cluster has a different size, is migrating or is changing. */
   record Unstable(String why) implements ClusterStability {}
 }

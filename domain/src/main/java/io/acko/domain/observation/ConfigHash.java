@@ -7,25 +7,26 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Which configuration a pod has. Its annotation says what it was made for; but it copies its file
- * later, from a ConfigMap that may be newer by then, or older in its kubelet's cache (ADR 0046).
+ * Determines which configuration a pod runs with. Its annotation has the hash from the pod
+ * template, but the file is copied later, from a ConfigMap that may be newer, or older in the
+ * kubelet's cache (ADR 0046).
  */
 public final class ConfigHash {
-  /** The key of a ConfigMap under which the {@link #seal} of its file stands. */
+  /** The ConfigMap key that holds the {@link #seal}. */
   public static final String KEY = "config-hash";
 
   static final char AND = '+';
 
   private ConfigHash() {}
 
-  /** The hash of a wish, and the digest of the file that was made of it. */
+  /** Returns the configuration hash followed by the digest of the rendered file. */
   public static String seal(String hash, String file) {
     return hash + " " + JsonDigest.of(file);
   }
 
   /**
-   * What an init container says of the data of a ConfigMap: the hash of the wish, or the file's own
-   * digest if somebody has edited it; nothing without a seal.
+   * Returns the hash that the init container would report for a ConfigMap: the configuration hash,
+   * the file's digest if it was edited manually, or the empty string if the key is missing.
    */
   public static String in(JsonObject data) {
     String digest = JsonDigest.of(data.text("aerospike.conf").orElse(""));
@@ -35,15 +36,16 @@ public final class ConfigHash {
   }
 
   /**
-   * The hash of a pod; where the two differ both, which is that of no wish.
+   * Returns the hash of a pod. If its template and file differ, the result combines both and
+   * matches no spec.
    *
-   * @param copied what its init container said of the file; empty if it said nothing
+   * @param copied the hash that the init container reported; empty if it reported none
    */
   public static String of(String madeFor, String copied) {
     return copied.isEmpty() || copied.equals(madeFor) ? madeFor : madeFor + AND + copied;
   }
 
-  /** The same by a pod's annotations; what was changed while it ran is newer than its file. */
+  /** Returns the hash from a pod's annotations. A dynamic change takes precedence over the file. */
   public static String of(Function<String, Optional<String>> annotation, String copied) {
     boolean changed = annotation.apply(ObjectNames.CHANGED_IN).isPresent();
     return of(annotation.apply(ObjectNames.CONFIG_HASH).orElse(""), changed ? "" : copied);

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a host says of the addresses at which it is reached.
+ * The addresses of a Kubernetes node.
  *
- * @param host its name
- * @param external its address for the outside, if it has one
- * @param configured what an administrator wrote on it, by the annotation's name
+ * @param host the node name
+ * @param external its ExternalIP, if it has one
+ * @param configured addresses that an administrator has set, by annotation name
  */
 public record KubernetesNodeAddresses(
     String host, Optional<String> external, SortedMap<String, String> configured) {
@@ -22,7 +22,7 @@ public record KubernetesNodeAddresses(
     configured = ImmutableSortedMap.copyOf(configured);
   }
 
-  /** What a Node of Kubernetes says. */
+  /** Reads the addresses from a Node object. */
   public static KubernetesNodeAddresses read(JsonObject node) {
     TreeMap<String, String> configured = new TreeMap<>();
     Map<String, String> annotations = node.map("metadata").map("annotations").texts();
@@ -39,17 +39,17 @@ public record KubernetesNodeAddresses(
         configured);
   }
 
-  /** What an administrator wrote for a channel. */
+  /** Returns the address in the node annotation for an access type. */
   public Reading<String> configured(AccessAddressType channel) {
     return Optional.ofNullable(configured.get(channel.hostAnnotation()))
         .<Reading<String>>map(Reading.Known::new)
         .orElseGet(
             () ->
                 new Reading.Unknown<>(
-                    "host " + host + " bears no annotation " + channel.hostAnnotation()));
+                    "Kubernetes node " + host + " has no annotation " + channel.hostAnnotation()));
   }
 
-  /** Its address for the outside; an administrator's word stands in for one it does not have. */
+  /** Returns the ExternalIP, or the annotated address if there is none. */
   public Reading<String> external(AccessAddressType channel) {
     return external
         .<Reading<String>>map(Reading.Known::new)
@@ -57,7 +57,7 @@ public record KubernetesNodeAddresses(
         .orElseGet(
             () ->
                 new Reading.Unknown<>(
-                    "host "
+                    "Kubernetes node "
                         + host
                         + " has no ExternalIP and no annotation "
                         + channel.hostAnnotation()));

@@ -6,43 +6,44 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The facts in one answer; all of them are unknown if there is none.
+ * Reads typed values from one info response. All values are unknown if there is no response.
  *
- * @param command whose answer it is; reasons begin with it
+ * @param command the info command, used as a prefix in error messages
  */
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern IDS = Pattern.compile("null|[0-9A-Fa-f]+(,[0-9A-Fa-f]+)*");
 
   Reading<Boolean> truth(String key) {
-    return fact(told -> told.truth(key));
+    return fact(response -> response.truth(key));
   }
 
-  /** Node ids, or {@code null} for none. */
+  /** Reads a list of node IDs, which is the text {@code null} if it is empty. */
   Reading<String> ids(String key) {
     return fact(
-        told ->
-            told.text(key)
+        response ->
+            response
+                .text(key)
                 .then(
                     text ->
                         IDS.matcher(text).matches()
                             ? new Reading.Known<>(text)
-                            : new Reading.Unknown<>(key + " is no list of node ids: " + text)));
+                            : new Reading.Unknown<>(key + " is not a list of node IDs: " + text)));
   }
 
   Reading<Integer> number(String key) {
-    return fact(told -> told.number(key));
+    return fact(response -> response.number(key));
   }
 
   Reading<Integer> percent(String key) {
-    return fact(told -> told.percent(key));
+    return fact(response -> response.percent(key));
   }
 
   Reading<Long> count(String key) {
-    return fact(told -> told.count(key));
+    return fact(response -> response.count(key));
   }
 
   Reading<String> hex(String key) {
-    return fact(told -> told.hex(key));
+    return fact(response -> response.hex(key));
   }
 
   ObservedNamespace namespace() {
@@ -73,6 +74,6 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   private <T> Reading<T> fact(Function<InfoFields, Reading<T>> read) {
-    return fields.then(told -> read.apply(told).because(command));
+    return fields.then(response -> read.apply(response).because(command));
   }
 }

@@ -26,14 +26,15 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Everything that one server is asked to be observed, in two requests: the second names the
- * namespaces that the first told.
+ * The two info requests that observe one Aerospike node. The second queries the namespaces that the
+ * first returned. A missing or malformed value is unknown, affects no other value, and is never
+ * replaced by a default.
  *
- * @param size how many nodes the cluster should have
+ * @param size the expected cluster size
  */
 public record NodeInfoQuery(int size) {
 
-  /** What is asked first. */
+  /** Returns the first request. */
   public InfoRequest first() {
     return InfoRequest.of(
         NODE,
@@ -46,7 +47,7 @@ public record NodeInfoQuery(int size) {
         NAMESPACES);
   }
 
-  /** What is asked then; nothing if the server did not tell its namespaces. */
+  /** Returns the second request, which is empty if the namespaces are unknown. */
   public InfoRequest second(InfoResponses first) {
     return new InfoRequest(
         first.reading(NAMESPACES).known().orElse(List.of()).stream()
@@ -54,7 +55,7 @@ public record NodeInfoQuery(int size) {
             .toList());
   }
 
-  /** What both come to. */
+  /** Combines both responses. */
   public AerospikeNodeInfo read(InfoResponses first, InfoResponses second) {
     NodeInfoParser statistics = new NodeInfoParser(first.reading(STATISTICS), STATISTICS.text());
     return new AerospikeNodeInfo(
@@ -73,7 +74,7 @@ public record NodeInfoQuery(int size) {
         first.reading(NAMESPACES).map(names -> namespaces(names, second)));
   }
 
-  /** Observes a server that can be asked without a wire between. */
+  /** Runs both requests against an in-process server. */
   public AerospikeNodeInfo of(UnaryOperator<String> server) {
     InfoResponses first = first().answeredBy(server);
     return read(first, second(first).answeredBy(server));

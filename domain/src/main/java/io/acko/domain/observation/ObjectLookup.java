@@ -1,17 +1,17 @@
 package io.acko.domain.observation;
 
-/** What came of looking an object up by its name. */
+/** The result of reading an object by name. */
 public sealed interface ObjectLookup {
 
-  /** It is there. */
+  /** The object exists. */
   record Found(ObservedObject object) implements ObjectLookup {}
 
-  /** There is none of that name. */
+  /** The object does not exist. */
   record Absent() implements ObjectLookup {}
 
-  /** The API server does not know the kind: its definition is not installed. */
+  /** The CRD of this kind is not installed. */
   record KindUnknown() implements ObjectLookup {}
 
-  /** Nobody can tell. */
+  /** The read failed or was not attempted. */
   record Unclear(String why) implements ObjectLookup {}
 }

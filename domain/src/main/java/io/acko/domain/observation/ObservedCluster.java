@@ -58,12 +58,14 @@ public record ObservedCluster(
 
   /** Returns the addresses of a pod's Kubernetes node; unknown if they were not read. */
   public Reading<KubernetesNodeAddresses> host(String pod) {
-    return kubernetes.hosts().getOrDefault(pod, new Reading.Unknown<>("its host was not asked"));
+    return kubernetes
+        .hosts()
+        .getOrDefault(pod, new Reading.Unknown<>("its Kubernetes node was not read"));
   }
 
   /** Returns the info response of a pod's server; unknown if it was not queried. */
   public Reading<AerospikeNodeInfo> node(String pod) {
-    return aerospike.nodes().getOrDefault(pod, new Reading.Unknown<>("not asked"));
+    return aerospike.nodes().getOrDefault(pod, new Reading.Unknown<>("not queried"));
   }
 
   /** Returns the endpoints of the ready servers. */

@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How one server sees the cluster it belongs to (8.1.2).
+ * One Aerospike node's view of its cluster (server 8.1.2).
  *
- * <p>For about two seconds after a member has gone the others go on telling the old size, key and
- * stability: what is told proves nothing about the time since the last change.
+ * <p>For about two seconds after a member has left, the others still report the old size, key and
+ * stability.
  *
- * @param size {@code cluster_size}; the old one while a new cluster is formed, 0 without a cluster
- * @param key {@code cluster_key}; equal on all nodes of one cluster and new at each change, {@code
- *     0} without a cluster
- * @param integrity false while members are known to be gone
+ * @param size {@code cluster_size}; the old value while a new cluster forms, 0 without a cluster
+ * @param key {@code cluster_key}; equal on all members, new after each change, {@code 0} without a
+ *     cluster
+ * @param integrity false while members are known to be missing
  * @param member false for a node without a cluster
- * @param twins {@code cluster_duplicate_nodes}: ids that more than one server was heard to have;
- *     none of those is taken into any cluster
- * @param stability what {@code cluster-stable} says of a cluster of all nodes that were asked
+ * @param twins {@code cluster_duplicate_nodes}: IDs used by several nodes, none of which can join a
+ *     cluster
+ * @param stability the {@code cluster-stable} response for the number of queried nodes
  */
 public record ObservedMembership(
     Reading<Integer> size,
@@ -26,10 +26,10 @@ public record ObservedMembership(
     Reading<Boolean> member,
     Reading<String> twins,
     Reading<ClusterStability> stability) {
-  /** What a server says that has heard no id twice. */
+  /** The value of {@code cluster_duplicate_nodes} if there are no duplicates. */
   public static final String NO_TWINS = "null";
 
-  /** Why size, key, integrity or member are unknown, if one of them is. */
+  /** Returns why the size, key, integrity or membership is unknown, if one of them is. */
   public Optional<String> unknown() {
     return Stream.of(size, key, integrity, member)
         .flatMap(reading -> reading.unknown().stream())

@@ -3,17 +3,14 @@ package io.acko.domain.observation;
 import io.acko.domain.failure.Reading;
 
 /**
- * A namespace on one server (8.1.2).
+ * The state of a namespace on one Aerospike node (server 8.1.2).
  *
- * @param clusterSize {@code ns_cluster_size}: the nodes that have it
+ * @param clusterSize {@code ns_cluster_size}: the number of nodes that have the namespace
  * @param replicationFactor {@code effective_replication_factor}; 0 before the first rebalance
- * @param wantedReplicationFactor {@code replication-factor} as this server is set
- * @param objects all copies of records on this server
- * @param masterObjects the sum over all servers is the number of records
- * @param storage how full it is
- * @param stopWrites whether it refuses writes
- * @param clockSkewStopWrites whether it refuses writes because clocks differ
- * @param partitions what is amiss with partitions
+ * @param wantedReplicationFactor the configured {@code replication-factor}
+ * @param objects the records on this node, including replicas
+ * @param masterObjects the master records; their sum over all nodes is the record count
+ * @param clockSkewStopWrites whether writes are stopped because of clock skew
  */
 public record ObservedNamespace(
     Reading<Integer> clusterSize,

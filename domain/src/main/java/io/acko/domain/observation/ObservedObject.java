@@ -7,10 +7,10 @@ import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
 /**
- * An object of the cluster as the API server last told.
+ * A Kubernetes object, as last read from the API server.
  *
- * @param owner the UID of its controlling owner
- * @param body the whole object as a document
+ * @param owner the UID of its controller
+ * @param body the whole object
  */
 public record ObservedObject(
     ObjectRef ref,

@@ -12,12 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * In which versions a view shows what a disruption rests on: the resource, with what it says was
- * announced and which nodes left, its StatefulSets, and its pods; of one that is being deleted its
- * claims too (ADR 0036).
+ * The observed versions of the objects that a disruption depends on: the AerospikeCluster with its
+ * disruption state, its StatefulSets and pods, and during deletion its PVCs (ADR 0036).
  */
 public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all) {
-  /** Of a cluster that is not there. */
+  /** The versions of a cluster that does not exist. */
   public static final ObservedResourceVersions NONE =
       new ObservedResourceVersions(Collections.emptySortedMap());
 
@@ -41,7 +40,7 @@ public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all
     return new ObservedResourceVersions(all);
   }
 
-  /** What another shows in another version, or alone; nothing if both show the same. */
+  /** Returns the first object that has a different version, or exists on only one side. */
   public Optional<ObjectRef> firstDifference(ObservedResourceVersions other) {
     TreeMap<ObjectRef, ResourceVersion> either = new TreeMap<>(all);
     either.putAll(other.all);

@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What servers said they are set to, as far as it was asked.
+ * The configuration values read from running nodes with {@code get-config}.
  *
- * @param byPod the readings by pod name and by the setting's words
+ * @param byPod the values by pod name and set-config command prefix
  */
 public record ObservedRuntimeConfig(SortedMap<String, SortedMap<String, Reading<String>>> byPod) {
-  /** Nobody was asked. */
+  /** No node was queried. */
   public static final ObservedRuntimeConfig UNASKED =
       new ObservedRuntimeConfig(Collections.emptySortedMap());
 
@@ -22,10 +22,10 @@ public record ObservedRuntimeConfig(SortedMap<String, SortedMap<String, Reading<
     byPod = Collections.unmodifiableSortedMap(copy);
   }
 
-  /** What a pod's server has; unknown if it was not asked. */
+  /** Returns a node's value; unknown if it was not queried. */
   public Reading<String> of(String pod, String setting) {
     return byPod
         .getOrDefault(pod, Collections.emptySortedMap())
-        .getOrDefault(setting, new Reading.Unknown<>("not asked"));
+        .getOrDefault(setting, new Reading.Unknown<>("not queried"));
   }
 }

@@ -3,14 +3,14 @@ package io.acko.domain.observation;
 import io.acko.domain.failure.Reading;
 
 /**
- * How full the storage of a namespace is on one server, in memory and on devices alike.
+ * The storage usage of a namespace on one node, for any storage engine. A limit of 0 is disabled.
  *
  * @param totalBytes {@code data_total_bytes}
- * @param usedPercentLimit {@code stop-writes-used-pct}: writes stop above; 0 for no limit
- * @param availablePercent what is left in whole blocks
- * @param availablePercentLimit {@code stop-writes-avail-pct}: writes stop below; 0 for no limit
- * @param systemMemoryPercentLimit {@code stop-writes-sys-memory-pct}: writes stop when the machine
- *     uses more of its memory; 0 for no limit
+ * @param usedPercentLimit {@code stop-writes-used-pct}: writes stop above it
+ * @param availablePercent the space left in free blocks
+ * @param availablePercentLimit {@code stop-writes-avail-pct}: writes stop below it
+ * @param systemMemoryPercentLimit {@code stop-writes-sys-memory-pct}: writes stop when the host
+ *     uses more memory
  */
 public record ObservedStorage(
     Reading<Long> totalBytes,

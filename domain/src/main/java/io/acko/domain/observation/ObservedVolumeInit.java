@@ -1,11 +1,10 @@
 package io.acko.domain.observation;
 
 /**
- * How the preparation of a pod's volumes stands. Its server starts only when the operator has said
- * so.
+ * The volume initialization state of a pod whose server waits for the operator.
  *
- * @param mark of the claims that its StatefulSet makes
- * @param order what the operator has told its init containers; empty before
- * @param carriedOut whether the one that empties volumes has ended well
+ * @param mark the marker of its StatefulSet's PVCs
+ * @param order the command for its init containers; empty until one is set
+ * @param carriedOut whether the init container that erases volumes has succeeded
  */
 public record ObservedVolumeInit(String mark, String order, boolean carriedOut) {}

@@ -12,27 +12,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where a pod could run that is to leave its node: an estimate from what is certain, since nobody
- * but the scheduler knows all that it looks at. It may say that there is room where there is none,
- * and never takes a pod from the only node that can reach its data.
+ * Estimates whether a pod can run on a different Kubernetes node. Only the scheduler knows all
+ * constraints, so the result may be too optimistic, but it never moves a pod off the only node that
+ * can access its data.
  */
 public final class ReschedulingCheck {
 
   private ReschedulingCheck() {}
 
-  /**
-   * Why a pod has nowhere to go; absent if there is somewhere, or the scheduler has to find out.
-   */
+  /** Returns why the pod cannot move; empty if it may be able to. */
   public static Optional<String> obstacle(ObservedCluster cluster, ObservedPod pod, Rack rack) {
     Reading<SortedSet<String>> machines = cluster.kubernetes().surroundings().machines();
     if (machines instanceof Reading.Unknown<SortedSet<String>>(String why)) {
-      return Optional.of("nobody can tell what other nodes there are: " + why);
+      return Optional.of("the Kubernetes nodes could not be listed: " + why);
     }
-    SortedSet<String> open = free(cluster, pod, machines.known().orElse(new TreeSet<>()));
+    SortedSet<String> candidates = free(cluster, pod, machines.known().orElse(new TreeSet<>()));
     Optional.ofNullable(rack.placement().get(Rack.HOSTNAME_LABEL))
-        .ifPresent(only -> open.retainAll(Set.of(only)));
-    if (open.isEmpty()) {
-      return Optional.of("no other node is there that is ready and takes pods of it");
+        .ifPresent(only -> candidates.retainAll(Set.of(only)));
+    if (candidates.isEmpty()) {
+      return Optional.of("no other Kubernetes node is ready and eligible for this pod");
     }
     for (Map.Entry<String, String> volume : volumes(cluster, pod.name()).entrySet()) {
       Reading<SortedSet<String>> reach =
@@ -40,20 +38,19 @@ public final class ReschedulingCheck {
               .kubernetes()
               .surroundings()
               .reach()
-              .getOrDefault(volume.getValue(), new Reading.Known<>(open));
+              .getOrDefault(volume.getValue(), new Reading.Known<>(candidates));
       switch (reach) {
         case Reading.Unknown<SortedSet<String>>(String why) -> {
-          return Optional.of(
-              "nobody can tell from where the claim " + volume.getKey() + " is reached: " + why);
+          return Optional.of("the node affinity of PVC " + volume.getKey() + " is unknown: " + why);
         }
-        case Reading.Known<SortedSet<String>>(SortedSet<String> from) -> open.retainAll(from);
+        case Reading.Known<SortedSet<String>>(SortedSet<String> from) -> candidates.retainAll(from);
       }
-      if (open.isEmpty()) {
+      if (candidates.isEmpty()) {
         return Optional.of(
-            "its claim "
+            "PVC "
                 + volume.getKey()
-                + " can be reached from no other node; delete the claim and then the pod, once the"
-                + " other servers hold all its records");
+                + " is not accessible from any other Kubernetes node. Once the other Aerospike "
+                + "nodes hold all its records, delete the PVC and then the pod");
       }
     }
     return Optional.empty();
@@ -70,19 +67,18 @@ public final class ReschedulingCheck {
     return free;
   }
 
-  /** The volumes that a pod's claims are bound to, by the name of the claim. */
+  /** Returns the PersistentVolume names of a pod by PVC name. */
   static SortedMap<String, String> volumes(ObservedCluster cluster, String pod) {
     TreeMap<String, String> volumes = new TreeMap<>();
     cluster.objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
-        .filter(claim -> claim.ref().name().endsWith("-" + pod))
+        .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
         .forEach(
-            claim ->
-                claim
-                    .body()
+            pvc ->
+                pvc.body()
                     .text("spec", "volumeName")
                     .filter(name -> !name.isEmpty())
-                    .ifPresent(name -> volumes.put(claim.ref().name(), name)));
+                    .ifPresent(name -> volumes.put(pvc.ref().name(), name)));
     return volumes;
   }
 }

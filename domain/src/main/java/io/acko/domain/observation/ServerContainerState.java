@@ -1,23 +1,24 @@
 package io.acko.domain.observation;
 
 /**
- * How the server's container of a pod stands, as the kubelet last told.
- *
- * <p>The pod's own readiness says less: it falls with any sidecar.
+ * The state of a pod's Aerospike container, as the kubelet last reported it. Unlike pod readiness,
+ * it does not depend on sidecars.
  */
 public enum ServerContainerState {
-  /** Never started in this pod: it waits for a node, a volume, an image or an init container. */
+  /**
+   * Never started in this pod: it waits for scheduling, a volume, an image or an init container.
+   */
   ABSENT,
-  /** Ended, and is perhaps to be started again. */
+  /** Terminated, and may be restarted. */
   ENDED,
-  /** Runs, and its readiness probe does not succeed: it starts, loads its index or hangs. */
+  /** Running but not ready: it is starting, loading its index or hanging. */
   RUNNING,
-  /** Runs and is ready. */
+  /** Running and ready. */
   READY,
-  /** Nobody can tell, as when the kubelet is not heard of any more: the process may run. */
+  /** Unknown, for example because the kubelet is unreachable. The process may be running. */
   UNKNOWN;
 
-  /** Whether it is known that no server process runs in the pod. */
+  /** Returns whether it is certain that no server process runs in the pod. */
   public boolean isKnownToBeDown() {
     return this == ABSENT || this == ENDED;
   }

@@ -5,18 +5,18 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.TemplateSnapshot;
 import java.util.Optional;
 
-/** What a cluster has of its template in one pass. */
+/** The result of resolving {@code spec.templateRef} in one reconcile. */
 public sealed interface TemplateResolution {
-  /** It refers to none. */
+  /** The spec has no template reference. */
   TemplateResolution NONE = new None();
 
-  /** The values that lie under the cluster's own; nothing where there is no template. */
+  /** Returns the template's values; not found if there is no reference. */
   ReadResult<JsonObject> values();
 
-  /** The copy to be kept in the status, given the one that is there. */
+  /** Returns the snapshot to store in the status, given the current one. */
   Optional<TemplateSnapshot> kept(Optional<TemplateSnapshot> before);
 
-  /** The cluster's spec refers to no template. */
+  /** The spec has no template reference. */
   record None() implements TemplateResolution {
     @Override
     public ReadResult<JsonObject> values() {
@@ -29,7 +29,7 @@ public sealed interface TemplateResolution {
     }
   }
 
-  /** The values of a copy, which the status has already or is to have after this pass. */
+  /** A snapshot is in use. It is already in the status, or this reconcile stores it. */
   record Applied(TemplateSnapshot snapshot) implements TemplateResolution {
     @Override
     public ReadResult<JsonObject> values() {
@@ -42,7 +42,7 @@ public sealed interface TemplateResolution {
     }
   }
 
-  /** It refers to one that cannot be had now; nothing may be done without its values. */
+  /** The referenced template cannot be read, so nothing may be applied. */
   record Unavailable(String name, String why) implements TemplateResolution {
     @Override
     public ReadResult<JsonObject> values() {

@@ -8,28 +8,28 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Chooses the copy of the template that a pass works with.
+ * Selects the template snapshot for a reconcile.
  *
- * <p>A copy that was made once is used until somebody asks for another, by the annotation or by
- * another name: the edit of one template must not restart the pods of fifty clusters.
+ * <p>A snapshot stays in use until the user sets the resync annotation or references a different
+ * template, so that editing a template does not restart all its clusters.
  *
- * @param spec the cluster's spec as it is written
- * @param kept the copy in its status
- * @param asked whether the resource bears the wish for a new copy
+ * @param spec the spec as the user wrote it
+ * @param kept the snapshot in the status
+ * @param asked whether the resync annotation is set
  */
 public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept, boolean asked) {
-  /** The annotation by which a new copy is asked for, if its value is {@code true}. */
+  /** The annotation that requests a new snapshot if its value is {@code true}. */
   public static final String RESYNC = "acko.io/resync-template";
 
-  /** The name of the template that a spec refers to. */
+  /** Returns the name of the template that a spec references. */
   public static Optional<String> nameIn(JsonObject spec) {
     return spec.map("templateRef").nonEmptyText("name");
   }
 
   /**
-   * The choice.
+   * Resolves the reference.
    *
-   * @param live the whole object of the template as it is now, or that there is none
+   * @param live the result of reading the current template object
    */
   public TemplateResolution with(ReadResult<JsonObject> live, Instant now) {
     return nameIn(spec).map(name -> named(name, live, now)).orElse(TemplateResolution.NONE);
@@ -44,10 +44,10 @@ public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept,
     return found
         .<TemplateResolution>map(
             template -> new TemplateResolution.Applied(copy(name, template, own, now)))
-        .orElseGet(() -> awaited(name, live));
+        .orElseGet(() -> unavailable(name, live));
   }
 
-  /** A paused cluster is to stay as it is, whoever asked for what. */
+  /** A paused cluster keeps its snapshot even if a resync is requested. */
   private boolean isPaused() {
     return spec.isTrue("paused");
   }
@@ -60,7 +60,7 @@ public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept,
     };
   }
 
-  /** The same copy if it says the same: nothing is to be written because somebody asked twice. */
+  /** Keeps the snapshot if the values are equal, so that a repeated resync causes no write. */
   private static TemplateSnapshot copy(
       String name, JsonObject template, Optional<TemplateSnapshot> own, Instant now) {
     return own.filter(copy -> copy.spec().equals(values(template)))
@@ -79,11 +79,11 @@ public record TemplateResolver(JsonObject spec, Optional<TemplateSnapshot> kept,
     return template.map("spec");
   }
 
-  private static TemplateResolution awaited(String name, ReadResult<JsonObject> live) {
+  private static TemplateResolution unavailable(String name, ReadResult<JsonObject> live) {
     return new TemplateResolution.Unavailable(
         name,
         live instanceof ReadResult.Unknown<JsonObject>(String reason)
             ? reason
-            : "there is no AerospikeClusterTemplate " + name);
+            : "AerospikeClusterTemplate " + name + " does not exist");
   }
 }

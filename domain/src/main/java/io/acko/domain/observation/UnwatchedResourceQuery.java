@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a pass needs to know that no watch tells.
+ * The resources without an informer that a reconcile must read directly.
  *
- * @param objects of kinds that no watch follows
- * @param machines whether it matters where else pods could run
- * @param volumes names of PersistentVolumes of which it matters from where they can be reached
+ * @param objects objects of unwatched kinds
+ * @param machines whether to list the Kubernetes nodes
+ * @param volumes the PersistentVolumes whose node affinity is needed
  */
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects, boolean machines, SortedSet<String> volumes) {
@@ -25,9 +25,8 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * What the next pass over a cluster needs: objects for Prometheus as they are wanted or were last
-   * brought about, and where else pods could run that are on nodes they are to leave, or that wait
-   * for a volume which may have gone with its node.
+   * Returns the query for a cluster: its desired or last applied Prometheus objects, and the
+   * scheduling options of pods that are on blocked nodes or may have lost a local volume.
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
@@ -39,43 +38,41 @@ public record UnwatchedResourceQuery(
             .filter(
                 pod ->
                     pod.isOnAnyNodeOf(resource.spec().blockedMachines())
-                        || mayBeStranded(resource, pod))
+                        || mayHaveLostVolume(resource, pod))
             .toList();
     TreeSet<String> volumes = new TreeSet<>();
     moving.forEach(pod -> volumes.addAll(ReschedulingCheck.volumes(cluster, pod.name()).values()));
     return new UnwatchedResourceQuery(forPrometheus(resource), !moving.isEmpty(), volumes);
   }
 
-  /**
-   * Only where the user lets claims go with their nodes: nobody else would do anything about it.
-   */
-  private static boolean mayBeStranded(ClusterResource resource, ObservedPod pod) {
+  /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
+  private static boolean mayHaveLostVolume(ClusterResource resource, ObservedPod pod) {
     return pod.awaitsNode() && !resource.spec().storage().releasedOnRestart().isEmpty();
   }
 
   private static SortedSet<ObjectRef> forPrometheus(ClusterResource resource) {
-    List<MonitoringSettings> wishes =
+    List<MonitoringSettings> settings =
         Stream.concat(
                 Stream.of(resource.spec().monitoring()),
                 resource.status().appliedSpec().map(ClusterSpec::read).stream()
                     .map(ClusterSpec::monitoring))
             .toList();
     TreeSet<ObjectRef> refs = new TreeSet<>();
-    // Told of until they have gone: else nobody would know that they were ever wanted.
+    // The condition stays until the objects are deleted, and is the only record that they exist.
     if (resource.status().condition(ConditionType.MONITORING_ACTIVE).isPresent()) {
       refs.add(resource.names().serviceMonitor());
       refs.add(resource.names().prometheusRule());
     }
-    if (wishes.stream().anyMatch(MonitoringSettings::isScraped)) {
+    if (settings.stream().anyMatch(MonitoringSettings::isScraped)) {
       refs.add(resource.names().serviceMonitor());
     }
-    if (wishes.stream().anyMatch(MonitoringSettings::hasAlerts)) {
+    if (settings.stream().anyMatch(MonitoringSettings::hasAlerts)) {
       refs.add(resource.names().prometheusRule());
     }
     return refs;
   }
 
-  /** Whether there is nothing to ask. */
+  /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
     return objects.isEmpty() && !machines && volumes.isEmpty();
   }

@@ -9,23 +9,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What no watch tells and was looked up for one pass.
+ * The resources without an informer that were read for one reconcile.
  *
- * @param objects what came of each lookup
- * @param machines names of the Kubernetes nodes that are ready and take pods
- * @param reach by the name of a volume the nodes from which it can be reached, of those machines; a
- *     volume that every node reaches is missing
+ * @param objects the result of each lookup
+ * @param machines the names of the ready, schedulable Kubernetes nodes
+ * @param reach for each PersistentVolume, the Kubernetes nodes that can access it; no entry if all
+ *     can
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
     Reading<SortedSet<String>> machines,
     SortedMap<String, Reading<SortedSet<String>>> reach) {
 
-  /** Nobody asked. */
+  /** Nothing was read. */
   public static final UnwatchedResources UNASKED =
       new UnwatchedResources(
           Collections.emptySortedMap(),
-          new Reading.Unknown<>("not asked"),
+          new Reading.Unknown<>("not queried"),
           Collections.emptySortedMap());
 
   public UnwatchedResources {
@@ -34,8 +34,8 @@ public record UnwatchedResources(
     reach = ImmutableSortedMap.copyOf(reach);
   }
 
-  /** What came of looking an object up; unclear if nobody did. */
+  /** Returns the result of a lookup, which is unclear if there was none. */
   public ObjectLookup of(ObjectRef ref) {
-    return objects.getOrDefault(ref, new ObjectLookup.Unclear("not asked"));
+    return objects.getOrDefault(ref, new ObjectLookup.Unclear("not queried"));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What is seen: the cluster's objects, pods and servers at one moment, and how sure each reading
- * is.
+ * The observed state of a cluster in one reconcile: its Kubernetes objects, pods and Aerospike
+ * nodes. A value that could not be read is explicitly unknown.
  */
 @NullMarked
 package io.acko.domain.observation;

@@ -47,7 +47,7 @@ public final class DisruptionPlanner {
   /**
    * Returns the steps if the disruption is approved, and otherwise the reason to wait.
    *
-   * @param description the subject of status messages, such as "the restart of demo-0-1"
+   * @param description the subject of status messages, such as "Restart of demo-0-1"
    * @param steps the writes that start the disruption
    */
   public static PolicyResult plan(
@@ -59,7 +59,8 @@ public final class DisruptionPlanner {
           new PolicyResult.Wait(
               new WaitReason(
                   "ConfirmingStability",
-                  description + " is announced and waits for a second look",
+                  description
+                      + " passed the safety checks and starts after they pass a second time",
                   Optional.of(remaining)),
               Optional.of(recorded));
       case DisruptionApproval.Denied(List<DisruptionBlocker> blockers) ->
@@ -107,7 +108,7 @@ public final class DisruptionPlanner {
     return new PolicyResult.Wait(
         new WaitReason(
             first.reason(),
-            description + " waits: " + text + (more > 0 ? "; and " + more + " more" : ""),
+            description + " is waiting: " + text + (more > 0 ? "; and " + more + " more" : ""),
             recheck));
   }
 }

@@ -8,17 +8,19 @@ import io.acko.domain.status.OperatorState;
 import java.util.List;
 import java.util.Optional;
 
-/** What a concern says of a situation. */
+/** The result of evaluating a {@link ReconcilePolicy}. */
 public sealed interface PolicyResult {
 
-  /** Everything is as wanted. */
+  /** The observed state matches the desired state. */
   record InSync() implements PolicyResult {}
 
   /**
-   * These steps bring it about.
+   * Steps to execute.
    *
-   * @param remembered the ledger whatever comes of them, if it is to differ from what was seen
-   * @param accomplished the ledger once all of them have come through, likewise
+   * @param remembered the operator state to store whatever the outcome; empty to keep the observed
+   *     one
+   * @param accomplished the operator state to store if all steps succeed; empty to keep the
+   *     observed one
    */
   record Apply(
       List<Step> steps, Optional<OperatorState> remembered, Optional<OperatorState> accomplished)
@@ -33,9 +35,10 @@ public sealed interface PolicyResult {
   }
 
   /**
-   * The policy must wait. This is not a failure, but it blocks the stages that declare so.
+   * The policy must wait. This is not a failure, but it blocks the pipeline stages that depend on
+   * it.
    *
-   * @param remembered what has to be written down before it can go on
+   * @param remembered the operator state to store before the policy can continue
    */
   record Wait(WaitReason awaited, Optional<OperatorState> remembered) implements PolicyResult {
     public Wait(WaitReason awaited) {
@@ -43,10 +46,10 @@ public sealed interface PolicyResult {
     }
   }
 
-  /** It can never be reached as the spec stands, or cannot be judged. */
+  /** The spec is invalid or cannot be evaluated. */
   record Fail(Failure failure) implements PolicyResult {}
 
-  /** Acts if there are steps. */
+  /** Returns {@link Apply}, or {@link InSync} if there are no steps. */
   static PolicyResult of(List<Step> steps) {
     return steps.isEmpty() ? new InSync() : new Apply(steps);
   }

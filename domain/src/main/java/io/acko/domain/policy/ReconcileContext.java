@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a concern examines: the view, what is remembered, and the moment.
+ * The input of a {@link ReconcilePolicy}.
  *
- * @param ledger as this view carries it on
+ * @param ledger the stored operator state, updated with this observation
  * @param judged the validation result, computed once per reconcile; empty during deletion
  */
 public record ReconcileContext(
@@ -34,12 +34,12 @@ public record ReconcileContext(
     ReconcileDelays delays,
     ValidatedSpec judged) {
 
-  /** A view with what follows from it. */
+  /** Creates a context with the default delays. */
   public ReconcileContext(ObservedCluster observed, Instant now) {
     this(observed, now, ReconcileDelays.DEFAULT);
   }
 
-  /** Like {@link #Situation(ObservedCluster, Instant)}, with the configured delays. */
+  /** Creates a context and updates the stored operator state from the observation. */
   public ReconcileContext(ObservedCluster observed, Instant now, ReconcileDelays delays) {
     this(
         observed,
@@ -51,7 +51,7 @@ public record ReconcileContext(
             : ValidatedSpec.of(observed.resource()));
   }
 
-  /** What running servers can be told of a changed configuration, if anything. */
+  /** Returns the pending dynamic configuration change, if there is one. */
   public Optional<DynamicConfigPlan> live() {
     return DynamicConfigPlan.of(observed);
   }
@@ -64,7 +64,9 @@ public record ReconcileContext(
     return resource().spec();
   }
 
-  /** Whether all pods stop together or have, so that no server has to be asked. */
+  /**
+   * Returns whether the cluster is hibernating or hibernated, so that no node needs to be queried.
+   */
   public boolean isAsleep() {
     return HibernationProgress.hasBegun(observed);
   }
@@ -74,29 +76,29 @@ public record ReconcileContext(
   }
 
   /**
-   * The step that makes an object as wanted; none if it already is. A StatefulSet has to be in the
-   * version that was seen: its manifest repeats the number of pods, and an old one would take pods
-   * past the gate (ADR 0036).
+   * Returns the step that applies a manifest, or none if the object already matches it. A
+   * StatefulSet is applied only at its observed version: the manifest repeats the replica count,
+   * and a stale count would remove pods without safety checks (ADR 0036).
    */
-  public List<Step> apply(Manifest wanted) {
-    Optional<ObservedObject> current = owned(wanted.ref());
+  public List<Step> apply(Manifest desired) {
+    Optional<ObservedObject> current = owned(desired.ref());
     Optional<ResourceVersion> version =
         current
-            .filter(_ -> wanted.ref().kind() == ObjectKind.STATEFUL_SET)
+            .filter(_ -> desired.ref().kind() == ObjectKind.STATEFUL_SET)
             .map(ObservedObject::version);
-    return current.filter(wanted::isHeldBy).isPresent()
+    return current.filter(desired::isHeldBy).isPresent()
         ? List.of()
-        : List.of(new Step.Apply(wanted, current.map(ObservedObject::uid), version));
+        : List.of(new Step.Apply(desired, current.map(ObservedObject::uid), version));
   }
 
-  /** An object of this name, if this very resource controls it. */
+  /** Returns the object if this AerospikeCluster is its controller. */
   public Optional<ObservedObject> owned(ObjectRef ref) {
     return observed
         .object(ref)
         .filter(object -> object.owner().equals(Optional.of(resource().uid())));
   }
 
-  /** Whether anybody ever saw the servers as one cluster at rest. */
+  /** Returns whether the cluster has ever been observed stable. */
   public boolean hasEverComeTogether() {
     return ledger.disruption().lastStable().isPresent()
         || resource().status().appliedSpec().isPresent();

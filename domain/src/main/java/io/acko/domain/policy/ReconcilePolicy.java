@@ -1,9 +1,9 @@
 package io.acko.domain.policy;
 
-/** One thing the operator cares about; one package each, which knows no other concern. */
+/** Reconciles one aspect of a cluster. Policies do not depend on each other. */
 @FunctionalInterface
 public interface ReconcilePolicy {
 
-  /** Judges a situation; a pure function. */
-  PolicyResult examine(ReconcileContext situation);
+  /** Decides what to do next. This is a pure function. */
+  PolicyResult examine(ReconcileContext context);
 }

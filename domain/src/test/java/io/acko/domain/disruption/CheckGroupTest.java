@@ -9,47 +9,51 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CheckGroupTest {
-  /** One row per check, in reporting order; one column per profile, in declaration order. */
+  /**
+   * One row per check, in reporting order; one column per profile, in declaration order: 1
+   * STABILITY, 2 RESTART, 3 RESTART_STALLED_CLUSTER, 4 REPLACE_UNREADY_POD, 5 REPLACE_DEAD_POD, 6
+   * SCALE_DOWN, 7 SCALE_DOWN_NEVER_JOINED, 8 HIBERNATE, 9 HIBERNATE_UNCHECKED.
+   */
   private static final String MATRIX =
       """
-      check                     CALM RESTART THAW REPAIR SALVAGE REMOVAL DISCARD HALT SURRENDER
-      GENERATION_OBSERVED       .    x       x    x      x       x       x       x    x
-      NOT_PAUSED                .    x       x    x      x       x       x       x    x
-      MAINTENANCE_TIME          .    x       x    .      .       x       .       .    .
-      ALONE                     .    x       x    .      .       x       x       x    .
-      SETS_SETTLED              .    x       x    x      x       x       x       x    x
-      SUBJECT_SERVES            .    x       x    .      .       .       .       .    .
-      SUPERSEDED                .    .       .    x      x       .       .       .    .
-      SUBJECT_BROKEN            .    .       .    x      x       .       .       .    .
-      STATE_KNOWN               .    .       .    x      .       x       .       .    .
-      NOTHING_DIES_WITH_THE_POD .    .       .    .      x       .       .       .    .
-      BROKEN_LEAVES_BY_CONSENT  .    .       .    .      .       x       .       .    .
-      OTHERS_SERVE              x    x       x    x      .       x       x       x    .
-      NOBODY_LEFT_OVER          x    x       x    x      .       x       x       x    .
-      TWO_REMAIN                x    x       x    x      .       x       .       x    .
-      SERVERS_ANSWER            x    x       x    x      .       x       x       x    .
-      IDS_DIFFER                x    x       x    x      .       x       x       x    .
-      SIZE                      x    x       x    x      .       x       x       x    .
-      INTEGRITY                 x    x       x    x      .       x       x       x    .
-      MEMBERSHIP                x    x       x    x      .       x       x       x    .
-      REBALANCED                x    x       .    x      .       x       x       x    .
-      NOTHING_MIGRATES          x    x       x    x      .       x       x       x    .
-      ONE_KEY                   x    x       x    x      .       x       x       x    .
-      STABLE                    x    x       .    x      .       x       x       x    .
-      KEY_CHANGED               x    x       x    x      .       x       x       x    .
-      NAMESPACES_AGREE          x    x       x    x      .       x       x       x    .
-      FACTORS_KEPT              .    x       x    x      x       .       .       .    .
-      WRITES_GO_ON              .    x       x    .      .       x       .       .    .
-      CLOCKS_AGREE              .    x       x    .      .       x       .       .    .
-      COPIES_REMAIN             .    x       x    .      .       x       .       .    .
-      RECORDS_KEPT              .    .       .    .      .       .       .       x    .
-      CANARY_RELEASED           .    x       x    .      .       .       .       .    .
-      PAST_KNOWN                .    .       .    x      .       .       .       .    .
-      LOSSES_BEARABLE           .    .       .    x      .       .       .       .    .
-      STRAY_HAS_NOTHING         .    .       .    x      .       .       .       .    .
-      NODES_REMAIN              .    .       .    .      .       x       .       .    .
-      ROOM_REMAINS              .    .       .    .      .       x       .       .    .
-      RECORDS_COUNTED           .    .       .    .      .       x       .       .    .
+      check                           1 2 3 4 5 6 7 8 9
+      GENERATION_OBSERVED             . x x x x x x x x
+      NOT_PAUSED                      . x x x x x x x x
+      IN_MAINTENANCE_WINDOW           . x x . . x . . .
+      NO_OTHER_DISRUPTION             . x x . . x x x .
+      STATEFULSETS_OBSERVED           . x x x x x x x x
+      TARGET_READY                    . x x . . . . . .
+      TARGET_OUTDATED                 . . . x x . . . .
+      TARGET_UNHEALTHY                . . . x x . . . .
+      STATE_KNOWN                     . . . x . x . . .
+      NO_EPHEMERAL_DATA               . . . . x . . . .
+      UNREADY_POD_IGNORABLE           . . . . . x . . .
+      OTHER_PODS_READY                x x x x . x x x .
+      REMOVED_PODS_GONE               x x x x . x x x .
+      MIN_TWO_NODES                   x x x x . x . x .
+      NODES_REACHABLE                 x x x x . x x x .
+      NODE_IDS_UNIQUE                 x x x x . x x x .
+      SIZE                            x x x x . x x x .
+      INTEGRITY                       x x x x . x x x .
+      MEMBERSHIP                      x x x x . x x x .
+      REBALANCED                      x x . x . x x x .
+      NO_MIGRATIONS                   x x x x . x x x .
+      SAME_CLUSTER_KEY                x x x x . x x x .
+      STABLE                          x x . x . x x x .
+      KEY_CHANGED                     x x x x . x x x .
+      NAMESPACES_AGREE                x x x x . x x x .
+      REPLICATION_FACTOR_UNCHANGED    . x x x x . . . .
+      NO_STOP_WRITES                  . x x . . x . . .
+      NO_CLOCK_SKEW                   . x x . . x . . .
+      REPLICA_AVAILABLE               . x x . . x . . .
+      DATA_PERSISTED                  . . . . . . . x .
+      CANARY_APPROVED                 . x x . . . . . .
+      LOSS_HISTORY_KNOWN              . . . x . . . . .
+      LOSSES_BELOW_REPLICATION_FACTOR . . . x . . . . .
+      ISOLATED_NODE_EMPTY             . . . x . . . . .
+      ENOUGH_NODES                    . . . . . x . . .
+      ENOUGH_CAPACITY                 . . . . . x . . .
+      RECORDS_COUNTED                 . . . . . x . . .
       """;
 
   @Test

@@ -175,16 +175,16 @@ class DisruptionGuardPropertiesTest {
                         }));
     assertThat(silent)
         .containsExactlyInAnyOrder(
-            SafetyCheck.MAINTENANCE_TIME,
-            SafetyCheck.SUBJECT_SERVES,
-            SafetyCheck.SUBJECT_BROKEN,
-            SafetyCheck.NOTHING_DIES_WITH_THE_POD,
-            SafetyCheck.RECORDS_KEPT,
-            SafetyCheck.TWO_REMAIN,
-            SafetyCheck.CANARY_RELEASED,
-            SafetyCheck.PAST_KNOWN,
-            SafetyCheck.STRAY_HAS_NOTHING,
-            SafetyCheck.NODES_REMAIN);
+            SafetyCheck.IN_MAINTENANCE_WINDOW,
+            SafetyCheck.TARGET_READY,
+            SafetyCheck.TARGET_UNHEALTHY,
+            SafetyCheck.NO_EPHEMERAL_DATA,
+            SafetyCheck.DATA_PERSISTED,
+            SafetyCheck.MIN_TWO_NODES,
+            SafetyCheck.CANARY_APPROVED,
+            SafetyCheck.LOSS_HISTORY_KNOWN,
+            SafetyCheck.ISOLATED_NODE_EMPTY,
+            SafetyCheck.ENOUGH_NODES);
   }
 
   /** A pod that serves no more is another case than a healthy one: it has its own worlds. */

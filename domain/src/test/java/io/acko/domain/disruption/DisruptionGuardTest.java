@@ -36,32 +36,32 @@ class DisruptionGuardTest {
     return DisruptionRequest.repair(pod, RestartReason.CONFIG_CHANGED);
   }
 
-  private static SafetyResult examine(TestCluster world, DisruptionRequest request) {
-    return DisruptionGuard.examine(world.view(), world.ledger(), request, world.now());
+  private static SafetyResult examine(TestCluster cluster, DisruptionRequest request) {
+    return DisruptionGuard.examine(cluster.view(), cluster.ledger(), request, cluster.now());
   }
 
   /** Both would be orphans, and each alone looks like a cluster of another size. */
   @Test
   void twoServersOfOneIdAreBothNamed() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-0").answers().set("node", "A1");
-    world.pod("demo-0-1").answers().set("node", "A1");
-    SafetyResult state = DisruptionGuard.rest(world.view(), world.ledger(), world.now());
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-0").answers().set("node", "A1");
+    cluster.pod("demo-0-1").answers().set("node", "A1");
+    SafetyResult state = DisruptionGuard.rest(cluster.view(), cluster.ledger(), cluster.now());
     assertThat(((SafetyResult.Unsafe) state).objections().getFirst())
         .isEqualTo(
             new DisruptionBlocker(
-                SafetyCheck.IDS_DIFFER, "demo-0-0 and demo-0-1 have one node-id, A1"));
+                SafetyCheck.NODE_IDS_UNIQUE, "demo-0-0 and demo-0-1 have the same node-id A1"));
   }
 
-  private static List<SafetyCheck> against(TestCluster world, DisruptionRequest request) {
-    return examine(world, request)
+  private static List<SafetyCheck> against(TestCluster cluster, DisruptionRequest request) {
+    return examine(cluster, request)
             instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
         ? objections.stream().map(DisruptionBlocker::rule).distinct().toList()
         : List.of();
   }
 
-  private static String text(TestCluster world, DisruptionRequest request) {
-    return examine(world, request)
+  private static String text(TestCluster cluster, DisruptionRequest request) {
+    return examine(cluster, request)
             instanceof SafetyResult.Unsafe(List<DisruptionBlocker> objections)
         ? objections.stream().map(DisruptionBlocker::text).toList().toString()
         : "";
@@ -70,35 +70,35 @@ class DisruptionGuardTest {
   /** Unequal replication factors do it, and no command of the server ends it. */
   @Test
   void aClusterInWhichNobodyMayMigrateSaysWhatEndsIt() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
-    assertThat(text(world, LAST_RESTARTS)).doesNotContain("kubectl delete pod");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
+    assertThat(text(cluster, LAST_RESTARTS)).doesNotContain("kubectl delete pod");
 
-    world
+    cluster
         .podNames()
-        .forEach(pod -> world.pod(pod).answers().set("statistics/migrate_allowed", "false"));
-    assertThat(text(world, LAST_RESTARTS))
-        .contains("unequal replication factors", "kubectl delete pod");
+        .forEach(pod -> cluster.pod(pod).answers().set("statistics/migrate_allowed", "false"));
+    assertThat(text(cluster, LAST_RESTARTS))
+        .contains("different replication factors", "kubectl delete pod");
   }
 
   @Test
   void anOldAnswerAfterADepartureProvesNothing() {
-    TestCluster world = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.calm(3);
     LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON);
-    world.ledger(
-        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
-    world.born("demo-0-1", 0, TestCluster.KEY);
-    assertThat(against(world, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
-    assertThat(text(world, LAST_RESTARTS)).contains("still answer as before demo-0-1 left");
+    cluster.ledger(
+        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
+    assertThat(text(cluster, LAST_RESTARTS)).contains("key has not changed since demo-0-1 left");
 
-    world.joined("5EEE");
-    assertThat(against(world, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
+    cluster.joined("5EEE");
+    assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
   }
 
   /** The pod was there already when the key was read, and only the view of pods was behind. */
   @Test
   void whatTookThePlaceOfAPodThatDidNotServeMayServeUnderTheKeyThatWasRead() {
-    TestCluster world = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.calm(3);
     PendingDisruption repair =
         new PendingDisruption(
             new DisruptionType.Repair(RestartReason.POD_SPEC_CHANGED),
@@ -106,29 +106,29 @@ class DisruptionGuardTest {
             false,
             TestCluster.KEY,
             Clusters.NOON);
-    world.ledger(world.ledger().withDisruption(state -> state.withCurrent(repair)));
-    assertThat(against(world, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
+    cluster.ledger(cluster.ledger().withDisruption(state -> state.withCurrent(repair)));
+    assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
 
-    world.pod("demo-0-1").down("starting");
-    assertThat(against(world, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
+    cluster.pod("demo-0-1").down("starting");
+    assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.KEY_CHANGED);
   }
 
   @Test
   void countersThatReadZeroBeforeTheRebalanceAreNotBelieved() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
-    assertThat(against(world, LAST_RESTARTS)).containsExactly(SafetyCheck.REBALANCED);
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
+    assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REBALANCED);
   }
 
   @Test
   void takesNoSplitClusterForOne() {
-    TestCluster world = TestCluster.calm(3);
-    world
+    TestCluster cluster = TestCluster.calm(3);
+    cluster
         .pod("demo-0-0")
         .answers()
         .set("statistics/cluster_key", "AAAA")
         .set("cluster-stable", "AAAA");
-    assertThat(against(world, LAST_RESTARTS)).contains(SafetyCheck.ONE_KEY);
+    assertThat(against(cluster, LAST_RESTARTS)).contains(SafetyCheck.SAME_CLUSTER_KEY);
   }
 
   @Test
@@ -141,57 +141,57 @@ class DisruptionGuardTest {
                 + "}, {name: cache, replication-factor: 1, "
                 + engine
                 + "}]}}");
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.calm(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(both)));
-    world.podNames().forEach(pod -> world.pod(pod).answers().namespace("cache", 3));
-    world
+    cluster.podNames().forEach(pod -> cluster.pod(pod).answers().namespace("cache", 3));
+    cluster
         .podNames()
         .forEach(
             pod ->
-                world
+                cluster
                     .pod(pod)
                     .answers()
                     .set("namespaces", "test;cache")
                     .set("namespace/cache/replication-factor", "1")
                     .set("namespace/cache/effective_replication_factor", "1"));
-    assertThat(against(world, LAST_RESTARTS)).containsExactly(SafetyCheck.COPIES_REMAIN);
-    assertThat(text(world, LAST_RESTARTS))
-        .contains("namespace cache has one copy")
+    assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REPLICA_AVAILABLE);
+    assertThat(text(cluster, LAST_RESTARTS))
+        .contains("namespace cache has replication factor 1")
         .contains(DataLossOverride.ANNOTATION)
         .doesNotContain("namespace test");
 
-    world.annotate(DataLossOverride.ANNOTATION, "test, orders");
-    assertThat(against(world, LAST_RESTARTS)).containsExactly(SafetyCheck.COPIES_REMAIN);
-    world.annotate(DataLossOverride.ANNOTATION, "cache");
-    assertThat(examine(world, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
+    cluster.annotate(DataLossOverride.ANNOTATION, "test, orders");
+    assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REPLICA_AVAILABLE);
+    cluster.annotate(DataLossOverride.ANNOTATION, "cache");
+    assertThat(examine(cluster, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @Test
   void aConsentCoversNoNamespaceThatComesLater() {
-    DataLossOverride consent =
+    DataLossOverride override =
         DataLossOverride.of(
             TestCluster.calm(3).annotate(DataLossOverride.ANNOTATION, "cache, ").view().resource());
-    assertThat(consent.covers("cache")).isTrue();
-    assertThat(consent.covers("cache2")).isFalse();
-    assertThat(consent.covers("")).isFalse();
-    assertThat(consent.covers("*")).isFalse();
+    assertThat(override.covers("cache")).isTrue();
+    assertThat(override.covers("cache2")).isFalse();
+    assertThat(override.covers("")).isFalse();
+    assertThat(override.covers("*")).isFalse();
   }
 
   @Test
   void twoAtOnceNeedThreeCopies() {
-    TestCluster world = TestCluster.calm(TestCluster.withCopies(Clusters.spec(4), 3));
+    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(Clusters.spec(4), 3));
     DisruptionRequest both = restart("demo-0-2", "demo-0-3");
-    assertThat(against(world, both)).contains(SafetyCheck.COPIES_REMAIN);
-    world
+    assertThat(against(cluster, both)).contains(SafetyCheck.REPLICA_AVAILABLE);
+    cluster
         .podNames()
         .forEach(
             pod ->
-                world
+                cluster
                     .pod(pod)
                     .answers()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
-    assertThat(examine(world, both)).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(examine(cluster, both)).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @Test
@@ -205,12 +205,12 @@ class DisruptionGuardTest {
     ClusterSpec spec =
         ClusterSpec.read(Clusters.specDocument(3).with("maintenanceWindows", JsonArray.of(window)));
     // Noon is on a Monday; the window of Sunday is open until two at night.
-    TestCluster world = TestCluster.calm(spec);
-    assertThat(against(world, LAST_RESTARTS)).containsExactly(SafetyCheck.MAINTENANCE_TIME);
-    assertThat(examine(world, LAST_RESTARTS).toString())
-        .contains("no maintenance window is open before 2026-06-06T22:00:00Z");
-    world.later(Duration.ofHours(-11));
-    assertThat(examine(world, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
+    TestCluster cluster = TestCluster.calm(spec);
+    assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.IN_MAINTENANCE_WINDOW);
+    assertThat(examine(cluster, LAST_RESTARTS).toString())
+        .contains("the next maintenance window opens at 2026-06-06T22:00:00Z");
+    cluster.later(Duration.ofHours(-11));
+    assertThat(examine(cluster, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
 
     TestCluster broken = TestCluster.calm(spec);
     broken.pod("demo-0-2").down("CrashLoopBackOff");
@@ -221,102 +221,106 @@ class DisruptionGuardTest {
   @Test
   void aPodThatIsAsWantedIsNeverReplacedForBeingUnready() {
     for (ServerContainerState state : ServerContainerState.values()) {
-      TestCluster world = TestCluster.calm(3);
-      world.pod("demo-0-2").server(state);
-      world.joined("5EEE");
-      assertThat(against(world, repair("demo-0-2")))
+      TestCluster cluster = TestCluster.calm(3);
+      cluster.pod("demo-0-2").server(state);
+      cluster.joined("5EEE");
+      assertThat(against(cluster, repair("demo-0-2")))
           .as("%s", state)
-          .contains(SafetyCheck.SUPERSEDED);
+          .contains(SafetyCheck.TARGET_OUTDATED);
     }
   }
 
   @Test
   void aBrokenPodIsReplacedWhileTheOthersFormOneStableCluster() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    world.joined("5EEE").wanting(TestCluster.changed(world.spec()));
-    assertThat(examine(world, repair("demo-0-2"))).isEqualTo(new SafetyResult.Safe("5EEE"));
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
+    assertThat(examine(cluster, repair("demo-0-2"))).isEqualTo(new SafetyResult.Safe("5EEE"));
   }
 
   @Test
   void aBrokenPodIsHeldWhenAsManyNodesAreLostAsThereAreCopies() {
-    TestCluster world = TestCluster.calm(4);
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    world.joined("5EEE").wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = TestCluster.calm(4);
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
     LostNode left = new LostNode(new Uid("old"), TestCluster.KEY, Clusters.NOON);
-    world.ledger(
-        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
-    assertThat(examine(world, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
-    world.ledger(
-        world.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.LOSSES_BEARABLE);
+    cluster.ledger(
+        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-2", left))));
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
+    cluster.ledger(
+        cluster.ledger().withDisruption(state -> state.withLostNodes(Map.of("demo-0-1", left))));
+    assertThat(against(cluster, repair("demo-0-2")))
+        .containsExactly(SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR);
   }
 
   @Test
   void aBrokenPodWhoseServerIsAMemberAllTheSameIsReplacedToo() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      world.pod(pod).answers().set("cluster-stable", "ERROR:7:cluster not specified size");
+      cluster.pod(pod).answers().set("cluster-stable", "ERROR:7:cluster not specified size");
     }
-    assertThat(examine(world, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
 
-    world.pod("demo-0-0").answers().set("cluster-stable", "ERROR:7:unstable cluster");
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.STABLE);
+    cluster.pod("demo-0-0").answers().set("cluster-stable", "ERROR:7:unstable cluster");
+    assertThat(against(cluster, repair("demo-0-2"))).containsExactly(SafetyCheck.STABLE);
   }
 
   @Test
   void aBrokenPodOfAClusterNobodyEverSawWholeIsHeldWhileItsServerMayRun() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    world.joined("5EEE");
-    world
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    cluster.joined("5EEE");
+    cluster
         .ledger(OperatorState.EMPTY)
-        .status(applied(world))
-        .wanting(TestCluster.changed(world.spec()));
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.PAST_KNOWN);
+        .status(applied(cluster))
+        .wanting(TestCluster.changed(cluster.spec()));
+    assertThat(against(cluster, repair("demo-0-2")))
+        .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
   }
 
   @Test
   void aClusterWhoseServersHoldRecordsIsNotNewThoughItsStatusWasLost() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    world.joined("5EEE");
-    world.ledger(OperatorState.EMPTY).wanting(TestCluster.changed(world.spec()));
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.PAST_KNOWN);
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    cluster.joined("5EEE");
+    cluster.ledger(OperatorState.EMPTY).wanting(TestCluster.changed(cluster.spec()));
+    assertThat(against(cluster, repair("demo-0-2")))
+        .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      world.pod(pod).answers().set("namespace/test/master_objects", "0");
+      cluster.pod(pod).answers().set("namespace/test/master_objects", "0");
     }
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.PAST_KNOWN);
-    world.pod("demo-0-2").down("CrashLoopBackOff");
-    assertThat(examine(world, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(against(cluster, repair("demo-0-2")))
+        .containsExactly(SafetyCheck.LOSS_HISTORY_KNOWN);
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
   /** The status of a cluster that was taken over: the peer has brought it about once. */
-  private static io.acko.domain.status.ClusterStatus applied(TestCluster world) {
-    return io.acko.domain.Statuses.applied(world.status(), world.spec().document());
+  private static io.acko.domain.status.ClusterStatus applied(TestCluster cluster) {
+    return io.acko.domain.Statuses.applied(cluster.status(), cluster.spec().document());
   }
 
   @Test
   void whatIsDownAnywayIsReplacedWhateverTheOthersDo() {
-    TestCluster world = TestCluster.calm(3);
-    world.podNames().forEach(pod -> world.pod(pod).down("CrashLoopBackOff"));
-    world.wanting(TestCluster.changed(world.spec()));
-    for (String pod : world.podNames()) {
-      assertThat(examine(world, repair(pod))).isEqualTo(new SafetyResult.Safe(""));
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    for (String pod : cluster.podNames()) {
+      assertThat(examine(cluster, repair(pod))).isEqualTo(new SafetyResult.Safe(""));
     }
-    world.pod("demo-0-1").server(ServerContainerState.UNKNOWN);
-    assertThat(examine(world, repair("demo-0-0"))).isInstanceOf(SafetyResult.Safe.class);
-    assertThat(examine(world, repair("demo-0-1"))).isInstanceOf(SafetyResult.Unsafe.class);
+    cluster.pod("demo-0-1").server(ServerContainerState.UNKNOWN);
+    assertThat(examine(cluster, repair("demo-0-0"))).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Unsafe.class);
   }
 
   @Test
   void recordsInADirectoryThatDiesWithThePodKeepIt() {
-    TestCluster world = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
-    assertThat(against(world, repair("demo-0-1"))).contains(SafetyCheck.OTHERS_SERVE);
-    world.ledger(OperatorState.EMPTY);
-    assertThat(examine(world, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
+    TestCluster cluster = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
+    assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
+    cluster.ledger(OperatorState.EMPTY);
+    assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
   /** A work directory that dies with the pod has no records, and must not keep a pod down. */
@@ -350,9 +354,9 @@ class DisruptionGuardTest {
             Clusters.specDocument(3)
                 .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)))
                 .with("storage", JsonObject.build().put("volumes", JsonArray.of(volume)).build()));
-    TestCluster world = TestCluster.calm(spec);
-    world.podNames().forEach(pod -> world.pod(pod).down("CrashLoopBackOff"));
-    return world.wanting(TestCluster.changed(spec));
+    TestCluster cluster = TestCluster.calm(spec);
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
+    return cluster.wanting(TestCluster.changed(spec));
   }
 
   @ParameterizedTest
@@ -366,28 +370,28 @@ class DisruptionGuardTest {
   @ParameterizedTest
   @EnumSource(names = {"RUNNING", "UNKNOWN"})
   void aServerThatMayHaveTakenTheFirstWritesIsNotTakenUnasked(ServerContainerState state) {
-    TestCluster world = neverWhole(state);
-    assertThat(against(world, repair("demo-0-2"))).contains(SafetyCheck.PAST_KNOWN);
-    world.annotate(DataLossOverride.ANNOTATION, "test");
-    assertThat(examine(world, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
+    TestCluster cluster = neverWhole(state);
+    assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.LOSS_HISTORY_KNOWN);
+    cluster.annotate(DataLossOverride.ANNOTATION, "test");
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
   private static TestCluster neverWhole(ServerContainerState state) {
-    TestCluster world = TestCluster.fresh(TestCluster.spec(3));
-    world.podNames().forEach(pod -> world.pod(pod).server(state));
-    return world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).server(state));
+    return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
   @Test
   void asManyPodsAreLeftOutOfAccountAsTheUserSaysAndNoMore() {
     for (int ignorable = 0; ignorable <= 3; ignorable++) {
       for (int waiting = 0; waiting <= 3; waiting++) {
-        TestCluster world = TestCluster.calm(ignoring(4, JsonValue.of(ignorable)));
+        TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(ignorable)));
         for (int i = 0; i < waiting; i++) {
-          world.pod("demo-1-" + i).server(ServerContainerState.ABSENT);
+          cluster.pod("demo-1-" + i).server(ServerContainerState.ABSENT);
         }
-        world.joined("5EEE");
-        boolean open = examine(world, restart("demo-1-3")) instanceof SafetyResult.Safe;
+        cluster.joined("5EEE");
+        boolean open = examine(cluster, restart("demo-1-3")) instanceof SafetyResult.Safe;
         // One server alone proves nothing, however many may be left out.
         assertThat(open)
             .as("%d waiting, %d ignorable", waiting, ignorable)
@@ -400,97 +404,99 @@ class DisruptionGuardTest {
   void asManyNodesRemainAsServersWantForACluster() {
     JsonObject config = Clusters.config();
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
-    JsonObject wanted =
+    JsonObject desired =
         Clusters.specDocument(3).with("aerospikeConfig", config.with("service", service));
-    TestCluster world = TestCluster.calm(ClusterSpec.read(wanted));
-    assertThat(against(world, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
-        .containsExactly(SafetyCheck.NODES_REMAIN);
+    TestCluster cluster = TestCluster.calm(ClusterSpec.read(desired));
+    assertThat(against(cluster, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
+        .containsExactly(SafetyCheck.ENOUGH_NODES);
   }
 
   @Test
   void asManyNodesRemainAsServersKeepCopies() {
-    TestCluster world = TestCluster.calm(3);
-    world
+    TestCluster cluster = TestCluster.calm(3);
+    cluster
         .podNames()
         .forEach(
             pod ->
-                world
+                cluster
                     .pod(pod)
                     .answers()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
-    assertThat(against(world, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
-        .containsExactly(SafetyCheck.NODES_REMAIN);
+    assertThat(against(cluster, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
+        .containsExactly(SafetyCheck.ENOUGH_NODES);
   }
 
   @Test
   void aCurrentPodThatWasShutOutIsRepairedAndNoOther() {
-    TestCluster world = TestCluster.calm(3);
-    assertThat(against(world, repair("demo-0-2"))).contains(SafetyCheck.SUPERSEDED);
-    world
+    TestCluster cluster = TestCluster.calm(3);
+    assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
+    cluster
         .pod("demo-0-2")
         .answers()
         .set("statistics/cluster_size", "0")
         .set("statistics/cluster_key", "0")
         .set("statistics/migrate_allowed", "false");
-    assertThat(against(world, repair("demo-0-2"))).isEmpty();
-    world.pod("demo-0-2").answers().set("statistics/cluster_is_member", "false");
-    assertThat(against(world, repair("demo-0-2"))).contains(SafetyCheck.SUPERSEDED);
+    assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
+    cluster.pod("demo-0-2").answers().set("statistics/cluster_is_member", "false");
+    assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
   }
 
   @Test
   void aServerThatStandsAloneForGoodIsRepairedIfNobodyHasWrittenToIt() {
-    TestCluster world = TestCluster.calm(3);
-    world
+    TestCluster cluster = TestCluster.calm(3);
+    cluster
         .pod("demo-0-2")
         .answers()
         .set("statistics/cluster_size", "1")
         .set("statistics/cluster_key", "A10E")
         .set("statistics/migrate_allowed", "false")
         .set("namespace/test/master_objects", "0");
-    assertThat(against(world, repair("demo-0-2"))).isEmpty();
-    world.pod("demo-0-2").answers().set("namespace/test/master_objects", "1");
-    assertThat(against(world, repair("demo-0-2"))).isNotEmpty();
+    assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
+    cluster.pod("demo-0-2").answers().set("namespace/test/master_objects", "1");
+    assertThat(against(cluster, repair("demo-0-2"))).isNotEmpty();
   }
 
   @Test
   void whatServesIsNotRepaired() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.changed(Clusters.spec(3)));
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.SUBJECT_BROKEN);
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(Clusters.spec(3)));
+    assertThat(against(cluster, repair("demo-0-2"))).containsExactly(SafetyCheck.TARGET_UNHEALTHY);
     // One that is in a cluster of its own, and that nobody knows to have left.
-    world.joined(TestCluster.KEY);
-    world.pod("demo-0-2").answers().set("statistics/cluster_key", "A10E");
-    assertThat(against(world, repair("demo-0-2"))).contains(SafetyCheck.SUBJECT_BROKEN);
+    cluster.joined(TestCluster.KEY);
+    cluster.pod("demo-0-2").answers().set("statistics/cluster_key", "A10E");
+    assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_UNHEALTHY);
   }
 
   @Test
   void noServerStartsWithAnotherReplicationFactor() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.withCopies(Clusters.spec(3), 3));
-    assertThat(against(world, LAST_RESTARTS)).containsExactly(SafetyCheck.FACTORS_KEPT);
-    world.pod("demo-0-2").down("CrashLoopBackOff");
-    assertThat(against(world, repair("demo-0-2"))).containsExactly(SafetyCheck.FACTORS_KEPT);
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.withCopies(Clusters.spec(3), 3));
+    assertThat(against(cluster, LAST_RESTARTS))
+        .containsExactly(SafetyCheck.REPLICATION_FACTOR_UNCHANGED);
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    assertThat(against(cluster, repair("demo-0-2")))
+        .containsExactly(SafetyCheck.REPLICATION_FACTOR_UNCHANGED);
   }
 
   @Test
   void onlyAPodOfTheClusterIsRestarted() {
     assertThat(against(TestCluster.calm(3), restart("demo-0-7")))
-        .contains(SafetyCheck.SUBJECT_SERVES);
-    TestCluster world = TestCluster.calm(ignoring(4, JsonValue.of(1)));
-    world.pod("demo-1-3").server(ServerContainerState.ABSENT);
-    world.joined("5EEE");
-    assertThat(against(world, restart("demo-1-3"))).contains(SafetyCheck.OTHERS_SERVE);
+        .contains(SafetyCheck.TARGET_READY);
+    TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(1)));
+    cluster.pod("demo-1-3").server(ServerContainerState.ABSENT);
+    cluster.joined("5EEE");
+    assertThat(against(cluster, restart("demo-1-3"))).contains(SafetyCheck.OTHER_PODS_READY);
   }
 
   @Test
   void aShareOfPodsIsRoundedDown() {
-    TestCluster world = TestCluster.calm(ignoring(4, JsonValue.of("25%")));
-    world.pod("demo-1-0").server(ServerContainerState.ABSENT);
-    world.joined("5EEE");
-    assertThat(examine(world, restart("demo-1-3"))).isInstanceOf(SafetyResult.Safe.class);
+    TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of("25%")));
+    cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);
+    cluster.joined("5EEE");
+    assertThat(examine(cluster, restart("demo-1-3"))).isInstanceOf(SafetyResult.Safe.class);
     TestCluster less = TestCluster.calm(ignoring(4, JsonValue.of("24%")));
     less.pod("demo-1-0").server(ServerContainerState.ABSENT);
     less.joined("5EEE");
-    assertThat(against(less, restart("demo-1-3"))).contains(SafetyCheck.OTHERS_SERVE);
+    assertThat(against(less, restart("demo-1-3"))).contains(SafetyCheck.OTHER_PODS_READY);
   }
 
   private static ClusterSpec ignoring(int size, JsonValue pods) {
@@ -500,10 +506,10 @@ class DisruptionGuardTest {
 
   @Test
   void aCrashingPodIsNoPodThatWaits() {
-    TestCluster world = TestCluster.calm(ignoring(3, JsonValue.of(1)));
-    world.pod("demo-1-0").down("CrashLoopBackOff: back-off 40s");
-    world.joined("5EEE");
-    assertThat(text(world, LAST_RESTARTS))
-        .contains("demo-1-0, which is as wanted, does not serve: CrashLoopBackOff");
+    TestCluster cluster = TestCluster.calm(ignoring(3, JsonValue.of(1)));
+    cluster.pod("demo-1-0").down("CrashLoopBackOff: back-off 40s");
+    cluster.joined("5EEE");
+    assertThat(text(cluster, LAST_RESTARTS))
+        .contains("demo-1-0 is up to date but not ready: CrashLoopBackOff");
   }
 }

@@ -15,138 +15,138 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a look at a cluster adds to what is remembered of it. */
 class DisruptionStateTrackerTest {
 
-  private static OperatorState follow(TestCluster world) {
-    return DisruptionStateTracker.follow(world.view(), world.now());
+  private static OperatorState follow(TestCluster cluster) {
+    return DisruptionStateTracker.follow(cluster.view(), cluster.now());
   }
 
   @Test
   void aQuietClusterAddsNothing() {
-    TestCluster world = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.calm(3);
     for (int hour = 0; hour < 48; hour++) {
-      assertThat(follow(world.later(Duration.ofHours(1)))).isEqualTo(world.ledger());
+      assertThat(follow(cluster.later(Duration.ofHours(1)))).isEqualTo(cluster.ledger());
     }
   }
 
   @Test
   void theFirstRestOfAClusterIsRememberedWithItsPods() {
-    StableClusterSnapshot calm =
+    StableClusterSnapshot stable =
         follow(TestCluster.fresh(TestCluster.spec(3))).disruption().lastStable().orElseThrow();
-    assertThat(calm.clusterKey()).isEqualTo(TestCluster.KEY);
-    assertThat(calm.pods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
+    assertThat(stable.clusterKey()).isEqualTo(TestCluster.KEY);
+    assertThat(stable.pods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
   }
 
   @Test
   void aClusterWithoutServersIsNeverAtRest() {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.fresh(TestCluster.spec(1)).annotate(DataLossOverride.ANNOTATION, "test");
-    world.without("demo-0-0");
-    assertThat(follow(world)).isEqualTo(OperatorState.EMPTY);
-    world.annotate(DataLossOverride.ANNOTATION, "test").replicas("demo-0", 0);
-    assertThat(follow(world)).isEqualTo(OperatorState.EMPTY);
+    cluster.without("demo-0-0");
+    assertThat(follow(cluster)).isEqualTo(OperatorState.EMPTY);
+    cluster.annotate(DataLossOverride.ANNOTATION, "test").replicas("demo-0", 0);
+    assertThat(follow(cluster)).isEqualTo(OperatorState.EMPTY);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"ABSENT", "ENDED", "RUNNING", "UNKNOWN"})
   void aNodeThatServesNoMoreIsLostUntilAllAreAtRestAgainUnderANewKey(ServerContainerState state) {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").server(state);
-    world.ledger(follow(world));
-    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").server(state);
+    cluster.ledger(follow(cluster));
+    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
 
-    world.born("demo-0-1", 0, TestCluster.KEY);
-    assertThat(follow(world).disruption().lostNodes())
+    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    assertThat(follow(cluster).disruption().lostNodes())
         .as("an old answer")
         .containsOnlyKeys("demo-0-1");
-    world.joined("5EEE");
-    world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "7");
-    assertThat(follow(world).disruption().lostNodes())
+    cluster.joined("5EEE");
+    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "7");
+    assertThat(follow(cluster).disruption().lostNodes())
         .as("still migrating")
         .containsOnlyKeys("demo-0-1");
-    world.joined("5EEE");
-    assertThat(follow(world).disruption().lostNodes()).isEmpty();
-    assertThat(follow(world).disruption().lastStable().orElseThrow().clusterKey())
+    cluster.joined("5EEE");
+    assertThat(follow(cluster).disruption().lostNodes()).isEmpty();
+    assertThat(follow(cluster).disruption().lastStable().orElseThrow().clusterKey())
         .isEqualTo("5EEE");
   }
 
   @Test
   void twoNodesLostOneAfterTheOtherAreBothRememberedAlthoughEveryCounterIsZero() {
-    TestCluster world = TestCluster.calm(3);
-    world.without("demo-0-1").joined("A1");
-    world.ledger(follow(world));
-    world.born("demo-0-1", 0, "A2");
-    world.without("demo-0-2").joined("A2");
-    world.ledger(follow(world));
-    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.without("demo-0-1").joined("A1");
+    cluster.ledger(follow(cluster));
+    cluster.born("demo-0-1", 0, "A2");
+    cluster.without("demo-0-2").joined("A2");
+    cluster.ledger(follow(cluster));
+    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1", "demo-0-2");
   }
 
   @Test
   void aPodThatOnlyItsProbeCalledUnreadyNeverLeft() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
-    world.ledger(follow(world));
-    assertThat(world.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
-    world.pod("demo-0-1").server(ServerContainerState.READY);
-    assertThat(follow(world).disruption().lostNodes())
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    cluster.ledger(follow(cluster));
+    assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    cluster.pod("demo-0-1").server(ServerContainerState.READY);
+    assertThat(follow(cluster).disruption().lostNodes())
         .as("the same process, under the same key")
         .isEmpty();
   }
 
   @Test
   void aServerThatStartedAgainInItsPodIsLostThoughNobodySawIt() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").answers().set("statistics/uptime", "5");
-    world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "9");
-    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").answers().set("statistics/uptime", "5");
+    cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "9");
+    assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void aPodThatWasMadeAnewWhileNobodyLookedIsLost() {
-    TestCluster world = TestCluster.calm(3);
-    world.born("demo-0-1", 0, TestCluster.KEY);
-    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void aSilentNodeIsLostWhenTheOthersTellOfAnotherCluster() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").silent();
-    assertThat(follow(world).disruption().lostNodes()).as("only the line may be down").isEmpty();
-    world.joined("5EEE");
-    world.pod("demo-0-1").silent();
-    assertThat(follow(world).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").silent();
+    assertThat(follow(cluster).disruption().lostNodes()).as("only the line may be down").isEmpty();
+    cluster.joined("5EEE");
+    cluster.pod("demo-0-1").silent();
+    assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
   void whatIsLostIsWrittenOnceAndNotAtEveryLook() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").down("OOMKilled");
-    world.ledger(follow(world));
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").down("OOMKilled");
+    cluster.ledger(follow(cluster));
     for (int i = 0; i < 10; i++) {
-      assertThat(follow(world.later(Duration.ofMinutes(1)))).isEqualTo(world.ledger());
+      assertThat(follow(cluster.later(Duration.ofMinutes(1)))).isEqualTo(cluster.ledger());
     }
   }
 
   /** Or the time from which rest counts would lie a day ahead, and no drain pass until then. */
   @Test
   void restThatWasSeenByAClockThatIsSetBackSinceBeginsAnew() {
-    TestCluster world = TestCluster.calm(3).later(Duration.ofDays(-1));
-    assertThat(follow(world).disruption().lastStable().orElseThrow().since())
-        .isEqualTo(world.now());
+    TestCluster cluster = TestCluster.calm(3).later(Duration.ofDays(-1));
+    assertThat(follow(cluster).disruption().lastStable().orElseThrow().since())
+        .isEqualTo(cluster.now());
   }
 
   @Test
   void anAnnouncementThatNobodyRenewsIsForgotten() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(TestCluster.changed(world.spec())).pass();
-    assertThat(world.ledger().disruption().current()).isPresent();
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.wanting(TestCluster.changed(cluster.spec())).pass();
+    assertThat(cluster.ledger().disruption().current()).isPresent();
     assertThat(
-            DisruptionStateTracker.withoutIdleWord(world.ledger(), world.view())
+            DisruptionStateTracker.withoutIdleWord(cluster.ledger(), cluster.view())
                 .disruption()
                 .current())
         .isEqualTo(Optional.empty());
-    world.pod("demo-0-2").terminating();
+    cluster.pod("demo-0-2").terminating();
     assertThat(
-            DisruptionStateTracker.withoutIdleWord(world.ledger(), world.view())
+            DisruptionStateTracker.withoutIdleWord(cluster.ledger(), cluster.view())
                 .disruption()
                 .current())
         .isPresent();

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 class ForeignNodesTest {
 
   private static TestCluster changed() {
-    TestCluster world = TestCluster.calm(3);
-    return world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = TestCluster.calm(3);
+    return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
   /** All are at rest, one more than there are pods. */
-  private static TestCluster joinedByAnother(TestCluster world) {
-    for (String pod : world.podNames()) {
-      world
+  private static TestCluster joinedByAnother(TestCluster cluster) {
+    for (String pod : cluster.podNames()) {
+      cluster
           .pod(pod)
           .answers()
           .set("statistics/cluster_size", "4")
@@ -30,15 +30,15 @@ class ForeignNodesTest {
           .set("namespace/test/ns_cluster_size", "4")
           .set("cluster-stable", "ERROR:7:cluster not specified size");
     }
-    return world;
+    return cluster;
   }
 
   /** Both are left out of every cluster: the others go on as two. */
-  private static TestCluster withATwinOfTheFirst(TestCluster world) {
-    world.joined("5EEE");
-    for (String pod : world.podNames()) {
+  private static TestCluster withATwinOfTheFirst(TestCluster cluster) {
+    cluster.joined("5EEE");
+    for (String pod : cluster.podNames()) {
       boolean orphan = pod.equals("demo-0-0");
-      world
+      cluster
           .pod(pod)
           .answers()
           .set("statistics/cluster_size", orphan ? "0" : "2")
@@ -48,37 +48,39 @@ class ForeignNodesTest {
           .set("statistics/cluster_duplicate_nodes", orphan ? "A1" : "null")
           .set("cluster-stable", "ERROR:7:cluster not specified size");
     }
-    return world;
+    return cluster;
   }
 
-  private static void takesNobody(TestCluster world) {
+  private static void takesNobody(TestCluster cluster) {
     for (int i = 0; i < 40; i++) {
-      assertThat(world.pass().plan().steps()).noneMatch(Step::disrupts);
-      world.later(Duration.ofSeconds(30));
+      assertThat(cluster.pass().plan().steps()).noneMatch(Step::disrupts);
+      cluster.later(Duration.ofSeconds(30));
     }
   }
 
-  private static String held(TestCluster world) {
-    Condition held = world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
+  private static String held(TestCluster cluster) {
+    Condition held = cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
     return held.truth() + " " + held.reason() + " " + held.message();
   }
 
   @Test
   void oneThatJoinsIsNamedAndNoPodIsTakenBesideIt() {
-    TestCluster world = joinedByAnother(changed());
-    takesNobody(world);
-    assertThat(held(world))
+    TestCluster cluster = joinedByAnother(changed());
+    takesNobody(cluster);
+    assertThat(held(cluster))
         .startsWith("TRUE ClusterSize")
-        .contains("count 4 members, and the cluster has 3 pods", "from elsewhere");
+        .contains("cluster size 4, but the cluster has 3 pods", "a foreign Aerospike node");
   }
 
   @Test
   void oneWithTheIdOfAMemberIsNamedAndNoPodIsTakenBesideIt() {
-    TestCluster world = withATwinOfTheFirst(changed());
-    takesNobody(world);
-    assertThat(held(world))
+    TestCluster cluster = withATwinOfTheFirst(changed());
+    takesNobody(cluster);
+    assertThat(held(cluster))
         .startsWith("TRUE DuplicateNodeId")
-        .contains("demo-0-0 hears two servers with one node-id", "no pod of this cluster");
+        .contains(
+            "demo-0-0 detects two Aerospike nodes with the same node-id",
+            "not a pod of this cluster");
   }
 
   /** Where nothing waits to be taken, the phase is all that anybody looks at. */
@@ -86,26 +88,27 @@ class ForeignNodesTest {
   void aClusterThatWantsNothingSaysSoToo() {
     TestCluster joined = joinedByAnother(TestCluster.calm(3));
     joined.pass();
-    assertThat(joined.status().phaseReason()).contains("from elsewhere");
+    assertThat(joined.status().phaseReason()).contains("a foreign Aerospike node");
     TestCluster twin = withATwinOfTheFirst(TestCluster.calm(3));
     twin.pass();
-    assertThat(twin.status().phaseReason()).contains("two servers with one node-id", "(A1)");
+    assertThat(twin.status().phaseReason())
+        .contains("two Aerospike nodes with the same node-id", "(A1)");
     assertThat(twin.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
   }
 
   @Test
   void whetherThereIsATwinIsToBeKnown() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-1").answers().forget("statistics/cluster_duplicate_nodes");
-    assertThat(DisruptionGuard.rest(world.view(), world.ledger(), world.now()))
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-1").answers().forget("statistics/cluster_duplicate_nodes");
+    assertThat(DisruptionGuard.rest(cluster.view(), cluster.ledger(), cluster.now()))
         .isInstanceOf(SafetyResult.Unsafe.class);
   }
 
   /** The others count it for seconds after it has gone. */
   @Test
   void aMemberThatHasJustLeftIsNoStranger() {
-    TestCluster world = TestCluster.calm(4);
-    world.without("demo-0-3").pass();
-    assertThat(ForeignNodes.told(world.view(), world.ledger(), world.now())).isEmpty();
+    TestCluster cluster = TestCluster.calm(4);
+    cluster.without("demo-0-3").pass();
+    assertThat(ForeignNodes.told(cluster.view(), cluster.ledger(), cluster.now())).isEmpty();
   }
 }

@@ -17,26 +17,26 @@ import org.junit.jupiter.api.Test;
 class StalledMigrationsTest {
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  private static TestCluster frozen(TestCluster world) {
-    for (String pod : world.podNames()) {
-      world
+  private static TestCluster frozen(TestCluster cluster) {
+    for (String pod : cluster.podNames()) {
+      cluster
           .pod(pod)
           .answers()
           .set("statistics/migrate_allowed", "false")
           .set("cluster-stable", "ERROR:7:unstable cluster");
     }
-    return world;
+    return cluster;
   }
 
   /** Whom the operator takes, and when. */
-  private static List<String> taken(TestCluster world, Duration within) {
+  private static List<String> taken(TestCluster cluster, Duration within) {
     List<String> taken = new ArrayList<>();
     for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
-      world.pass().plan().steps().stream()
+      cluster.pass().plan().steps().stream()
           .filter(Step::disrupts)
           .filter(step -> step.target().kind() == ObjectKind.POD)
           .forEach(step -> taken.add(step.target().name()));
-      world.later(Duration.ofSeconds(10));
+      cluster.later(Duration.ofSeconds(10));
     }
     return taken;
   }
@@ -49,11 +49,11 @@ class StalledMigrationsTest {
   /** Every cluster looks so for a moment after each change. */
   @Test
   void nobodyIsTakenBeforeItIsSureThatItLasts() {
-    TestCluster world = frozen(TestCluster.calm(3));
-    assertThat(taken(world, Duration.ofSeconds(110))).isEmpty();
-    world.joined(TestCluster.KEY);
-    assertThat(taken(world, LONG)).isEmpty();
-    assertThat(taken(frozen(world), Duration.ofSeconds(110))).as("anew").isEmpty();
+    TestCluster cluster = frozen(TestCluster.calm(3));
+    assertThat(taken(cluster, Duration.ofSeconds(110))).isEmpty();
+    cluster.joined(TestCluster.KEY);
+    assertThat(taken(cluster, LONG)).isEmpty();
+    assertThat(taken(frozen(cluster), Duration.ofSeconds(110))).as("anew").isEmpty();
   }
 
   /**
@@ -74,37 +74,37 @@ class StalledMigrationsTest {
             fact("no map yet", "partition-generation", "-1", false),
             fact("one copy", "namespace/test/effective_replication_factor", "1", true),
             fact("unequal factors", "namespace/test/replication-factor", "3", false),
-            Map.entry("silence", world -> world.pod("demo-0-1").silent()),
+            Map.entry("silence", cluster -> cluster.pod("demo-0-1").silent()),
             fact("a new process", "statistics/uptime", "5", false),
-            Map.entry("a new pod", world -> frozen(again(world))),
-            Map.entry("nobody saw them at rest", world -> world.ledger(OperatorState.EMPTY)));
+            Map.entry("a new pod", cluster -> frozen(again(cluster))),
+            Map.entry("nobody saw them at rest", cluster -> cluster.ledger(OperatorState.EMPTY)));
     doubts.forEach(
         (name, doubt) -> {
-          TestCluster world = frozen(TestCluster.calm(3));
-          doubt.accept(world);
-          assertThat(taken(world, LONG)).as(name).isEmpty();
+          TestCluster cluster = frozen(TestCluster.calm(3));
+          doubt.accept(cluster);
+          assertThat(taken(cluster, LONG)).as(name).isEmpty();
         });
   }
 
-  private static TestCluster again(TestCluster world) {
-    world.born("demo-0-1", 0, TestCluster.KEY);
-    return world;
+  private static TestCluster again(TestCluster cluster) {
+    cluster.born("demo-0-1", 0, TestCluster.KEY);
+    return cluster;
   }
 
   private static Map.Entry<String, Consumer<TestCluster>> fact(
       String name, String fact, String value, boolean all) {
     return Map.entry(
         name,
-        world ->
-            (all ? world.podNames() : List.of("demo-0-1"))
-                .forEach(pod -> world.pod(pod).answers().set(fact, value)));
+        cluster ->
+            (all ? cluster.podNames() : List.of("demo-0-1"))
+                .forEach(pod -> cluster.pod(pod).answers().set(fact, value)));
   }
 
   /** What the user waits for frees them by the way. */
   @Test
   void aRestartThatIsWantedAnywayIsNotHeldUpByIt() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(TestCluster.changed(world.spec()));
-    assertThat(taken(frozen(world), LONG)).hasSize(1);
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    assertThat(taken(frozen(cluster), LONG)).hasSize(1);
   }
 }

@@ -60,9 +60,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
   }
 
   /** Everything that speaks against a restart of any pod of a world at rest. */
-  static List<Worsening> ofRestart(TestCluster world) {
+  static List<Worsening> ofRestart(TestCluster cluster) {
     List<Worsening> all = new ArrayList<>();
-    for (String pod : world.podNames()) {
+    for (String pod : cluster.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
       // A low limit alone is no news as long as clocks agree.
       NEGATIVE_BUT_FOR_REPAIR.forEach(
@@ -79,9 +79,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
   }
 
   /** Everything that speaks against stopping all pods of a world at rest. */
-  static List<Worsening> ofHibernation(TestCluster world) {
+  static List<Worsening> ofHibernation(TestCluster cluster) {
     List<Worsening> all = new ArrayList<>(ofTime());
-    for (String pod : world.podNames()) {
+    for (String pod : cluster.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
       all.addAll(ofPod(pod));
     }
@@ -89,9 +89,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
   }
 
   /** Everything that speaks against the removal of a pod. */
-  static List<Worsening> ofRemoval(TestCluster world, String subject) {
-    List<Worsening> all = new ArrayList<>(ofRestart(world));
-    for (String pod : world.podNames()) {
+  static List<Worsening> ofRemoval(TestCluster cluster, String subject) {
+    List<Worsening> all = new ArrayList<>(ofRestart(cluster));
+    for (String pod : cluster.podNames()) {
       if (!pod.equals(subject)) {
         all.addAll(ofServer(pod, NEGATIVE_FOR_REMOVAL));
       }
@@ -102,9 +102,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
   }
 
   /** Everything that speaks against the repair of a pod whose server may run. */
-  static List<Worsening> ofRepair(TestCluster world, String subject) {
+  static List<Worsening> ofRepair(TestCluster cluster, String subject) {
     List<Worsening> all = new ArrayList<>();
-    for (String pod : world.podNames()) {
+    for (String pod : cluster.podNames()) {
       if (!pod.equals(subject)) {
         all.addAll(ofServer(pod, NEGATIVE));
         all.addAll(ofPod(pod));
@@ -152,9 +152,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
 
   /** A server that does not answer has no facts that could be worse. */
   private static void answer(
-      TestCluster world, String pod, Consumer<io.acko.domain.ServerFacts> change) {
-    if (world.podNames().contains(pod) && world.pod(pod).isAnswering()) {
-      change.accept(world.pod(pod).answers());
+      TestCluster cluster, String pod, Consumer<io.acko.domain.ServerFacts> change) {
+    if (cluster.podNames().contains(pod) && cluster.pod(pod).isAnswering()) {
+      change.accept(cluster.pod(pod).answers());
     }
   }
 
@@ -172,9 +172,9 @@ record Worsening(String name, Consumer<TestCluster> change) {
     return all;
   }
 
-  private static void ifThere(TestCluster world, String pod, Consumer<TestCluster.Pod> change) {
-    if (world.podNames().contains(pod)) {
-      change.accept(world.pod(pod));
+  private static void ifThere(TestCluster cluster, String pod, Consumer<TestCluster.Pod> change) {
+    if (cluster.podNames().contains(pod)) {
+      change.accept(cluster.pod(pod));
     }
   }
 
@@ -187,7 +187,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
         new Worsening("another pod is under way", Worsening::busy));
   }
 
-  private static void busy(TestCluster world) {
+  private static void busy(TestCluster cluster) {
     PendingDisruption other =
         new PendingDisruption(
             new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
@@ -195,7 +195,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
             true,
             "0LD",
             Clusters.NOON);
-    world.ledger(world.ledger().withDisruption(state -> state.withCurrent(other)));
+    cluster.ledger(cluster.ledger().withDisruption(state -> state.withCurrent(other)));
   }
 
   static ClusterSpec with(ClusterSpec spec, String field, boolean value) {

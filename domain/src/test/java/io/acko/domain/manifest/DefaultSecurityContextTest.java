@@ -89,12 +89,12 @@ class DefaultSecurityContextTest {
   })
   @Tag("F086")
   void everyContainerOfTheOperatorsHasOne(String name, String list) {
-    JsonObject wish =
+    JsonObject desired =
         TestCluster.spec(1)
             .document()
             .with("podSpec", Doc.of("{securityContext: {runAsUser: 7}}"))
             .with("monitoring", Doc.of("{enabled: true}"));
-    JsonObject pod = template(TestCluster.calm(ClusterSpec.read(wish)));
+    JsonObject pod = template(TestCluster.calm(ClusterSpec.read(desired)));
     List<JsonObject> found =
         pod.list(list).maps().stream()
             .filter(one -> one.text("name").orElse("").equals(name))
@@ -104,8 +104,8 @@ class DefaultSecurityContextTest {
         .containsExactly(nonRoot("{runAsNonRoot: true}"));
   }
 
-  private static JsonObject template(TestCluster world) {
-    return world.view().objects().values().stream()
+  private static JsonObject template(TestCluster cluster) {
+    return cluster.view().objects().values().stream()
         .map(object -> object.body().map("spec").map("template").map("spec"))
         .filter(pod -> !pod.isEmpty())
         .findFirst()

@@ -160,7 +160,8 @@ class VolumeInitScriptTest {
     Ended ended = run("prepare");
 
     assertThat(ended.code()).isNotZero();
-    assertThat(ended.said()).contains("volume raw cannot discard; take dd or headerCleanup");
+    assertThat(ended.said())
+        .contains("volume raw does not support discard; use dd or headerCleanup");
     assertThat(directory.resolve("etc/.volumes-prepared")).doesNotExist();
   }
 
@@ -190,8 +191,8 @@ class VolumeInitScriptTest {
 
     assertThat(ended.code()).isNotZero();
     assertThat(ended.said())
-        .contains("volume missing is not there", "volume data is a directory")
-        .contains("a volume could not be emptied");
+        .contains("volume missing is not mounted", "volume data is a directory")
+        .contains("failed to erase a volume");
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
 

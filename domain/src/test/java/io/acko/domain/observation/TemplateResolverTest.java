@@ -111,7 +111,7 @@ class TemplateResolverTest {
       assertThat(use(Optional.empty(), asked, ABSENT))
           .isEqualTo(
               new TemplateResolution.Unavailable(
-                  "small", "there is no AerospikeClusterTemplate small"));
+                  "small", "AerospikeClusterTemplate small does not exist"));
       assertThat(use(Optional.empty(), asked, UNREAD))
           .isEqualTo(new TemplateResolution.Unavailable("small", "not listed yet"));
     }

@@ -52,11 +52,11 @@ class KnownFaultsOfRacksTest {
   void theGraceIsLongEnoughForTheSleepBeforeTheEndAndAShortOneIsTold() {
     JsonObject pod = templates(Clusters.spec(3)).getFirst().map("spec");
     JsonObject server = pod.list("containers").maps().getFirst();
-    String sleep =
+    String hibernation =
         server.map("lifecycle").map("preStop").map("exec").list("command").texts().getLast();
     int grace =
         pod.get("terminationGracePeriodSeconds").flatMap(JsonValue::asInteger).orElseThrow();
-    assertThat(grace - Integer.parseInt(sleep)).isGreaterThanOrEqualTo(30);
+    assertThat(grace - Integer.parseInt(hibernation)).isGreaterThanOrEqualTo(30);
     assertThat(told(spec(3, "{podSpec: {terminationGracePeriodSeconds: 15}}")))
         .contains("grace-period-short");
   }
@@ -87,26 +87,28 @@ class KnownFaultsOfRacksTest {
     ClusterSpec half =
         TestCluster.withCopies(
             spec(6, "{rackConfig: {racks: [{id: 1}], rollingUpdateBatchSize: 50%}}"), 3);
-    TestCluster world = TestCluster.calm(half).wanting(TestCluster.changed(half));
-    assertThat(disruptions(threeCopies(world))).as("the first shows that it works").hasSize(1);
-    world.born("demo-1-5", 1, "0");
-    world.joined("A1");
-    assertThat(disruptions(threeCopies(world))).as("of three, two are copies to spare").hasSize(2);
+    TestCluster cluster = TestCluster.calm(half).wanting(TestCluster.changed(half));
+    assertThat(disruptions(threeCopies(cluster))).as("the first shows that it works").hasSize(1);
+    cluster.born("demo-1-5", 1, "0");
+    cluster.joined("A1");
+    assertThat(disruptions(threeCopies(cluster)))
+        .as("of three, two are copies to spare")
+        .hasSize(2);
   }
 
-  private static TestCluster threeCopies(TestCluster world) {
-    for (String pod : world.podNames()) {
-      world
+  private static TestCluster threeCopies(TestCluster cluster) {
+    for (String pod : cluster.podNames()) {
+      cluster
           .pod(pod)
           .answers()
           .set("namespace/test/replication-factor", "3")
           .set("namespace/test/effective_replication_factor", "3");
     }
-    return world;
+    return cluster;
   }
 
-  private static List<Step> disruptions(TestCluster world) {
-    return next(world, LONG).stream().filter(Step::disrupts).toList();
+  private static List<Step> disruptions(TestCluster cluster) {
+    return next(cluster, LONG).stream().filter(Step::disrupts).toList();
   }
 
   /**
@@ -116,13 +118,13 @@ class KnownFaultsOfRacksTest {
   @Test
   @Tag("F051")
   void aPodIsOfTheSetWhoseNameItBearsThoughAllSelectIt() {
-    TestCluster world = TestCluster.calm(spec(4, "{rackConfig: {racks: [{id: 1}, {id: 11}]}}"));
-    RackTopology formation = RackTopology.of(world.view());
+    TestCluster cluster = TestCluster.calm(spec(4, "{rackConfig: {racks: [{id: 1}, {id: 11}]}}"));
+    RackTopology topology = RackTopology.of(cluster.view());
     for (String pod : List.of("demo-1-0", "demo-1-1", "demo-11-0", "demo-11-1")) {
-      assertThat(formation.setOf(pod).map(RackStatefulSet::name))
+      assertThat(topology.setOf(pod).map(RackStatefulSet::name))
           .contains(pod.substring(0, pod.lastIndexOf('-')));
     }
-    assertThat(templates(world.spec()))
+    assertThat(templates(cluster.spec()))
         .extracting(template -> template.text("metadata", "labels", "acko.io/rack").orElse(""))
         .containsExactlyInAnyOrder("1", "11");
   }
@@ -143,17 +145,17 @@ class KnownFaultsOfRacksTest {
   @Test
   @Tag("F053")
   void aRacksPlacementAndTheUsersAffinityBothHoldAndSoDoesOnePodPerHost() {
-    String wish =
+    String desired =
         "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:"
             + " [{matchExpressions: [{key: disk, operator: Exists}]}]}}}";
     for (String place :
         List.of(
             "{podSpec: {multiPodPerHost: false, affinity: "
-                + wish
+                + desired
                 + "}, rackConfig: {racks: [{id: 1, zone: a}]}}",
             "{podSpec: {multiPodPerHost: false}, rackConfig: {racks: [{id: 1, zone: a, podSpec:"
                 + " {affinity: "
-                + wish
+                + desired
                 + "}}]}}")) {
       String affinity =
           JsonPrinter.print(templates(spec(3, place)).getFirst().map("spec").map("affinity"));
@@ -169,10 +171,10 @@ class KnownFaultsOfRacksTest {
   void aSizeBelowTheCopiesTakesNoPodAndKeepsNoClusterFromGoing() {
     ClusterSpec three = TestCluster.withCopies(Clusters.spec(3), 3);
     ClusterSpec two = TestCluster.withCopies(Clusters.spec(2), 3);
-    TestCluster world = threeCopies(TestCluster.calm(three)).wantingOnly(two);
-    assertThat(disruptions(world)).isEmpty();
-    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
-    assertThat(KnownFaultsOfViewsTest.goingPlan(world.view()).steps())
+    TestCluster cluster = threeCopies(TestCluster.calm(three)).wantingOnly(two);
+    assertThat(disruptions(cluster)).isEmpty();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
+    assertThat(KnownFaultsOfViewsTest.goingPlan(cluster.view()).steps())
         .singleElement()
         .isInstanceOf(Step.PatchMetadata.class);
   }

@@ -118,9 +118,9 @@ class KnownFaultsOfViewsTest {
         .singleElement()
         .satisfies(
             set -> {
-              JsonObject wish = set.body().map("spec");
-              assertThat(wish.list("volumeClaimTemplates").maps()).hasSize(1);
-              assertThat(wish.get("persistentVolumeClaimRetentionPolicy")).isEmpty();
+              JsonObject desired = set.body().map("spec");
+              assertThat(desired.list("volumeClaimTemplates").maps()).hasSize(1);
+              assertThat(desired.get("persistentVolumeClaimRetentionPolicy")).isEmpty();
             });
   }
 
@@ -128,20 +128,20 @@ class KnownFaultsOfViewsTest {
   @Test
   @Tag("B145")
   void whatWasToldOfAPodOutlivesTheStatusOfLaterPasses() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(TestCluster.changed(world.spec()));
-    world.pass();
-    world.later(Duration.ofSeconds(6)).pass();
-    world.born("demo-0-2", 0, "0");
-    world.pass();
-    List<PodStatus> first = List.copyOf(world.status().pods().values());
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.pass();
+    cluster.later(Duration.ofSeconds(6)).pass();
+    cluster.born("demo-0-2", 0, "0");
+    cluster.pass();
+    List<PodStatus> first = List.copyOf(cluster.status().pods().values());
     assertThat(first.get(2).lastRestart()).isPresent();
     assertThat(first.get(0).lastRestart()).as("that it is not known of").isEmpty();
-    world.joined("A1");
+    cluster.joined("A1");
     for (int i = 0; i < 5; i++) {
-      world.later(Duration.ofSeconds(3)).pass();
+      cluster.later(Duration.ofSeconds(3)).pass();
     }
-    assertThat(world.status().pods().get("demo-0-2").lastRestart())
+    assertThat(cluster.status().pods().get("demo-0-2").lastRestart())
         .isEqualTo(first.get(2).lastRestart());
   }
 
@@ -149,11 +149,11 @@ class KnownFaultsOfViewsTest {
   @Test
   @Tag("F031")
   void aStatusThatIsWrittenInBetweenChangesNothingThatIsWanted() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(TestCluster.changed(world.spec()));
-    world.pass();
-    assertThat(world.settled().status()).as("it announces").isPresent();
-    assertThat(plan(world.view()).steps())
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    cluster.pass();
+    assertThat(cluster.settled().status()).as("it announces").isPresent();
+    assertThat(plan(cluster.view()).steps())
         .as("only others are kept off")
         .extracting(step -> step.target().kind())
         .containsExactly(ObjectKind.POD_DISRUPTION_BUDGET);

@@ -42,12 +42,12 @@ class KnownFaultsTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   private static TestCluster changed(int size) {
-    TestCluster world = TestCluster.calm(size);
-    return world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = TestCluster.calm(size);
+    return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
-  private static List<Step> disruptions(TestCluster world, Duration within) {
-    return next(world, within).stream().filter(Step::disrupts).toList();
+  private static List<Step> disruptions(TestCluster cluster, Duration within) {
+    return next(cluster, within).stream().filter(Step::disrupts).toList();
   }
 
   /** The server is the container's first process, and a signal to it is a crash. */
@@ -99,27 +99,27 @@ class KnownFaultsTest {
   @Test
   @Tag("F024")
   void noServerIsAskedForItsSettingsWhereNoneAreChangedWhileItRuns() {
-    TestCluster world = TestCluster.calm(3);
-    world.status(Statuses.applied(world.status(), world.spec().document()));
-    world.wanting(TestCluster.changed(world.spec()));
-    assertThat(GetConfigQuery.of(world.view())).isEmpty();
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    assertThat(GetConfigQuery.of(cluster.view())).isEmpty();
   }
 
   @Test
   @Tag("F025")
   void aRestartIsToldOnceForEachPodThatIsTaken() {
-    TestCluster world = changed(3);
+    TestCluster cluster = changed(3);
     List<ClusterEvent> told = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      world.pass();
-      told.addAll(world.settled().notices());
-      world.later(Duration.ofSeconds(2));
+      cluster.pass();
+      told.addAll(cluster.settled().notices());
+      cluster.later(Duration.ofSeconds(2));
     }
     for (int i = 0; i < 20; i++) {
-      if (world.pass().plan().steps().isEmpty()) {
-        told.addAll(world.settled().notices());
+      if (cluster.pass().plan().steps().isEmpty()) {
+        told.addAll(cluster.settled().notices());
       }
-      world.later(Duration.ofSeconds(1));
+      cluster.later(Duration.ofSeconds(1));
     }
     assertThat(told).extracting(ClusterEvent::reason).doesNotContain("RollingRestartCompleted");
     assertThat(told.stream().map(ClusterEvent::once)).doesNotHaveDuplicates();
@@ -135,8 +135,8 @@ class KnownFaultsTest {
     assertThat(manner(guardedByOthers)).isEqualTo(Step.Method.EVICTED);
   }
 
-  private static Step.Method manner(TestCluster world) {
-    return ((Step.RestartPod) disruptions(world, LONG).getFirst()).manner();
+  private static Step.Method manner(TestCluster cluster) {
+    return ((Step.RestartPod) disruptions(cluster, LONG).getFirst()).manner();
   }
 
   /** The Community Edition refuses it, so nothing relies on it and no event claims it. */
@@ -151,14 +151,14 @@ class KnownFaultsTest {
   @Test
   @Tag("F042")
   void addingARackGrowsItBeforeAnyOtherLosesAPod() {
-    TestCluster world = TestCluster.calm(racks(4, 1)).wanting(racks(4, 1, 2));
-    assertThat(world.replicasOf("demo-2")).isEqualTo(2);
-    assertThat(world.replicasOf("demo-1")).isEqualTo(4);
-    assertThat(disruptions(world, LONG)).as("while the new ones do not serve").isEmpty();
-    world.born("demo-2-0", 2, "0");
-    world.born("demo-2-1", 2, "0");
-    world.joined("A0");
-    assertThat(rescale(world).target().name()).isEqualTo("demo-1");
+    TestCluster cluster = TestCluster.calm(racks(4, 1)).wanting(racks(4, 1, 2));
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
+    assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
+    assertThat(disruptions(cluster, LONG)).as("while the new ones do not serve").isEmpty();
+    cluster.born("demo-2-0", 2, "0");
+    cluster.born("demo-2-1", 2, "0");
+    cluster.joined("A0");
+    assertThat(rescale(cluster).target().name()).isEqualTo("demo-1");
   }
 
   private static ClusterSpec racks(int size, int... ids) {
@@ -179,23 +179,24 @@ class KnownFaultsTest {
             .put("secretName", "admin")
             .put("roles", JsonArray.ofTexts(List.of("sys-admin", "user-admin")))
             .build();
-    JsonObject wish = JsonObject.EMPTY.with("users", JsonArray.of(user));
-    TestCluster world =
+    JsonObject desired = JsonObject.EMPTY.with("users", JsonArray.of(user));
+    TestCluster cluster =
         TestCluster.calm(
-            ClusterSpec.read(TestCluster.spec(4).document().with("aerospikeAccessControl", wish)));
-    world.wanting(
-        ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeAccessControl", wish)));
-    assertThat(rescale(world).replicas()).isEqualTo(3);
+            ClusterSpec.read(
+                TestCluster.spec(4).document().with("aerospikeAccessControl", desired)));
+    cluster.wanting(
+        ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeAccessControl", desired)));
+    assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
   /** A correction reaches the pods that crash; no health is waited for that they keep away. */
   @Test
   @Tag("B004")
   void aCorrectionReachesThePodThatTheMistakeBroke() {
-    TestCluster world = TestCluster.calm(3);
-    world.pod("demo-0-2").down("CrashLoopBackOff: exit code 1");
-    world.wanting(TestCluster.changed(world.spec()));
-    assertThat(next(world, Duration.ofMinutes(1)))
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pod("demo-0-2").down("CrashLoopBackOff: exit code 1");
+    cluster.wanting(TestCluster.changed(cluster.spec()));
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-2"));
   }
@@ -205,92 +206,92 @@ class KnownFaultsTest {
   @Tag("B007")
   @Tag("B086")
   void aServerThatStartsForLongIsWaitedFor() {
-    TestCluster world = changed(3);
-    assertThat(disruptions(world, LONG)).hasSize(1);
-    world.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
+    TestCluster cluster = changed(3);
+    assertThat(disruptions(cluster, LONG)).hasSize(1);
+    cluster.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
     for (int minute = 0; minute < 45; minute++) {
-      assertThat(world.pass().plan().steps()).isEmpty();
-      world.later(Duration.ofMinutes(1));
+      assertThat(cluster.pass().plan().steps()).isEmpty();
+      cluster.later(Duration.ofMinutes(1));
     }
-    assertThat(world.status().failedReconcileCount()).isZero();
+    assertThat(cluster.status().failedReconcileCount()).isZero();
   }
 
   @Test
   @Tag("B009")
   void theNextNodeWaitsUntilTheRecordsOfTheLastAreBack() {
-    TestCluster world = changed(3);
-    world.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "1");
-    assertThat(disruptions(world, LONG)).isEmpty();
-    world.joined("5EEE");
-    assertThat(disruptions(world, LONG)).hasSize(1);
+    TestCluster cluster = changed(3);
+    cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "1");
+    assertThat(disruptions(cluster, LONG)).isEmpty();
+    cluster.joined("5EEE");
+    assertThat(disruptions(cluster, LONG)).hasSize(1);
   }
 
   /** Grown and changed in one edit: the new are born as wanted, and awaited before old ones go. */
   @Test
   @Tag("B014")
   void newPodsAreAwaitedBeforeOldOnesAreRestarted() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(5)));
-    assertThat(world.replicasOf("demo-0")).isEqualTo(5);
-    assertThat(disruptions(world, LONG)).isEmpty();
-    world.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
-    world.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
-    assertThat(disruptions(world, LONG)).isEmpty();
-    assertThat(world.pod("demo-0-3").isAnswering()).isTrue();
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(5)));
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
+    assertThat(disruptions(cluster, LONG)).isEmpty();
+    cluster.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
+    cluster.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
+    assertThat(disruptions(cluster, LONG)).isEmpty();
+    assertThat(cluster.pod("demo-0-3").isAnswering()).isTrue();
   }
 
   @Test
   @Tag("B021")
   void noNodeLeavesWhileRecordsMove() {
-    TestCluster world = shrinking(4, 3);
-    world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "7");
-    assertThat(disruptions(world, LONG)).isEmpty();
+    TestCluster cluster = shrinking(4, 3);
+    cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "7");
+    assertThat(disruptions(cluster, LONG)).isEmpty();
   }
 
   @Test
   @Tag("B066")
   @Tag("F144")
   void aFirstDeploymentWithABadImageIsNotCompleted() {
-    TestCluster world = TestCluster.fresh(TestCluster.spec(3));
-    world.podNames().forEach(pod -> world.pod(pod).down("ImagePullBackOff: no such image"));
-    world.pass();
-    assertThat(world.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
-    assertThat(world.status().phaseReason()).contains("ImagePullBackOff");
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("ImagePullBackOff: no such image"));
+    cluster.pass();
+    assertThat(cluster.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
+    assertThat(cluster.status().phaseReason()).contains("ImagePullBackOff");
   }
 
   @Test
   @Tag("B069")
   void theStatusNamesThePodAndWhatItWaitsForAndFollowsTheCause() {
-    TestCluster world = TestCluster.fresh(TestCluster.spec(3));
-    world.pod("demo-0-0").down("Unschedulable: no volume");
-    world.pass();
-    assertThat(ready(world)).contains("demo-0-0", "Unschedulable");
-    world.pod("demo-0-0").down("CrashLoopBackOff: exit code 1");
-    world.later(Duration.ofMinutes(1)).pass();
-    assertThat(ready(world)).contains("demo-0-0", "CrashLoopBackOff");
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
+    cluster.pod("demo-0-0").down("Unschedulable: no volume");
+    cluster.pass();
+    assertThat(ready(cluster)).contains("demo-0-0", "Unschedulable");
+    cluster.pod("demo-0-0").down("CrashLoopBackOff: exit code 1");
+    cluster.later(Duration.ofMinutes(1)).pass();
+    assertThat(ready(cluster)).contains("demo-0-0", "CrashLoopBackOff");
   }
 
-  private static String ready(TestCluster world) {
-    return world.status().condition(ConditionType.READY).map(Condition::message).orElse("");
+  private static String ready(TestCluster cluster) {
+    return cluster.status().condition(ConditionType.READY).map(Condition::message).orElse("");
   }
 
   /** Every pod is ready for Kubernetes, and the database has split. */
   @Test
   @Tag("B071")
   void aSplitClusterIsNotCompletedAndLosesNoPod() {
-    TestCluster world = changed(3);
-    world
+    TestCluster cluster = changed(3);
+    cluster
         .pod("demo-0-2")
         .answers()
         .set("statistics/cluster_key", "A10E")
         .set("statistics/cluster_size", "1");
     for (int i = 0; i < 30; i++) {
-      ReconcileDecision decision = world.pass();
+      ReconcileDecision decision = cluster.pass();
       assertThat(decision.plan().steps().stream().filter(Step::disrupts)).isEmpty();
-      world.later(Duration.ofSeconds(10));
+      cluster.later(Duration.ofSeconds(10));
     }
-    assertThat(world.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
-    assertThat(ready(world)).contains("demo-0-2", "cluster");
-    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD))
+    assertThat(cluster.status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
+    assertThat(ready(cluster)).contains("demo-0-2", "cluster");
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD))
         .hasValueSatisfying(
             held -> {
               assertThat(held.truth()).isEqualTo(Condition.Status.TRUE);
@@ -303,14 +304,14 @@ class KnownFaultsTest {
   @Tag("B072")
   @Tag("F146")
   void anotherLookAtTheSameWritesNothing() {
-    TestCluster world = TestCluster.calm(3);
-    world.pass();
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pass();
     for (int minute = 0; minute < 10; minute++) {
-      world.later(Duration.ofMinutes(1)).pass();
-      var before = world.status();
-      world.pass();
-      assertThat(world.status()).isEqualTo(before);
-      assertThat(world.settled().notices()).isEmpty();
+      cluster.later(Duration.ofMinutes(1)).pass();
+      var before = cluster.status();
+      cluster.pass();
+      assertThat(cluster.status()).isEqualTo(before);
+      assertThat(cluster.settled().notices()).isEmpty();
     }
   }
 
@@ -318,13 +319,13 @@ class KnownFaultsTest {
   @Test
   @Tag("B149")
   void aSizeThatGoesBackAndForthShrinksNothing() {
-    TestCluster world = TestCluster.calm(5);
+    TestCluster cluster = TestCluster.calm(5);
     for (int i = 0; i < 20; i++) {
-      world.wanting(TestCluster.spec(i % 2 == 0 ? 3 : 5));
-      assertThat(world.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
-      world.later(Duration.ofSeconds(5));
-      assertThat(world.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
-      world.later(Duration.ofSeconds(5));
+      cluster.wanting(TestCluster.spec(i % 2 == 0 ? 3 : 5));
+      assertThat(cluster.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      cluster.later(Duration.ofSeconds(5));
+      assertThat(cluster.pass().plan().steps().stream().filter(Step::disrupts)).isEmpty();
+      cluster.later(Duration.ofSeconds(5));
     }
   }
 }

@@ -17,14 +17,15 @@ public final class Shrinking {
   }
 
   /** The steps of the first pass that has some besides plain writes, within a while. */
-  public static List<Step> next(TestCluster world, Duration within) {
+  public static List<Step> next(TestCluster cluster, Duration within) {
     Duration step = within.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
-      List<Step> steps = world.pass().plan().steps().stream().filter(one -> !isPlain(one)).toList();
+      List<Step> steps =
+          cluster.pass().plan().steps().stream().filter(one -> !isPlain(one)).toList();
       if (!steps.isEmpty()) {
         return steps;
       }
-      world.later(step);
+      cluster.later(step);
     }
     return List.of();
   }
@@ -33,21 +34,21 @@ public final class Shrinking {
     return step instanceof Step.Apply || (step instanceof Step.Annotate note && note.revokes());
   }
 
-  public static Step.Scale rescale(TestCluster world) {
-    List<Step> steps = next(world, Duration.ofMinutes(2));
-    assertThat(steps).as("%s", world.status().phaseReason()).hasSize(1);
+  public static Step.Scale rescale(TestCluster cluster) {
+    List<Step> steps = next(cluster, Duration.ofMinutes(2));
+    assertThat(steps).as("%s", cluster.status().phaseReason()).hasSize(1);
     return (Step.Scale) steps.getFirst();
   }
 
   /** Plays what follows a shrink: the pod goes and the others form a cluster without it. */
-  public static void leaves(TestCluster world, Step.Scale step, String key) {
+  public static void leaves(TestCluster cluster, Step.Scale step, String key) {
     String set = step.target().name();
     String pod = set + "-" + step.replicas();
-    world.replicas(set, step.replicas());
-    world.pod(pod).terminating();
-    assertThat(next(world, Duration.ofMinutes(1))).as("while it goes").isEmpty();
-    world.without(pod);
-    assertThat(next(world, Duration.ofMinutes(1))).as("before others notice").isEmpty();
-    world.joined(key);
+    cluster.replicas(set, step.replicas());
+    cluster.pod(pod).terminating();
+    assertThat(next(cluster, Duration.ofMinutes(1))).as("while it goes").isEmpty();
+    cluster.without(pod);
+    assertThat(next(cluster, Duration.ofMinutes(1))).as("before others notice").isEmpty();
+    cluster.joined(key);
   }
 }

@@ -260,7 +260,7 @@ class ReconcilerTest {
     ReconcileResult blocked = reconcile(Clusters.withPods(scaledDown, 3, 3), List.of(), NOON);
     assertThat(blocked.status().orElseThrow().failedReconcileCount()).isZero();
     assertThat(blocked.status().orElseThrow().phaseReason())
-        .contains("the removal of demo-0-2 waits");
+        .contains("Removal of demo-0-2 is waiting");
   }
 
   /** Conflicts and waits are not failures. Only a trial that ends in a wait counts as a success. */
@@ -333,7 +333,7 @@ class ReconcilerTest {
             .status()
             .orElseThrow();
     assertThat(after.breaker().isClean()).isTrue();
-    assertThat(after.phaseReason()).contains("the removal of demo-0-2 waits");
+    assertThat(after.phaseReason()).contains("Removal of demo-0-2 is waiting");
   }
 
   @Test

@@ -22,126 +22,132 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Puts the finalizer on a living cluster that needs it, and takes it off a dying one, once the
- * claims have gone that are to go. Of one that is protected nothing goes, also where no webhook
- * refused its deletion.
+ * Manages the storage finalizer and deletes the PVCs with {@code cascadeDelete} when the cluster is
+ * deleted.
+ *
+ * <p>The StatefulSets are deleted first, then the PVCs by UID, then the finalizer, because PVC
+ * ownership cannot be determined once the AerospikeCluster is gone. With deletion protection
+ * nothing is deleted, even if no webhook rejected the request.
  */
 public final class DeletionPolicy implements ReconcilePolicy {
   private static final String PROTECTED =
-      "somebody deleted the cluster, which cannot be taken back, but spec.lifecycle"
-          + ".deletionProtection is true: pods and claims stay until it is false";
+      "The cluster was deleted, which cannot be undone, but "
+          + "spec.lifecycle.deletionProtection is true. Its pods and PVCs are kept until "
+          + "you set it to false";
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterResource resource = situation.resource();
-    boolean held = resource.finalizers().contains(ObjectNames.FINALIZER);
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterResource resource = context.resource();
+    boolean hasFinalizer = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
       // A protected cluster gets the finalizer from the previous stage.
-      return held || resource.lifecycle().isProtected() || !isNeeded(situation)
+      return hasFinalizer || resource.lifecycle().isProtected() || !isNeeded(context)
           ? new PolicyResult.InSync()
-          : amend(resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
+          : patch(resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
     }
-    if (!held) {
+    if (!hasFinalizer) {
       return new PolicyResult.InSync();
     }
     return resource.lifecycle().isProtected()
-        ? hold("DeletionProtected", PROTECTED)
-        : clearing(situation)
+        ? waitFor("DeletionProtected", PROTECTED)
+        : cleanup(context)
             .orElseGet(
-                () -> amend(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
+                () -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
   }
 
   /**
-   * Whether anything is to be done at the end that Kubernetes does not do by itself. A cluster
-   * without it goes also while no operator runs, and so does its namespace.
+   * Only PVC deletion needs the finalizer. Without one, the cluster and its namespace can be
+   * deleted while the operator is not running.
    */
-  private static boolean isNeeded(ReconcileContext situation) {
-    ClusterSpec spec = situation.spec();
+  private static boolean isNeeded(ReconcileContext context) {
+    ClusterSpec spec = context.spec();
     return spec.racks().stream()
             .flatMap(rack -> spec.storageOf(rack).claims().stream())
             .anyMatch(Volume::cascadeDelete)
-        || ClusterPvcs.of(situation.observed()).all().stream()
-            .anyMatch(claim -> claim.goesWithItsPod(spec));
+        || ClusterPvcs.of(context.observed()).all().stream()
+            .anyMatch(pvc -> pvc.goesWithItsPod(spec));
   }
 
   /**
-   * The StatefulSets go before the claims, or would make them again; Kubernetes keeps a claim until
-   * its pod has stopped, and the finalizer stays until the last claim has gone (F068).
+   * The StatefulSets are deleted first, or they would recreate the PVCs. Kubernetes keeps a PVC
+   * until its pod has stopped, and the finalizer stays until the last PVC is gone (F068).
    */
-  private static Optional<PolicyResult> clearing(ReconcileContext situation) {
-    List<Pvc> going =
-        ClusterPvcs.of(situation.observed()).all().stream()
-            .filter(claim -> claim.goesWithItsPod(situation.spec()))
-            .filter(claim -> isOurs(situation, claim))
+  private static Optional<PolicyResult> cleanup(ReconcileContext context) {
+    List<Pvc> toDelete =
+        ClusterPvcs.of(context.observed()).all().stream()
+            .filter(pvc -> pvc.goesWithItsPod(context.spec()))
+            .filter(pvc -> isOurs(context, pvc))
             .toList();
-    return going.isEmpty()
+    return toDelete.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            marking(situation, going)
-                .or(() -> withoutSets(situation))
-                .orElseGet(() -> removal(going)));
+            labelPvcs(context, toDelete)
+                .or(() -> deleteStatefulSets(context))
+                .orElseGet(() -> deletePvcs(toDelete)));
   }
 
-  private static boolean isOurs(ReconcileContext situation, Pvc claim) {
-    return claim.isMarkedBy(situation.resource().uid())
-        || situation.observed().pod(claim.pod()).isPresent();
+  private static boolean isOurs(ReconcileContext context, Pvc pvc) {
+    return pvc.isMarkedBy(context.resource().uid())
+        || context.observed().pod(pvc.pod()).isPresent();
   }
 
-  /** Once its set has gone nothing but its mark tells whose a claim is. */
-  private static Optional<PolicyResult> marking(ReconcileContext situation, List<Pvc> going) {
+  /** Once the StatefulSet is gone, only the cluster UID label identifies the owner of a PVC. */
+  private static Optional<PolicyResult> labelPvcs(ReconcileContext context, List<Pvc> toDelete) {
     List<Step> steps =
-        going.stream()
-            .filter(claim -> !claim.isMarkedBy(situation.resource().uid()))
-            .filter(claim -> !claim.object().terminating())
+        toDelete.stream()
+            .filter(pvc -> !pvc.isMarkedBy(context.resource().uid()))
+            .filter(pvc -> !pvc.object().terminating())
             .<Step>map(
-                claim ->
+                pvc ->
                     new Step.Apply(
-                        PvcManifest.of(situation.resource(), claim),
-                        Optional.of(claim.object().uid())))
+                        PvcManifest.of(context.resource(), pvc), Optional.of(pvc.object().uid())))
             .toList();
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }
 
-  private static Optional<PolicyResult> withoutSets(ReconcileContext situation) {
-    List<RackStatefulSet> sets = RackTopology.of(situation.observed()).sets();
+  private static Optional<PolicyResult> deleteStatefulSets(ReconcileContext context) {
+    List<RackStatefulSet> sets = RackTopology.of(context.observed()).sets();
     List<Step> steps =
         sets.stream()
             .map(RackStatefulSet::object)
             .filter(set -> !set.terminating())
             .<Step>map(
                 set ->
-                    new Step.Delete(set.ref(), precondition(set), "its cluster is being deleted"))
+                    new Step.Delete(set.ref(), precondition(set), "the cluster is being deleted"))
             .toList();
     return steps.isEmpty()
         ? sets.isEmpty()
             ? Optional.empty()
-            : Optional.of(hold("DeletingStatefulSets", "StatefulSets go before their claims"))
+            : Optional.of(
+                waitFor(
+                    "DeletingStatefulSets",
+                    "Waiting for the StatefulSets to be deleted before deleting their PVCs"))
         : Optional.of(new PolicyResult.Apply(steps));
   }
 
-  private static PolicyResult removal(List<Pvc> going) {
+  private static PolicyResult deletePvcs(List<Pvc> toDelete) {
     List<Step> steps =
-        going.stream()
+        toDelete.stream()
             .map(Pvc::object)
-            .filter(claim -> !claim.terminating())
+            .filter(pvc -> !pvc.terminating())
             .<Step>map(
-                claim ->
+                pvc ->
                     new Step.Delete(
-                        claim.ref(),
-                        precondition(claim),
-                        "the cluster is being deleted, and cascadeDelete says so"))
+                        pvc.ref(),
+                        precondition(pvc),
+                        "the cluster is being deleted and cascadeDelete is true"))
             .toList();
     return steps.isEmpty()
-        ? hold(
+        ? waitFor(
             "DeletingPVCs",
-            "claims have yet to go: "
-                + going.stream()
-                    .map(claim -> claim.object().ref().name())
+            "Waiting for PVCs to be deleted: "
+                + toDelete.stream()
+                    .map(pvc -> pvc.object().ref().name())
                     .collect(Collectors.joining(", ")))
         : new PolicyResult.Apply(steps);
   }
 
-  private static PolicyResult hold(String reason, String what) {
+  private static PolicyResult waitFor(String reason, String what) {
     return new PolicyResult.Wait(new WaitReason(reason, what, Optional.empty()));
   }
 
@@ -149,12 +155,12 @@ public final class DeletionPolicy implements ReconcilePolicy {
     return new WritePrecondition(object.uid(), object.version());
   }
 
-  private static PolicyResult amend(ClusterResource resource, MetadataPatch amendment) {
+  private static PolicyResult patch(ClusterResource resource, MetadataPatch change) {
     return new PolicyResult.Apply(
         List.of(
             new Step.PatchMetadata(
                 resource.names().self(),
-                amendment,
+                change,
                 new WritePrecondition(resource.uid(), resource.version()))));
   }
 }

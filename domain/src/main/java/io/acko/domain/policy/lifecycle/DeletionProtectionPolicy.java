@@ -14,8 +14,8 @@ import java.util.List;
 public final class DeletionProtectionPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterResource resource = situation.resource();
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterResource resource = context.resource();
     if (!resource.lifecycle().isProtected()
         || resource.finalizers().contains(ObjectNames.FINALIZER)) {
       return new PolicyResult.InSync();

@@ -22,31 +22,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Puts a cluster to sleep, and says when it is awake again; the workload makes its pods. */
+/**
+ * Stops all pods together while keeping their PVCs, and tracks the resume. {@code
+ * StatefulSetPolicy} recreates the pods.
+ *
+ * <p>Hibernation starts only from a stable cluster whose data is on PVCs or may be lost. The pods
+ * are recorded first, so they do not count as lost and return in the same number. From the first
+ * stop to the last return, no node accepts clients without the others: a node that runs alone would
+ * recreate a record at generation 1, and that acknowledged write would lose against the older
+ * record when the others return.
+ */
 public final class HibernationPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** Who was woken wakes to the end, whatever is wished by then. */
+  /**
+   * A resume always completes, even if hibernation is requested again: stopping a partial cluster
+   * has no safety checks.
+   */
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    if (situation.isAsleep()) {
-      return follow(situation);
+  public PolicyResult examine(ReconcileContext context) {
+    if (context.isAsleep()) {
+      return follow(context);
     }
-    boolean wished = situation.resource().lifecycle().isHibernated();
-    return situation
+    boolean requested = context.resource().lifecycle().isHibernated();
+    return context
         .ledger()
         .hibernation()
-        .filter(sleep -> !wished || hasSlept(situation, sleep))
-        .map(sleep -> new ResumeFromHibernation(situation, sleep).examine())
-        .orElseGet(() -> wished ? begin(situation) : new PolicyResult.InSync());
+        .filter(hibernation -> !requested || hasStopped(context, hibernation))
+        .map(hibernation -> new ResumeFromHibernation(context, hibernation).examine())
+        .orElseGet(() -> requested ? begin(context) : new PolicyResult.InSync());
   }
 
-  /** Whether any of the pods that were to stop is no more. */
-  private static boolean hasSlept(ReconcileContext situation, HibernationState sleep) {
-    return !sleep.served().entrySet().stream()
+  /** Returns whether any of the recorded pods has been deleted or replaced. */
+  private static boolean hasStopped(ReconcileContext context, HibernationState hibernation) {
+    return !hibernation.served().entrySet().stream()
         .allMatch(
             one ->
-                situation
+                context
                     .observed()
                     .pod(one.getKey())
                     .filter(pod -> pod.uid().equals(one.getValue()))
@@ -54,72 +66,73 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Nothing is taken before the status says what there was, nor without the gate in that very pass:
-   * whose server has gone since could not be told to wait for the others.
+   * Pods stop only after they are recorded in the status, and only if the safety checks pass in the
+   * same reconcile: a node that has failed since cannot be sent the new min-cluster-size.
    */
-  private static PolicyResult begin(ReconcileContext situation) {
-    HibernationState sleep = asItIs(situation);
+  private static PolicyResult begin(ReconcileContext context) {
+    HibernationState hibernation = snapshot(context);
     boolean written =
-        situation
+        context
             .ledger()
             .hibernation()
-            .filter(one -> one.served().equals(sleep.served()))
+            .filter(one -> one.served().equals(hibernation.served()))
             .isPresent();
     DisruptionRequest request =
-        DisruptionRequest.hibernate(RackTopology.of(situation.observed()).pods());
-    return switch (DisruptionPlanner.plan(situation, request, "hibernation", together(situation))) {
+        DisruptionRequest.hibernate(RackTopology.of(context.observed()).pods());
+    return switch (DisruptionPlanner.plan(context, request, "Hibernation", stopAll(context))) {
       case PolicyResult.Apply act when written -> act;
       case PolicyResult.Apply _ ->
           new PolicyResult.Wait(
-              falling("all pods are about to stop", Optional.of(SOON)),
-              Optional.of(situation.ledger().withHibernation(Optional.of(sleep))));
+              hibernating("All pods are about to stop", Optional.of(SOON)),
+              Optional.of(context.ledger().withHibernation(Optional.of(hibernation))));
       case PolicyResult.Wait hold -> hold;
       case PolicyResult.InSync satisfied -> satisfied;
       case PolicyResult.Fail reject -> reject;
     };
   }
 
-  private static HibernationState asItIs(ReconcileContext situation) {
-    RackTopology formation = RackTopology.of(situation.observed());
+  private static HibernationState snapshot(ReconcileContext context) {
+    RackTopology topology = RackTopology.of(context.observed());
     TreeMap<String, Integer> replicas = new TreeMap<>();
-    formation.sets().forEach(set -> replicas.put(set.name(), set.held()));
+    topology.sets().forEach(set -> replicas.put(set.name(), set.held()));
     TreeMap<String, Uid> served = new TreeMap<>();
-    situation.observed().pods().stream()
-        .filter(pod -> pod.isServerReady() && formation.pods().contains(pod.name()))
+    context.observed().pods().stream()
+        .filter(pod -> pod.isServerReady() && topology.pods().contains(pod.name()))
         .forEach(pod -> served.put(pod.name(), pod.uid()));
-    return new HibernationState(replicas, served, situation.now().truncatedTo(ChronoUnit.MILLIS));
+    return new HibernationState(replicas, served, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
   /**
-   * The servers are told to be all or none, so once one has stopped the others take no clients,
-   * however long they are to wait for their own end.
+   * Raises min-cluster-size to the full size first, so that once one node has stopped the others
+   * accept no clients, however long they keep running.
    */
-  private static List<Step> together(ReconcileContext situation) {
-    List<AerospikeEndpoint> servers = situation.observed().servers();
+  private static List<Step> stopAll(ReconcileContext context) {
+    List<AerospikeEndpoint> servers = context.observed().servers();
     List<Step> steps = new ArrayList<>();
     if (servers.size() > 1) {
-      steps.add(ResumeFromHibernation.quorum(situation, servers, servers.size()));
+      steps.add(ResumeFromHibernation.quorum(context, servers, servers.size()));
     }
-    steps.addAll(toZero(situation));
+    steps.addAll(toZero(context));
     return steps;
   }
 
-  /** Whoever comes to a cluster that is half asleep goes on. */
-  private static PolicyResult follow(ReconcileContext situation) {
-    List<Step> steps = toZero(situation);
+  /** Completes a hibernation that was interrupted. */
+  private static PolicyResult follow(ReconcileContext context) {
+    List<Step> steps = toZero(context);
     if (!steps.isEmpty()) {
-      Optional<OperatorState> same = Optional.of(situation.ledger());
+      Optional<OperatorState> same = Optional.of(context.ledger());
       return new PolicyResult.Apply(steps, same, same);
     }
-    List<String> left = situation.observed().pods().stream().map(ObservedPod::name).toList();
+    List<String> left = context.observed().pods().stream().map(ObservedPod::name).toList();
     return left.isEmpty()
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
-            falling("still stopping: " + String.join(", ", left), Optional.empty()));
+            hibernating(
+                "Waiting for pods to terminate: " + String.join(", ", left), Optional.empty()));
   }
 
-  private static List<Step> toZero(ReconcileContext situation) {
-    return RackTopology.of(situation.observed()).sets().stream()
+  private static List<Step> toZero(ReconcileContext context) {
+    return RackTopology.of(context.observed()).sets().stream()
         .filter(set -> set.replicas() > 0)
         .map(HibernationPolicy::toZero)
         .toList();
@@ -131,10 +144,10 @@ public final class HibernationPolicy implements ReconcilePolicy {
         set.replicas(),
         0,
         new WritePrecondition(set.object().uid(), set.object().version()),
-        "the cluster is to hibernate");
+        "the cluster is hibernating");
   }
 
-  private static WaitReason falling(String what, Optional<Duration> recheck) {
+  private static WaitReason hibernating(String what, Optional<Duration> recheck) {
     return new WaitReason("Hibernating", what, recheck);
   }
 }

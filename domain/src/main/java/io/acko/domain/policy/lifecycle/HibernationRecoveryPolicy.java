@@ -15,39 +15,42 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Writes down again who sleeps, when the status was lost meanwhile, as in a restore from a backup.
+ * Rebuilds the hibernation state from StatefulSet annotations when the status was lost, as after a
+ * restore from a backup.
  *
- * <p>The StatefulSets know how many pods they had. Without that the cluster would wake in the size
- * that is wanted by now, and its servers would not wait for each other.
+ * <p>Without it, the cluster would resume at the currently desired size and its nodes would not
+ * wait for each other. The first one would accept writes for records that it does not have.
  */
 public final class HibernationRecoveryPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** Pods that sleep are no more: none that comes is one of them. */
+  /** A placeholder for the UIDs of the stopped pods, which matches no new pod. */
   private static final Uid GONE = new Uid("gone");
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     List<RackStatefulSet> asleep =
-        RackTopology.of(situation.observed()).sets().stream()
+        RackTopology.of(context.observed()).sets().stream()
             .filter(set -> set.asleep() > 0)
             .toList();
-    return asleep.isEmpty() || situation.ledger().hibernation().isPresent()
+    return asleep.isEmpty() || context.ledger().hibernation().isPresent()
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
-            new WaitReason("Resuming", "the status is to say again who sleeps", Optional.of(SOON)),
-            Optional.of(
-                situation.ledger().withHibernation(Optional.of(recalled(situation, asleep)))));
+            new WaitReason(
+                "Resuming",
+                "Restoring the hibernation state in the status from the StatefulSet annotations",
+                Optional.of(SOON)),
+            Optional.of(context.ledger().withHibernation(Optional.of(recovered(context, asleep)))));
   }
 
-  private static HibernationState recalled(
-      ReconcileContext situation, List<RackStatefulSet> asleep) {
+  private static HibernationState recovered(
+      ReconcileContext context, List<RackStatefulSet> asleep) {
     TreeMap<String, Integer> replicas = new TreeMap<>();
     TreeMap<String, Uid> served = new TreeMap<>();
     for (RackStatefulSet set : asleep) {
       replicas.put(set.name(), set.asleep());
       set.heldPods().forEach(pod -> served.put(pod, GONE));
     }
-    return new HibernationState(replicas, served, situation.now().truncatedTo(ChronoUnit.MILLIS));
+    return new HibernationState(replicas, served, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 }

@@ -26,27 +26,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A cluster whose pods are wanted again, until all its servers are one cluster. */
+/** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
 record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep) {
-  /** For so long a pod without trouble may be on its way; consent does not overtake it. */
+  /** How long a pod without a reported problem is awaited, even with a data loss override. */
   private static final Duration STARTING = Duration.ofMinutes(10);
 
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
-  /** In no process a server has what it was not told. */
-  private static final String UNTOLD = "untold";
+  /**
+   * A dynamic configuration run ID that matches no container run, so the pod counts as outdated.
+   */
+  private static final String NO_RUN = "none";
 
   PolicyResult examine() {
     List<String> missing = MinClusterSize.missing(situation.observed(), sleep);
     boolean back =
         RackTopology.of(situation.observed()).sets().stream()
-            .allMatch(ResumeFromHibernation::isTold);
-    return back && (sleep.served().isEmpty() || isWhole(missing) || mayGoWithout(missing))
+            .allMatch(ResumeFromHibernation::isScaledUp);
+    return back && (sleep.served().isEmpty() || isStable(missing) || mayGoWithout(missing))
         ? done()
         : waiting(missing);
   }
 
-  private boolean isWhole(List<String> missing) {
+  private boolean isStable(List<String> missing) {
     return missing.isEmpty()
         && DisruptionGuard.rest(situation.observed(), situation.ledger(), situation.now())
             instanceof SafetyResult.Safe;
@@ -65,7 +67,7 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
         .observed()
         .pod(name)
         .map(pod -> !pod.terminating() && pod.problem().isEmpty() && isNew(pod))
-        .orElseGet(() -> isToBeMade(name));
+        .orElseGet(() -> isAboutToBeCreated(name));
   }
 
   private boolean isNew(ObservedPod pod) {
@@ -75,28 +77,28 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
         .isEmpty();
   }
 
-  private boolean isToBeMade(String name) {
+  private boolean isAboutToBeCreated(String name) {
     return RackTopology.of(situation.observed())
         .setOf(name)
         .filter(set -> !set.isSettled())
         .isPresent();
   }
 
-  private static boolean isTold(RackStatefulSet set) {
+  private static boolean isScaledUp(RackStatefulSet set) {
     return set.replicas() >= set.held();
   }
 
   private PolicyResult waiting(List<String> missing) {
     String what =
         missing.isEmpty()
-            ? "all servers are back and not yet one cluster at rest"
-            : "no server takes clients before all are back, and these are not: "
-                + missing.stream().map(this::told).collect(Collectors.joining(", "));
+            ? "All pods are ready, waiting for the cluster to become stable"
+            : "The cluster accepts clients only after all pods are back. Waiting for: "
+                + missing.stream().map(this::describe).collect(Collectors.joining(", "));
     return new PolicyResult.Wait(
         new WaitReason("Resuming", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
   }
 
-  private String told(String name) {
+  private String describe(String name) {
     return situation
         .observed()
         .pod(name)
@@ -106,9 +108,9 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
   }
 
   /**
-   * Each may be without the others again. Those that were made since have to be known for what was
-   * changed: should one's server start again, its file still has it wait for all. One that does not
-   * serve cannot be told, and is made anew once it can be.
+   * Resets min-cluster-size. Pods created during the resume are marked as dynamically changed,
+   * because a restarted container would read the full size from its file again. An unready pod
+   * cannot receive the command, so it is marked as outdated and recreated later.
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = situation.observed().servers();
@@ -136,7 +138,7 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
             pod.containers().containerRunId().orElse(""),
             seen)
         : new Step.Annotate(
-            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.CHANGED_IN, UNTOLD, seen);
+            new ObjectRef(ObjectKind.POD, pod.name()), ObjectNames.CHANGED_IN, NO_RUN, seen);
   }
 
   private int least() {
@@ -146,7 +148,7 @@ record ResumeFromHibernation(ReconcileContext situation, HibernationState sleep)
         .orElse(1);
   }
 
-  /** Tells servers how many of them have to be together. */
+  /** Returns the step that sets min-cluster-size on running nodes. */
   static Step quorum(ReconcileContext situation, List<AerospikeEndpoint> servers, int least) {
     SetConfigCommand command =
         new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);

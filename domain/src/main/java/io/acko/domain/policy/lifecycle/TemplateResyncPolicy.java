@@ -17,30 +17,30 @@ import java.util.Optional;
 
 /**
  * Waits while the referenced template is unavailable, and removes the resync annotation once the
- * status holds the new snapshot.
+ * status holds the new snapshot. Removing it earlier would lose the request in a crash.
  */
 public final class TemplateResyncPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterResource resource = situation.resource();
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterResource resource = context.resource();
     // The template may add storage, and a StatefulSet cannot get more PVC templates later.
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
       return new PolicyResult.Wait(
           new WaitReason(
               "TemplateUnavailable",
-              "template '"
+              "Template '"
                   + name
-                  + "' (spec.templateRef): "
+                  + "' (spec.templateRef) is unavailable: "
                   + reason
-                  + "; nothing is applied without its values, and it goes on by itself once they are"
-                  + " there; or write them into the spec and remove templateRef",
+                  + ". Nothing is applied until it is available. Create the template, or copy its"
+                  + " values into the spec and remove spec.templateRef",
               Optional.of(RECHECK)));
     }
     boolean asked = resource.templateChoice().asked();
     return asked && isFulfilled(resource)
-        ? new PolicyResult.Apply(List.of(takenAway(resource)))
+        ? new PolicyResult.Apply(List.of(removeAnnotation(resource)))
         : new PolicyResult.InSync();
   }
 
@@ -54,7 +54,7 @@ public final class TemplateResyncPolicy implements ReconcilePolicy {
     };
   }
 
-  private static Step takenAway(ClusterResource resource) {
+  private static Step removeAnnotation(ClusterResource resource) {
     return new Step.PatchMetadata(
         resource.names().self(),
         new MetadataPatch.RemoveAnnotation(TemplateResolver.RESYNC, "true"),

@@ -8,26 +8,26 @@ import io.acko.domain.policy.ReconcileContext;
 import java.util.List;
 import java.util.Optional;
 
-/** What the Services for clients have in common. */
+/** Steps shared by the per-pod Services and the seed Service. */
 final class ClientServices {
   private static final Optional<String> NONE = Optional.of("None");
 
   private ClientServices() {}
 
   /**
-   * The step that brings a Service about. Ports of nodes stay as long as its type has them: they
-   * are no field of the operator's.
+   * Returns the steps that apply a Service. Allocated node ports are kept, because the operator
+   * does not own that field.
    */
-  static List<Step> keep(ReconcileContext situation, Manifest wanted) {
-    Optional<ObservedObject> stuck =
-        situation.owned(wanted.ref()).filter(ClientServices::isWithoutAddress);
-    return stuck
-        .map(service -> remove(service, "no Service can be given an address later"))
-        .orElseGet(() -> situation.apply(wanted));
+  static List<Step> keep(ReconcileContext context, Manifest desired) {
+    Optional<ObservedObject> headless =
+        context.owned(desired.ref()).filter(ClientServices::isHeadless);
+    return headless
+        .map(service -> remove(service, "it is headless and clusterIP is immutable"))
+        .orElseGet(() -> context.apply(desired));
   }
 
-  /** No Service comes to have an address of its own, or ceases to have one. */
-  private static boolean isWithoutAddress(ObservedObject service) {
+  /** A headless Service cannot be given a cluster IP later, so it must be recreated. */
+  private static boolean isHeadless(ObservedObject service) {
     return service.body().text("spec", "clusterIP").equals(NONE);
   }
 

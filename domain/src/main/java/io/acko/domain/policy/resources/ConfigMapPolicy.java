@@ -19,27 +19,27 @@ import java.util.Optional;
 /** Keeps each rack's ConfigMap in sync with the spec. */
 public final class ConfigMapPolicy implements ReconcilePolicy {
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterSpec spec = situation.spec();
-    List<String> leaving = leaving(situation);
-    int quorum = MinClusterSize.of(situation.observed());
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterSpec spec = context.spec();
+    List<String> surplusPods = surplusPods(context);
+    int quorum = MinClusterSize.of(context.observed());
     List<Step> steps = new ArrayList<>();
     List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(RemovedRacks.of(situation.observed()));
+    racks.addAll(RemovedRacks.of(context.observed()));
     for (Rack rack : racks) {
-      String conf = ServerConfig.of(spec, rack).render(situation.names(), spec, leaving, quorum);
-      Optional<ObservedObject> set = situation.owned(situation.names().statefulSet(rack.id()));
-      steps.addAll(situation.apply(ConfigMapManifest.of(situation.resource(), rack, conf, set)));
+      String conf = ServerConfig.of(spec, rack).render(context.names(), spec, surplusPods, quorum);
+      Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
+      steps.addAll(context.apply(ConfigMapManifest.of(context.resource(), rack, conf, set)));
     }
     return PolicyResult.of(steps);
   }
 
   /**
-   * Pods that are to go and are there. A new server that knows only those that stay would find
-   * nobody while they are down, and take writes in a cluster of its own.
+   * Returns surplus pods that still exist, which stay in the seed list. A new node that knew only
+   * the remaining pods would, while those are down, form its own cluster and accept writes.
    */
-  private static List<String> leaving(ReconcileContext situation) {
-    return RackTopology.of(situation.observed()).sets().stream()
+  private static List<String> surplusPods(ReconcileContext context) {
+    return RackTopology.of(context.observed()).sets().stream()
         .flatMap(set -> set.heldPods().stream().skip(set.target()))
         .toList();
   }

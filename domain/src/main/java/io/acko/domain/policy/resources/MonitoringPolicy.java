@@ -17,57 +17,63 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the metrics Service, and the objects of the Prometheus operator where it is there. */
+/**
+ * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.
+ *
+ * <p>Monitoring must never block the database, so this policy never waits. If the Prometheus CRDs
+ * are not installed, it writes nothing and the condition {@code MonitoringActive} reports that.
+ * Objects with a different owner are not touched.
+ */
 public final class MonitoringPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    // Without its template nobody knows yet what the cluster is to be.
-    return situation.resource().template() instanceof TemplateResolution.Unavailable
+  public PolicyResult examine(ReconcileContext context) {
+    // The desired state is unknown without the template.
+    return context.resource().template() instanceof TemplateResolution.Unavailable
         ? new PolicyResult.InSync()
-        : keep(situation);
+        : reconcile(context);
   }
 
-  private static PolicyResult keep(ReconcileContext situation) {
-    MonitoringSettings wish = situation.spec().monitoring();
-    ObjectNames names = situation.names();
+  private static PolicyResult reconcile(ReconcileContext context) {
+    MonitoringSettings monitoring = context.spec().monitoring();
+    ObjectNames names = context.names();
     List<Step> steps = new ArrayList<>();
     steps.addAll(
-        wish.isEnabled()
-            ? situation.apply(MonitoringManifests.service(situation.resource()))
-            : withdrawn(situation, names.metricsService()));
+        monitoring.isEnabled()
+            ? context.apply(MonitoringManifests.service(context.resource()))
+            : delete(context, names.metricsService()));
     steps.addAll(
-        wish.isScraped()
-            ? written(situation, MonitoringManifests.serviceMonitor(situation.resource()))
-            : withdrawn(situation, names.serviceMonitor()));
+        monitoring.isScraped()
+            ? applyIfOwned(context, MonitoringManifests.serviceMonitor(context.resource()))
+            : delete(context, names.serviceMonitor()));
     steps.addAll(
-        wish.hasAlerts()
-            ? written(situation, MonitoringManifests.prometheusRule(situation.resource()))
-            : withdrawn(situation, names.prometheusRule()));
+        monitoring.hasAlerts()
+            ? applyIfOwned(context, MonitoringManifests.prometheusRule(context.resource()))
+            : delete(context, names.prometheusRule()));
     return PolicyResult.of(steps);
   }
 
-  /** Written only where it is clear what is there, and that it is the cluster's own. */
-  private static List<Step> written(ReconcileContext situation, Manifest wanted) {
-    return switch (situation.observed().kubernetes().surroundings().of(wanted.ref())) {
-      case ObjectLookup.Absent _ -> situation.apply(wanted);
+  /** Applies the object only if the lookup succeeded and it is absent or owned by this cluster. */
+  private static List<Step> applyIfOwned(ReconcileContext context, Manifest desired) {
+    return switch (context.observed().kubernetes().surroundings().of(desired.ref())) {
+      case ObjectLookup.Absent _ -> context.apply(desired);
       case ObjectLookup.Found _ ->
-          situation.owned(wanted.ref()).filter(one -> !one.terminating()).isPresent()
-              ? situation.apply(wanted)
+          context.owned(desired.ref()).filter(one -> !one.terminating()).isPresent()
+              ? context.apply(desired)
               : List.of();
       case ObjectLookup.KindUnknown _, ObjectLookup.Unclear _ -> List.of();
     };
   }
 
-  private static List<Step> withdrawn(ReconcileContext situation, ObjectRef ref) {
-    Optional<ObservedObject> there = situation.owned(ref).filter(object -> !object.terminating());
+  private static List<Step> delete(ReconcileContext context, ObjectRef ref) {
+    Optional<ObservedObject> there = context.owned(ref).filter(object -> !object.terminating());
     return there
         .<Step>map(
             object ->
                 new Step.Delete(
                     ref,
                     new WritePrecondition(object.uid(), object.version()),
-                    "spec.monitoring does not ask for it"))
+                    "it is disabled in spec.monitoring"))
         .stream()
         .toList();
   }

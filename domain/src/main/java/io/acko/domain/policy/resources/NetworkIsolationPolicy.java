@@ -11,35 +11,42 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the network policy that the spec asks for, and none besides. */
+/**
+ * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
+ *
+ * <p>Community Edition has no authentication: any server that reaches the heartbeat port joins the
+ * cluster and receives data. The client port stays open, because clients may be anywhere and the
+ * operator uses it too. A policy of the other kind is deleted only once the desired one exists.
+ */
 public final class NetworkIsolationPolicy implements ReconcilePolicy {
   private static final List<ObjectKind> KINDS =
       List.of(ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    Optional<ObjectKind> wish = situation.spec().networking().policyKind();
-    if (wish.isEmpty()) {
-      return PolicyResult.of(withdrawn(situation, KINDS, "spec.networkPolicyConfig is off"));
+  public PolicyResult examine(ReconcileContext context) {
+    Optional<ObjectKind> desiredKind = context.spec().networking().policyKind();
+    if (desiredKind.isEmpty()) {
+      return PolicyResult.of(delete(context, KINDS, "spec.networkPolicyConfig is disabled"));
     }
-    if (situation.observed().kubernetes().unserved().contains(wish.get())) {
-      return new PolicyResult.InSync(); // One of the other kind is better than none.
+    if (context.observed().kubernetes().unserved().contains(desiredKind.get())) {
+      return new PolicyResult
+          .InSync(); // The CRD is missing. A policy of the other kind is better than none.
     }
-    List<Step> steps = situation.apply(NetworkPolicyManifest.of(situation.observed(), wish.get()));
+    List<Step> steps =
+        context.apply(NetworkPolicyManifest.of(context.observed(), desiredKind.get()));
     return PolicyResult.of(
         steps.isEmpty()
-            ? withdrawn(
-                situation,
-                KINDS.stream().filter(kind -> kind != wish.get()).toList(),
-                "the policy of the other kind is in its place")
+            ? delete(
+                context,
+                KINDS.stream().filter(kind -> kind != desiredKind.get()).toList(),
+                "a network policy of the other kind has replaced it")
             : steps);
   }
 
-  private static List<Step> withdrawn(
-      ReconcileContext situation, List<ObjectKind> kinds, String why) {
+  private static List<Step> delete(ReconcileContext context, List<ObjectKind> kinds, String why) {
     return kinds.stream()
-        .map(situation.names()::networkPolicy)
-        .flatMap(ref -> situation.owned(ref).stream())
+        .map(context.names()::networkPolicy)
+        .flatMap(ref -> context.owned(ref).stream())
         .filter(policy -> !policy.terminating())
         .map(policy -> remove(policy, why))
         .toList();

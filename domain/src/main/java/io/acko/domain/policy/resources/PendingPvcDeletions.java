@@ -13,31 +13,30 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Claims of local storage that were to go with a pod that is restarted on purpose, and are still
- * there while it is on its way out, as after a crash.
+ * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.
  *
- * <p>The restart was approved as the loss of a copy, since what is kept in memory is lost with any.
- * The claims go only once the pod is on its way, and while all others serve: whatever else ends a
- * pod, such as a drain or a broken server, keeps them (B020).
+ * <p>The restart was already approved as the loss of one replica. The PVCs are deleted only while
+ * the pod is terminating and all other pods are ready. A pod that stops for any other reason, such
+ * as a drain or a crash, keeps its PVCs (B020).
  */
 final class PendingPvcDeletions {
   private PendingPvcDeletions() {}
 
-  static List<Step> of(ReconcileContext situation) {
-    SortedMap<String, Uid> restarted = restarted(situation);
+  static List<Step> of(ReconcileContext context) {
+    SortedMap<String, Uid> restarted = restarted(context);
     List<String> leaving =
-        situation.observed().pods().stream()
+        context.observed().pods().stream()
             .filter(ObservedPod::terminating)
             .filter(pod -> pod.uid().equals(restarted.get(pod.name())))
             .map(ObservedPod::name)
             .toList();
-    return leaving.isEmpty() || !othersServe(situation, restarted)
+    return leaving.isEmpty() || !areOthersReady(context, restarted)
         ? List.of()
-        : LocalPvcs.release(situation.observed(), leaving);
+        : LocalPvcs.release(context.observed(), leaving);
   }
 
-  private static SortedMap<String, Uid> restarted(ReconcileContext situation) {
-    return situation
+  private static SortedMap<String, Uid> restarted(ReconcileContext context) {
+    return context
         .ledger()
         .disruption()
         .current()
@@ -46,10 +45,11 @@ final class PendingPvcDeletions {
         .orElse(Collections.emptySortedMap());
   }
 
-  private static boolean othersServe(ReconcileContext situation, SortedMap<String, Uid> restarted) {
-    return RackTopology.of(situation.observed()).pods().stream()
+  private static boolean areOthersReady(
+      ReconcileContext context, SortedMap<String, Uid> restarted) {
+    return RackTopology.of(context.observed()).pods().stream()
         .filter(name -> !restarted.containsKey(name))
         .allMatch(
-            name -> situation.observed().pod(name).filter(ObservedPod::isServerReady).isPresent());
+            name -> context.observed().pod(name).filter(ObservedPod::isServerReady).isPresent());
   }
 }

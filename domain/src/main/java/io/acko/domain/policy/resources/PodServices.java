@@ -23,67 +23,67 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A Service for each pod that is to be or still is.
+ * Manages one Service for each desired or existing pod.
  *
- * <p>It is there before its pod, so that an address that depends on it is known when the server
- * starts, and goes when its pod has left for good.
+ * <p>The Service is created before its pod, so that its address is known when the server starts. It
+ * is deleted after the pod is scaled down.
  */
 final class PodServices {
   private PodServices() {}
 
-  static List<Step> of(ReconcileContext situation) {
-    Optional<NetworkSettings.PodService> wish = situation.spec().networking().podService();
+  static List<Step> of(ReconcileContext context) {
+    Optional<NetworkSettings.PodService> desired = context.spec().networking().podService();
     SortedMap<String, Integer> ports =
-        wish.isPresent() ? ports(situation) : new TreeMap<>(Map.of());
+        desired.isPresent() ? ports(context) : new TreeMap<>(Map.of());
     List<Step> steps = new ArrayList<>();
-    wish.ifPresent(
+    desired.ifPresent(
         how ->
             ports.forEach(
                 (pod, port) ->
                     steps.addAll(
                         ClientServices.keep(
-                            situation,
-                            ServiceManifests.forPod(situation.resource(), how, pod, port)))));
-    situation.observed().objects().values().stream()
+                            context,
+                            ServiceManifests.forPod(context.resource(), how, pod, port)))));
+    context.observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
-        .filter(object -> object.owner().equals(Optional.of(situation.resource().uid())))
+        .filter(object -> object.owner().equals(Optional.of(context.resource().uid())))
         .filter(object -> podOf(object).filter(pod -> !ports.containsKey(pod)).isPresent())
         .forEach(
             object ->
                 steps.addAll(
                     ClientServices.remove(
                         object,
-                        wish.isPresent()
-                            ? "its pod has left for good"
-                            : "spec.podService is not there any more")));
+                        desired.isPresent()
+                            ? "its pod was scaled down"
+                            : "spec.podService was removed")));
     return steps;
   }
 
-  /** By its mark, since a name that ends like one says nothing. */
+  /** Uses the label, because the name of one cluster may be a prefix of another's. */
   private static Optional<String> podOf(ObservedObject service) {
     return service.body().text("metadata", "labels", ObjectNames.POD_SERVICE_LABEL);
   }
 
-  /** The port for clients of each pod. */
-  private static SortedMap<String, Integer> ports(ReconcileContext situation) {
-    ClusterSpec spec = situation.spec();
+  /** Returns the client port of each pod. */
+  private static SortedMap<String, Integer> ports(ReconcileContext context) {
+    ClusterSpec spec = context.spec();
     TreeMap<Integer, Integer> byRack = new TreeMap<>();
     List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(RemovedRacks.of(situation.observed()));
+    racks.addAll(RemovedRacks.of(context.observed()));
     racks.forEach(rack -> byRack.put(rack.id(), ServerConfig.of(spec, rack).servicePort()));
     TreeMap<String, Integer> ports = new TreeMap<>();
-    for (ObservedPod pod : situation.observed().pods()) {
+    for (ObservedPod pod : context.observed().pods()) {
       ports.put(pod.name(), byRack.getOrDefault(pod.rack(), pod.network().servicePort()));
     }
-    for (RackStatefulSet set : RackTopology.of(situation.observed()).sets()) {
+    for (RackStatefulSet set : RackTopology.of(context.observed()).sets()) {
       Optional<Integer> port = Optional.ofNullable(byRack.get(set.id()));
       set.heldPods().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
     }
-    List<Integer> replicas = ScaleUpCalculator.replicas(situation.observed());
+    List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     for (int i = 0; i < spec.racks().size(); i++) {
       int rack = spec.racks().get(i).id();
       for (int ordinal = 0; ordinal < replicas.get(i); ordinal++) {
-        ports.put(situation.names().pod(rack, ordinal), byRack.getOrDefault(rack, 0));
+        ports.put(context.names().pod(rack, ordinal), byRack.getOrDefault(rack, 0));
       }
     }
     return ports;

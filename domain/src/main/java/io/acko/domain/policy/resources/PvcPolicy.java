@@ -27,44 +27,49 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps the claims of pods, takes away those that pods have left for good, and lets those be
- * emptied that a person hands to other pods.
+ * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set, and
+ * marks reused PVCs for wiping.
+ *
+ * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
+ * a recreated cluster has the same name (F047, F048). Deletions are derived in every reconcile, so
+ * a crash loses none (F046). A PVC may hold the last replica, so it is deleted only after the
+ * scale-down is verified and the cluster is stable.
  */
 public final class PvcPolicy implements ReconcilePolicy {
-  private static final String WHY = "its pod has left for good, and cascadeDelete says so";
+  private static final String WHY = "its pod was scaled down and cascadeDelete is true";
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterPvcs claims = ClusterPvcs.of(situation.observed());
-    RackTopology formation = RackTopology.of(situation.observed());
-    List<Step> kept = keep(situation.observed());
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
+    RackTopology topology = RackTopology.of(context.observed());
+    List<Step> kept = keep(context.observed());
     List<Pvc> left =
-        claims.all().stream().filter(claim -> isLeft(situation, formation, claim)).toList();
-    List<Step> discarded = discard(situation, formation);
-    boolean over = (!left.isEmpty() || !discarded.isEmpty()) && isOver(situation);
+        pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
+    List<Step> discarded = discard(context, topology);
+    boolean over = (!left.isEmpty() || !discarded.isEmpty()) && isSafeToDelete(context);
     Stream<Step> gone =
         Stream.concat(
-            PendingPvcDeletions.of(situation).stream(),
+            PendingPvcDeletions.of(context).stream(),
             over ? Stream.concat(remove(left), discarded.stream()) : Stream.of());
     return PolicyResult.of(Stream.concat(kept.stream(), gone).toList());
   }
 
   private static List<Step> keep(ObservedCluster observed) {
     return ClusterPvcs.of(observed).all().stream()
-        .filter(claim -> hasPod(observed, claim) && !claim.object().terminating())
-        .flatMap(claim -> keep(observed.resource(), claim).stream())
+        .filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
+        .flatMap(pvc -> keep(observed.resource(), pvc).stream())
         .toList();
   }
 
-  /** What earlier pods left and a person lets others have is to be emptied for them. */
-  private static List<Step> discard(ReconcileContext situation, RackTopology formation) {
-    return formation.sets().stream()
+  /** Marks the stale PVCs that the user allows to be reused for wiping. */
+  private static List<Step> discard(ReconcileContext context, RackTopology topology) {
+    return topology.sets().stream()
         .filter(set -> set.isSettled() && set.held() < set.target())
         .flatMap(
             set ->
                 IntStream.range(set.held(), set.target())
-                    .filter(i -> situation.observed().pod(set.name() + "-" + i).isEmpty())
-                    .mapToObj(i -> StalePvcCheck.discards(situation.observed(), rack(set), i)))
+                    .filter(i -> context.observed().pod(set.name() + "-" + i).isEmpty())
+                    .mapToObj(i -> StalePvcCheck.discards(context.observed(), rack(set), i)))
         .flatMap(discards -> discards.entrySet().stream())
         .map(discard -> discard(discard.getKey(), discard.getValue()))
         .toList();
@@ -74,58 +79,59 @@ public final class PvcPolicy implements ReconcilePolicy {
     return set.wanted().orElse(Rack.IMPLICIT);
   }
 
-  private static Step discard(ObservedObject claim, VolumeInitState state) {
+  private static Step discard(ObservedObject pvc, VolumeInitState state) {
     return new Step.Annotate(
-        claim.ref(),
+        pvc.ref(),
         ObjectNames.VOLUME_STATE,
         state.text(),
-        new WritePrecondition(claim.uid(), claim.version()));
+        new WritePrecondition(pvc.uid(), pvc.version()));
   }
 
-  private static Optional<Step> keep(ClusterResource resource, Pvc claim) {
-    Manifest wanted = PvcManifest.of(resource, claim);
-    return wanted.isHeldBy(claim.object())
+  private static Optional<Step> keep(ClusterResource resource, Pvc pvc) {
+    Manifest desired = PvcManifest.of(resource, pvc);
+    return desired.isHeldBy(pvc.object())
         ? Optional.empty()
-        : Optional.of(new Step.Apply(wanted, Optional.of(claim.object().uid())));
+        : Optional.of(new Step.Apply(desired, Optional.of(pvc.object().uid())));
   }
 
   private static Stream<Step> remove(List<Pvc> left) {
     return left.stream().map(PvcPolicy::remove);
   }
 
-  private static Step remove(Pvc claim) {
-    ObservedObject object = claim.object();
+  private static Step remove(Pvc pvc) {
+    ObservedObject object = pvc.object();
     return new Step.Delete(
         object.ref(), new WritePrecondition(object.uid(), object.version()), WHY);
   }
 
-  /** Nobody may need it any more: nobody is on his way out or back, and all are at rest. */
-  private static boolean isOver(ReconcileContext situation) {
-    return situation.ledger().disruption().scaleDown().isEmpty()
-        && situation.ledger().disruption().scaleDownRollback().isEmpty()
-        && DisruptionGuard.rest(situation.observed(), situation.ledger(), situation.now())
+  /**
+   * The data is no longer needed once no scale-down or rollback is running and the cluster is
+   * stable.
+   */
+  private static boolean isSafeToDelete(ReconcileContext context) {
+    return context.ledger().disruption().scaleDown().isEmpty()
+        && context.ledger().disruption().scaleDownRollback().isEmpty()
+        && DisruptionGuard.rest(context.observed(), context.ledger(), context.now())
             instanceof SafetyResult.Safe;
   }
 
-  private static boolean isLeft(ReconcileContext situation, RackTopology formation, Pvc claim) {
-    ClusterSpec spec = situation.spec();
-    return !claim.object().terminating()
-        && claim.isMarkedBy(situation.resource().uid())
-        && !hasPod(situation.observed(), claim)
-        && claim.goesWithItsPod(spec)
-        && isToldToGo(spec, formation, claim);
+  private static boolean isAbandoned(ReconcileContext context, RackTopology topology, Pvc pvc) {
+    ClusterSpec spec = context.spec();
+    return !pvc.object().terminating()
+        && pvc.isMarkedBy(context.resource().uid())
+        && !hasPod(context.observed(), pvc)
+        && pvc.goesWithItsPod(spec)
+        && isScaledDown(spec, topology, pvc);
   }
 
-  /**
-   * Its StatefulSet was told to do without its pod, or has gone with its rack; who sleeps stays.
-   */
-  private static boolean isToldToGo(ClusterSpec spec, RackTopology formation, Pvc claim) {
-    Optional<RackStatefulSet> set = formation.set(claim.rack());
-    return set.map(one -> one.isSettled() && claim.ordinal() >= one.held())
-        .orElseGet(() -> spec.rack(claim.rack()).isEmpty());
+  /** Returns whether the pod was scaled down or its rack removed. Hibernated pods do not count. */
+  private static boolean isScaledDown(ClusterSpec spec, RackTopology topology, Pvc pvc) {
+    Optional<RackStatefulSet> set = topology.set(pvc.rack());
+    return set.map(one -> one.isSettled() && pvc.ordinal() >= one.held())
+        .orElseGet(() -> spec.rack(pvc.rack()).isEmpty());
   }
 
-  private static boolean hasPod(ObservedCluster observed, Pvc claim) {
-    return observed.pod(claim.pod()).isPresent();
+  private static boolean hasPod(ObservedCluster observed, Pvc pvc) {
+    return observed.pod(pvc.pod()).isPresent();
   }
 }

@@ -11,29 +11,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the Services: of all pods for one another, and those for clients that the spec asks for.
+ * Manages the headless Service, the per-pod Services and the seed Service. The mesh seeds are names
+ * in the headless Service, so they must resolve before a pod is ready.
  */
 public final class ServicePolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     List<Step> steps =
-        new ArrayList<>(situation.apply(ServiceManifests.headless(situation.resource())));
-    steps.addAll(PodServices.of(situation));
-    steps.addAll(seedService(situation));
+        new ArrayList<>(context.apply(ServiceManifests.headless(context.resource())));
+    steps.addAll(PodServices.of(context));
+    steps.addAll(seedService(context));
     return PolicyResult.of(steps);
   }
 
-  private static List<Step> seedService(ReconcileContext situation) {
+  private static List<Step> seedService(ReconcileContext context) {
     Optional<NetworkSettings.SeedLoadBalancer> desired =
-        situation.spec().networking().seedLoadBalancer();
+        context.spec().networking().seedLoadBalancer();
     if (desired.isPresent()) {
-      return ClientServices.keep(
-          situation, ServiceManifests.seed(situation.resource(), desired.get()));
+      return ClientServices.keep(context, ServiceManifests.seed(context.resource(), desired.get()));
     }
-    String reason = "spec.seedsFinderServices.loadBalancer is not there any more";
-    return situation
-        .owned(situation.names().seedService())
+    String reason = "spec.seedsFinderServices.loadBalancer was removed";
+    return context
+        .owned(context.names().seedService())
         .map(service -> ClientServices.remove(service, reason))
         .orElse(List.of());
   }

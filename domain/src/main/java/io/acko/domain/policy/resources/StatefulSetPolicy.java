@@ -22,43 +22,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps each rack's StatefulSet. */
+/**
+ * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},
+ * because the StatefulSet controller would restart pods without waiting for migrations.
+ */
 public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     List<Step> steps = new ArrayList<>();
-    List<Rack> racks = situation.spec().racks();
-    // Growing is always safe; shrinking is the scaling concern's to allow.
-    List<Integer> replicas = ScaleUpCalculator.replicas(situation.observed());
+    List<Rack> racks = context.spec().racks();
+    // Only scales up. ScaleDownPolicy removes pods, after the safety checks.
+    List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     for (int i = 0; i < racks.size(); i++) {
-      steps.addAll(situation.apply(statefulSet(situation, racks.get(i), replicas.get(i))));
+      steps.addAll(context.apply(statefulSet(context, racks.get(i), replicas.get(i))));
     }
-    for (Rack former : RemovedRacks.of(situation.observed())) {
-      steps.addAll(former(situation, former));
+    for (Rack removedRack : RemovedRacks.of(context.observed())) {
+      steps.addAll(removedRack(context, removedRack));
     }
     return PolicyResult.of(steps);
   }
 
   /**
-   * What a rack that is no longer listed makes pods of follows the spec until the last has left.
-   * Claims cannot be changed, so a set is left as it is where nobody knows its claims any more.
+   * The pod template of a removed rack follows the spec until its last pod is gone. PVC templates
+   * are immutable, so the StatefulSet is left unchanged if they can no longer be reproduced.
    */
-  private static List<Step> former(ReconcileContext situation, Rack rack) {
-    ObjectRef ref = situation.names().statefulSet(rack.id());
-    Optional<RackStatefulSet> set = RackTopology.of(situation.observed()).set(rack.id());
-    JsonArray claims =
+  private static List<Step> removedRack(ReconcileContext context, Rack rack) {
+    ObjectRef ref = context.names().statefulSet(rack.id());
+    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).set(rack.id());
+    JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
-            situation.resource(), rack, set.map(RackStatefulSet::object));
-    JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", claims).build();
+            context.resource(), rack, set.map(RackStatefulSet::object));
+    JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", pvcs).build();
     Manifest known = new Manifest(ref, JsonObject.of("spec", spec));
     return set.filter(one -> known.isHeldBy(one.object()))
-        .filter(one -> claims(one.object()) == claims.items().size())
+        .filter(one -> claims(one.object()) == pvcs.items().size())
         .map(
             one ->
-                situation.apply(
+                context.apply(
                     statefulSet(
-                        situation, rack, ScaleUpCalculator.replicas(situation.observed(), one))))
+                        context, rack, ScaleUpCalculator.replicas(context.observed(), one))))
         .orElse(List.of());
   }
 
@@ -66,20 +69,20 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     return set.body().map("spec").list("volumeClaimTemplates").items().size();
   }
 
-  private static Manifest statefulSet(ReconcileContext situation, Rack rack, int size) {
+  private static Manifest statefulSet(ReconcileContext context, Rack rack, int size) {
     return StatefulSetManifest.of(
-        situation.resource(),
+        context.resource(),
         rack,
         size,
-        annotations(situation, rack, size),
-        situation.owned(situation.names().statefulSet(rack.id())));
+        annotations(context, rack, size),
+        context.owned(context.names().statefulSet(rack.id())));
   }
 
-  /** How many pods it gets back is taken off in the very write that brings them back. */
-  private static JsonObject annotations(ReconcileContext situation, Rack rack, int size) {
-    Optional<RackStatefulSet> set = RackTopology.of(situation.observed()).set(rack.id());
+  /** The hibernated replica count is removed in the same write that restores the replicas. */
+  private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
+    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).set(rack.id());
     JsonObject adopted =
-        LegacyHashAlias.annotations(situation.resource(), rack, set.map(RackStatefulSet::object));
+        LegacyHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
     return set.filter(one -> size == 0 && one.asleep() > 0)
         .map(one -> adopted.with(ObjectNames.ASLEEP, JsonValue.of(String.valueOf(one.asleep()))))
         .orElse(adopted);

@@ -17,31 +17,40 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Moves pods off the nodes that the user lists, as far as the gate lets it. */
+/**
+ * Moves pods off the Kubernetes nodes in {@code spec.k8sNodeBlockList}, one at a time and after the
+ * safety checks.
+ *
+ * <p>A pod moves only if another Kubernetes node can run it and access its volumes; otherwise it
+ * would stay Pending or be deleted repeatedly. This policy runs after the rolling restart, which
+ * moves pods as well.
+ */
 public final class NodeBlockListPolicy implements ReconcilePolicy {
-  /** How soon it is asked again whether there is another node: no watch tells of nodes. */
-  private static final Duration AGAIN = Duration.ofMinutes(1);
+  /** Kubernetes nodes are not watched, so they are polled. */
+  private static final Duration RECHECK = Duration.ofMinutes(1);
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    List<ObservedPod> stranded = stranded(situation);
-    if (stranded.isEmpty()) {
+  public PolicyResult examine(ReconcileContext context) {
+    List<ObservedPod> blockedPods = blockedPods(context);
+    if (blockedPods.isEmpty()) {
       return new PolicyResult.InSync();
     }
-    return stranded.stream()
-        .filter(pod -> obstacle(situation, pod).isEmpty())
+    return blockedPods.stream()
+        .filter(pod -> obstacle(context, pod).isEmpty())
         .findFirst()
-        .map(pod -> move(situation, pod))
-        .orElseGet(() -> stay(situation, stranded.getFirst()));
+        .map(pod -> move(context, pod))
+        .orElseGet(() -> cannotMove(context, blockedPods.getFirst()));
   }
 
-  /** Pods on listed nodes: those whose server is down first, in each rack the last first. */
-  private static List<ObservedPod> stranded(ReconcileContext situation) {
-    Set<String> blocked = situation.spec().blockedMachines();
+  /**
+   * Returns the pods on blocked nodes, highest ordinal first, or only a pod whose server is down.
+   */
+  private static List<ObservedPod> blockedPods(ReconcileContext context) {
+    Set<String> blocked = context.spec().blockedMachines();
     List<ObservedPod> all =
-        RackTopology.of(situation.observed()).sets().stream()
+        RackTopology.of(context.observed()).sets().stream()
             .flatMap(set -> set.pods().reversed().stream())
-            .flatMap(name -> situation.observed().pod(name).stream())
+            .flatMap(name -> context.observed().pod(name).stream())
             .filter(pod -> !pod.terminating() && pod.isOnAnyNodeOf(blocked))
             .toList();
     Optional<ObservedPod> down =
@@ -49,37 +58,39 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
     return down.map(List::of).orElse(all);
   }
 
-  private static Optional<String> obstacle(ReconcileContext situation, ObservedPod pod) {
+  private static Optional<String> obstacle(ReconcileContext context, ObservedPod pod) {
     Rack rack =
-        RackTopology.of(situation.observed())
+        RackTopology.of(context.observed())
             .setOf(pod.name())
             .flatMap(RackStatefulSet::wanted)
             .orElse(Rack.IMPLICIT);
-    return ReschedulingCheck.obstacle(situation.observed(), pod, rack);
+    return ReschedulingCheck.obstacle(context.observed(), pod, rack);
   }
 
-  private static PolicyResult move(ReconcileContext situation, ObservedPod pod) {
+  private static PolicyResult move(ReconcileContext context, ObservedPod pod) {
     boolean down = pod.server().isKnownToBeDown();
     String why =
-        RestartReason.NODE_BLOCKED.text() + ": leaves node " + pod.nodeName().orElseThrow();
+        RestartReason.NODE_BLOCKED.text()
+            + ": moving off Kubernetes node "
+            + pod.nodeName().orElseThrow();
     return DisruptionPlanner.plan(
-        situation,
+        context,
         down
             ? DisruptionRequest.repair(pod.name(), RestartReason.NODE_BLOCKED)
             : DisruptionRequest.restart(List.of(pod.name()), RestartReason.NODE_BLOCKED),
-        "the move of " + pod.name() + " off node " + pod.nodeName().orElseThrow(),
-        List.of(DisruptionPlanner.restartStep(situation, pod, why)));
+        "Move of " + pod.name() + " off Kubernetes node " + pod.nodeName().orElseThrow(),
+        List.of(DisruptionPlanner.restartStep(context, pod, why)));
   }
 
-  private static PolicyResult stay(ReconcileContext situation, ObservedPod pod) {
+  private static PolicyResult cannotMove(ReconcileContext context, ObservedPod pod) {
     return new PolicyResult.Wait(
         new WaitReason(
             "NoEligibleNode",
             pod.name()
-                + " stays on node "
+                + " cannot be moved off Kubernetes node "
                 + pod.nodeName().orElseThrow()
-                + ", which is on the block list: "
-                + obstacle(situation, pod).orElse(""),
-            Optional.of(AGAIN)));
+                + ", which is in spec.k8sNodeBlockList: "
+                + obstacle(context, pod).orElse(""),
+            Optional.of(RECHECK)));
   }
 }

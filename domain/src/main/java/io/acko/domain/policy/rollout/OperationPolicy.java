@@ -18,87 +18,93 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Makes the pods of an operation on demand anew, as far as the gate lets it. */
+/**
+ * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
+ *
+ * <p>A pod that is down goes first, because no other pod passes the checks meanwhile. Rollouts,
+ * repairs and scale-downs take priority. {@code WarmRestart} is also a clean restart, because
+ * ACKO's signal crashes a Community Edition server (8.1.2).
+ */
 public final class OperationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    return situation
+  public PolicyResult examine(ReconcileContext context) {
+    return context
         .ledger()
         .operation()
         .filter(OperationState::isUnderWay)
-        .map(run -> pursue(situation, run))
+        .map(run -> advance(context, run))
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** Nobody is taken while another is under way, not even where the gate would ignore that one. */
-  private static PolicyResult pursue(ReconcileContext situation, OperationState run) {
-    List<ObservedPod> left = left(situation, run);
-    if (left.size() < run.due().size()) {
-      return awaitOthers(situation, run, left);
+  /** Waits for the previously restarted pod, even if maxIgnorablePods would ignore it. */
+  private static PolicyResult advance(ReconcileContext context, OperationState run) {
+    List<ObservedPod> remaining = remaining(context, run);
+    if (remaining.size() < run.due().size()) {
+      return awaitOthers(context, run, remaining);
     }
-    return left.stream()
+    return remaining.stream()
         .filter(pod -> pod.server().isKnownToBeDown())
         .findFirst()
-        .map(pod -> repair(situation, run, pod))
-        .orElseGet(() -> restart(situation, run, left.getFirst()));
+        .map(pod -> repair(context, run, pod))
+        .orElseGet(() -> restart(context, run, remaining.getFirst()));
   }
 
-  /** Who is still the pod that it was at the first look. */
-  private static List<ObservedPod> left(ReconcileContext situation, OperationState run) {
-    return RackTopology.of(situation.observed()).sets().stream()
+  /** Returns the pods that still have the UID recorded at the start of the operation. */
+  private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
+    return RackTopology.of(context.observed()).sets().stream()
         .flatMap(set -> set.pods().reversed().stream())
-        .flatMap(name -> situation.observed().pod(name).stream())
+        .flatMap(name -> context.observed().pod(name).stream())
         .filter(pod -> !pod.terminating() && run.isDue(pod.name(), pod.uid()))
         .toList();
   }
 
   private static PolicyResult restart(
-      ReconcileContext situation, OperationState run, ObservedPod pod) {
+      ReconcileContext context, OperationState run, ObservedPod pod) {
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.restart(List.of(pod.name()), RestartReason.of(run.kind())),
-        "the restart of " + pod.name() + of(run),
+        "Restart of " + pod.name() + of(run),
         List.of(
             DisruptionPlanner.restartStep(
-                situation, pod, RestartReason.of(run.kind()).text() + of(run))));
+                context, pod, RestartReason.of(run.kind()).text() + of(run))));
   }
 
-  /** A budget guards what serves; where most is down it would keep it so. */
+  /** Deletes rather than evicts: with several pods down, a PDB would block the repair forever. */
   private static PolicyResult repair(
-      ReconcileContext situation, OperationState run, ObservedPod pod) {
+      ReconcileContext context, OperationState run, ObservedPod pod) {
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.repair(pod.name(), RestartReason.of(run.kind())),
-        "the repair of " + pod.name() + of(run),
+        "Replacement of " + pod.name() + of(run),
         List.of(
             new Step.Delete(
                 new ObjectRef(ObjectKind.POD, pod.name()),
                 new WritePrecondition(pod.uid(), pod.version()),
-                "does not serve; " + RestartReason.of(run.kind()).text() + of(run))));
+                "pod is not ready; " + RestartReason.of(run.kind()).text() + of(run))));
   }
 
   private static PolicyResult awaitOthers(
-      ReconcileContext situation, OperationState run, List<ObservedPod> left) {
-    List<String> names = left.stream().map(ObservedPod::name).toList();
+      ReconcileContext context, OperationState run, List<ObservedPod> remaining) {
+    List<String> names = remaining.stream().map(ObservedPod::name).toList();
     String others =
         run.due().keySet().stream()
             .filter(name -> !names.contains(name))
-            .map(name -> name + trouble(situation, name))
+            .map(name -> name + problem(context, name))
             .collect(Collectors.joining(", "));
     return new PolicyResult.Wait(
         new WaitReason(
             "OperationInProgress",
-            "operation " + run.id() + " waits until it serves again: " + others,
+            "Operation " + run.id() + " is waiting for restarted pods to become ready: " + others,
             Optional.empty()));
   }
 
-  private static String trouble(ReconcileContext situation, String name) {
-    return situation
+  private static String problem(ReconcileContext context, String name) {
+    return context
         .observed()
         .pod(name)
         .flatMap(ObservedPod::problem)
-        .map(trouble -> " (" + trouble + ")")
+        .map(problem -> " (" + problem + ")")
         .orElse("");
   }
 

@@ -11,43 +11,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is left of racks that are no longer listed, once they are empty. */
+/** Deletes the StatefulSet and ConfigMap of a removed rack once it has no pods. */
 final class RemovedRackCleanup {
-  private static final String WHY = "its rack is no longer listed";
+  private static final String WHY = "its rack was removed from the spec";
 
   private RemovedRackCleanup() {}
 
-  static List<Step> of(ReconcileContext situation, RackTopology formation) {
+  static List<Step> of(ReconcileContext context, RackTopology topology) {
     return Stream.concat(
-            formation.sets().stream()
-                .filter(set -> set.wanted().isEmpty() && isEmpty(situation, set))
+            topology.sets().stream()
+                .filter(set -> set.wanted().isEmpty() && isEmpty(context, set))
                 .map(RackStatefulSet::object),
-            situation.observed().objects().values().stream()
-                .filter(object -> isStray(situation, formation, object)))
+            context.observed().objects().values().stream()
+                .filter(object -> isOrphanedConfigMap(context, topology, object)))
         .filter(object -> !object.terminating())
         .map(RemovedRackCleanup::remove)
         .toList();
   }
 
-  /** Told to have no pod, by a controller that knows it, and without one. */
-  private static boolean isEmpty(ReconcileContext situation, RackStatefulSet set) {
+  /** The StatefulSet has 0 replicas, its controller has observed that, and no pod is left. */
+  private static boolean isEmpty(ReconcileContext context, RackStatefulSet set) {
     return set.held() == 0
         && set.isSettled()
-        && situation.observed().pods().stream()
+        && context.observed().pods().stream()
             .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));
   }
 
-  /** A rack's configuration whose StatefulSet has gone. */
-  private static boolean isStray(
-      ReconcileContext situation, RackTopology formation, ObservedObject object) {
+  /** Matches the ConfigMap of a removed rack whose StatefulSet is gone. */
+  private static boolean isOrphanedConfigMap(
+      ReconcileContext context, RackTopology topology, ObservedObject object) {
     Optional<Integer> rack =
         object.ref().kind() == ObjectKind.CONFIG_MAP
-            ? situation.names().rackOf(object.ref())
+            ? context.names().rackOf(object.ref())
             : Optional.empty();
-    boolean ours = object.owner().equals(Optional.of(situation.resource().uid()));
+    boolean ours = object.owner().equals(Optional.of(context.resource().uid()));
     return ours
-        && rack.filter(id -> situation.spec().rack(id).isEmpty())
-            .filter(id -> formation.set(id).isEmpty())
+        && rack.filter(id -> context.spec().rack(id).isEmpty())
+            .filter(id -> topology.set(id).isEmpty())
             .isPresent();
   }
 

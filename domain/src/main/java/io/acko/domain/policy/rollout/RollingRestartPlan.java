@@ -21,10 +21,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which pods are still to be made anew, in what order.
+ * Determines which pods a rolling restart replaces next.
  *
- * @param outdated pods that the user wants otherwise: racks in the order of the spec, in each the
- *     highest ordinal first
+ * @param outdated the outdated pods: racks in spec order, and in each the highest ordinal first
  */
 record RollingRestartPlan(
     ObservedCluster observed,
@@ -49,18 +48,21 @@ record RollingRestartPlan(
   }
 
   /**
-   * The first that is broken: one that is surely down before one that may come up, and that before
-   * one that serves in a cluster of its own.
+   * Returns the first pod to repair: one that is down, then one that is unready, then one in a
+   * separate cluster, then one with a lost volume.
    */
   Optional<ObservedPod> broken() {
     return first(pod -> pod.server().isKnownToBeDown())
         .or(() -> first(pod -> pod.server() != ServerContainerState.READY))
         .or(() -> first(this::isStray))
-        .or(this::stranded);
+        .or(this::withLostVolume);
   }
 
-  /** One that is as wanted and cannot be placed, since its volume went with its node. */
-  private Optional<ObservedPod> stranded() {
+  /**
+   * Finds a pod that cannot be scheduled because its local volume was lost with its Kubernetes
+   * node.
+   */
+  private Optional<ObservedPod> withLostVolume() {
     return observed.pods().stream().filter(pod -> LostLocalPvcs.hold(observed, pod)).findFirst();
   }
 
@@ -68,20 +70,22 @@ record RollingRestartPlan(
     return outdated.stream().filter(test).findFirst();
   }
 
-  /** A pod is none for a rollout that has only led the others astray. */
+  /**
+   * Requires a recorded node loss. In a cluster of two, the pod that stayed also looks isolated.
+   */
   private boolean isStray(ObservedPod pod) {
     return ledger.disruption().lostNodes().containsKey(pod.name())
         && SplitBrainNodes.isStray(observed, pod.name());
   }
 
   /**
-   * Those that go together next. A pod that is to leave for good need not be made anew before. Who
-   * lacks a namespace is first: another may have its only copy so far.
+   * Returns the next batch. Pods that will be scaled down are skipped. Pods that lack a namespace
+   * go first, because another pod may hold its only replica so far.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         outdated.stream()
-            .filter(pod -> !isLeaving(pod) || wouldMissOthers())
+            .filter(pod -> !isSurplus(pod) || wouldFallBelowMinClusterSize())
             .sorted(Comparator.comparing(pod -> !NamespacePresence.lacksAny(observed, pod.name())))
             .toList();
     if (staying.isEmpty()) {
@@ -106,28 +110,34 @@ record RollingRestartPlan(
                 : RestartReason.MANUAL_RESTART);
   }
 
-  /** More than one only when asked for, when copies allow it, and when one has shown it works. */
+  /**
+   * The batch exceeds 1 only if requested, within the replication factor, and after one pod has
+   * succeeded.
+   */
   private int batch(RackStatefulSet set) {
     int asked =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
     return hasCanary(set) ? Math.max(1, Math.min(asked, ReplicaTolerance.spare(observed))) : 1;
   }
 
-  /** Of this very rack: a change may be of one rack alone. */
+  /** Checks this rack only, because a change may affect a single rack. */
   private boolean hasCanary(RackStatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
         .anyMatch(pod -> pod.isServerReady() && revisions.isCurrent(pod.name()));
   }
 
-  /** Whether servers as they were would serve nobody in a cluster as small as it is to become. */
-  private boolean wouldMissOthers() {
+  /**
+   * Returns whether the applied min-cluster-size exceeds the desired size, so that outdated nodes
+   * would stop serving.
+   */
+  private boolean wouldFallBelowMinClusterSize() {
     return observed.resource().status().appliedSpec().map(ClusterSpec::read).stream()
         .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
         .anyMatch(config -> config.leastServers() > observed.resource().spec().size());
   }
 
-  private boolean isLeaving(ObservedPod pod) {
+  private boolean isSurplus(ObservedPod pod) {
     return formation
         .setOf(pod.name())
         .filter(set -> set.pods().indexOf(pod.name()) >= set.target())

@@ -16,57 +16,66 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Brings every pod to what the user wants now, as far as the gate lets it. */
+/**
+ * Replaces outdated pods, after the safety checks.
+ *
+ * <p>Unhealthy outdated pods go first, because the cluster cannot become stable without them. Then
+ * one pod is restarted, and the rest follow in batches. Each batch waits until the previous one has
+ * rejoined and migrations have finished, so a bad change affects only the first pod. An up-to-date
+ * pod is not replaced for being unready, unless its local volume is lost.
+ */
 public final class RollingRestartPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    RollingRestartPlan rollout = RollingRestartPlan.of(situation.observed(), situation.ledger());
-    Optional<ObservedPod> broken = rollout.broken().filter(pod -> isToBeMended(situation, pod));
+  public PolicyResult examine(ReconcileContext context) {
+    RollingRestartPlan rollout = RollingRestartPlan.of(context.observed(), context.ledger());
+    Optional<ObservedPod> broken = rollout.broken().filter(pod -> needsRepair(context, pod));
     if (broken.isPresent()) {
-      return repair(situation, rollout, broken.get());
+      return repair(context, rollout, broken.get());
     }
-    // Who sleeps, or is to, takes up what is wanted on waking.
-    List<ObservedPod> next = situation.resource().rests() ? List.of() : rollout.next();
-    return next.isEmpty() ? new PolicyResult.InSync() : restart(situation, rollout, next);
+    // Hibernated pods get the new revision when they resume.
+    List<ObservedPod> next = context.resource().rests() ? List.of() : rollout.next();
+    return next.isEmpty() ? new PolicyResult.InSync() : restart(context, rollout, next);
   }
 
-  /** While a cluster wakes only who is down is mended: the others wait for it. */
-  private static boolean isToBeMended(ReconcileContext situation, ObservedPod pod) {
-    return situation.ledger().hibernation().isEmpty() || pod.server().isKnownToBeDown();
+  /**
+   * During a resume, only pods that are down are repaired. The unready ones are waiting for them.
+   */
+  private static boolean needsRepair(ReconcileContext context, ObservedPod pod) {
+    return context.ledger().hibernation().isEmpty() || pod.server().isKnownToBeDown();
   }
 
   private static PolicyResult restart(
-      ReconcileContext situation, RollingRestartPlan rollout, List<ObservedPod> pods) {
+      ReconcileContext context, RollingRestartPlan rollout, List<ObservedPod> pods) {
     List<String> names = pods.stream().map(ObservedPod::name).toList();
     RestartReason reason = rollout.reason(pods.getFirst());
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.restart(names, reason),
-        "the restart of " + String.join(", ", names),
+        "Restart of " + String.join(", ", names),
         pods.stream()
-            .map(pod -> DisruptionPlanner.restartStep(situation, pod, reason.text()))
+            .map(pod -> DisruptionPlanner.restartStep(context, pod, reason.text()))
             .toList());
   }
 
   private static PolicyResult repair(
-      ReconcileContext situation, RollingRestartPlan rollout, ObservedPod pod) {
+      ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
     RestartReason reason = rollout.reason(pod);
-    // A budget guards what serves. Where all is down, or nothing else is there, it would keep it
-    // so.
+    // A PDB protects ready pods. If all pods are down, or this is the only one, it would block the
+    // repair forever.
     boolean guarded =
         !pod.server().isKnownToBeDown()
-            && situation.hasEverComeTogether()
+            && context.hasEverComeTogether()
             && rollout.hasOthersThan(pod);
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.repair(pod.name(), reason),
-        "the repair of " + pod.name(),
+        "Replacement of " + pod.name(),
         Stream.concat(
-                LostLocalPvcs.release(situation.observed(), pod).stream(),
+                LostLocalPvcs.release(context.observed(), pod).stream(),
                 Stream.of(
                     guarded
-                        ? DisruptionPlanner.restartStep(situation, pod, reason.text())
+                        ? DisruptionPlanner.restartStep(context, pod, reason.text())
                         : remove(pod, reason)))
             .toList());
   }
@@ -75,6 +84,6 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     return new Step.Delete(
         new ObjectRef(ObjectKind.POD, pod.name()),
         new WritePrecondition(pod.uid(), pod.version()),
-        "does not serve; " + reason.text());
+        "pod is not ready; " + reason.text());
   }
 }

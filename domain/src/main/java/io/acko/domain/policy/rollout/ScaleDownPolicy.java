@@ -15,60 +15,62 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes away what is too much, as far as the gate lets it; growing is the workload's. */
+/**
+ * Removes surplus pods, one at a time in the whole cluster and after the safety checks. Each
+ * removal loses a replica, so removing several at once can lose data. {@code StatefulSetPolicy}
+ * scales up.
+ */
 public final class ScaleDownPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    RackTopology formation = RackTopology.of(situation.observed());
-    return clearing(situation, formation)
-        .or(() -> removal(situation, formation))
+  public PolicyResult examine(ReconcileContext context) {
+    RackTopology topology = RackTopology.of(context.observed());
+    return cleanup(context, topology)
+        .or(() -> removal(context, topology))
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** An empty set stays as long as its last pod may have to come back. */
-  private static Optional<PolicyResult> clearing(
-      ReconcileContext situation, RackTopology formation) {
+  /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
+  private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
     List<Step> steps =
-        situation.ledger().disruption().scaleDown().isPresent()
+        context.ledger().disruption().scaleDown().isPresent()
             ? List.of()
-            : RemovedRackCleanup.of(situation, formation);
+            : RemovedRackCleanup.of(context, topology);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }
 
-  private static Optional<PolicyResult> removal(
-      ReconcileContext situation, RackTopology formation) {
-    return formation.sets().stream()
+  private static Optional<PolicyResult> removal(ReconcileContext context, RackTopology topology) {
+    return topology.sets().stream()
         .filter(set -> set.surplus() > 0)
         .max(Comparator.comparingInt(RackStatefulSet::surplus))
         .map(
             set ->
-                situation
+                context
                     .ledger()
                     .disruption()
                     .scaleDownRollback()
-                    .map(ScaleDownPolicy::refused)
-                    .orElseGet(() -> remove(situation, set)));
+                    .map(ScaleDownPolicy::rolledBack)
+                    .orElseGet(() -> remove(context, set)));
   }
 
-  private static PolicyResult refused(ScaleDownRollback undone) {
+  private static PolicyResult rolledBack(ScaleDownRollback rollback) {
     return new PolicyResult.Wait(
         new WaitReason(
             "ScaleDownRolledBack",
-            undone.statefulSet()
+            rollback.statefulSet()
                 + " keeps "
-                + undone.replicas()
-                + " pods until spec changes, since records were missing with one less: "
-                + undone.missing(),
+                + rollback.replicas()
+                + " pods until the spec changes, because records were missing after the scale-down: "
+                + rollback.missing(),
             Optional.empty()));
   }
 
-  private static PolicyResult remove(ReconcileContext situation, RackStatefulSet set) {
+  private static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod()),
-        "the removal of " + set.lastPod(),
-        List.of(rescale(set, set.replicas() - 1, set.lastPod() + " leaves")));
+        "Removal of " + set.lastPod(),
+        List.of(rescale(set, set.replicas() - 1, set.lastPod() + " is scaled down")));
   }
 
   private static Step rescale(RackStatefulSet set, int replicas, String why) {

@@ -21,109 +21,119 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Follows a removal until the others are at rest without it, or undoes it. */
+/**
+ * Verifies the record counts after a scale-down, and rolls it back if records are missing.
+ *
+ * <p>The removed pod returns with its PVC, which may hold the only replica. If the counts match,
+ * the other nodes get {@code tip-clear} and {@code services-alumni-reset}, or they would look for
+ * the removed node forever. This policy runs before restarts, because each would otherwise wait for
+ * the other.
+ */
 public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    return putBack(situation)
+  public PolicyResult examine(ReconcileContext context) {
+    return restore(context)
         .or(
             () ->
-                situation
+                context
                     .ledger()
                     .disruption()
                     .scaleDown()
-                    .flatMap(left -> follow(situation, left)))
+                    .flatMap(scaleDown -> follow(context, scaleDown)))
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** A pod whose leaving cost records comes back, whatever is wanted now. */
-  private static Optional<PolicyResult> putBack(ReconcileContext situation) {
-    RackTopology formation = RackTopology.of(situation.observed());
-    return situation
+  /** Restores a pod whose removal lost records, regardless of the current spec. */
+  private static Optional<PolicyResult> restore(ReconcileContext context) {
+    RackTopology topology = RackTopology.of(context.observed());
+    return context
         .ledger()
         .disruption()
         .scaleDownRollback()
         .flatMap(
-            undone ->
-                formation
-                    .named(undone.statefulSet())
-                    .filter(set -> set.held() < undone.replicas())
-                    .map(set -> new PolicyResult.Apply(List.of(again(set, undone)))));
+            rollback ->
+                topology
+                    .named(rollback.statefulSet())
+                    .filter(set -> set.held() < rollback.replicas())
+                    .map(set -> new PolicyResult.Apply(List.of(scaleBack(set, rollback)))));
   }
 
-  private static Step again(RackStatefulSet set, ScaleDownRollback undone) {
+  private static Step scaleBack(RackStatefulSet set, ScaleDownRollback rollback) {
     return new Step.Scale(
         set.object().ref(),
         set.replicas(),
-        undone.replicas(),
+        rollback.replicas(),
         new WritePrecondition(set.object().uid(), set.object().version()),
-        undone.missing());
+        rollback.missing());
   }
 
-  /** Nothing to say until the others are at rest: broken pods may have to be mended for that. */
-  private static Optional<PolicyResult> follow(ReconcileContext situation, ScaleDownProgress left) {
-    return switch (DisruptionGuard.rest(
-        situation.observed(), situation.ledger(), situation.now())) {
+  /** Does not block while the cluster is unstable, because pods may need a repair first. */
+  private static Optional<PolicyResult> follow(
+      ReconcileContext context, ScaleDownProgress scaleDown) {
+    return switch (DisruptionGuard.rest(context.observed(), context.ledger(), context.now())) {
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
           Optional.of(
-              missing(situation, left)
-                  .map(what -> undo(situation, left, what))
-                  .orElseGet(() -> forget(situation, left)));
+              missing(context, scaleDown)
+                  .map(what -> rollBack(context, scaleDown, what))
+                  .orElseGet(() -> clearSeeds(context, scaleDown)));
     };
   }
 
-  /** For the sake of a pod that did not serve nothing can be missing. */
-  private static Optional<String> missing(ReconcileContext situation, ScaleDownProgress left) {
-    return left.served()
+  /** Removing a pod that was not ready cannot change the record counts. */
+  private static Optional<String> missing(ReconcileContext context, ScaleDownProgress scaleDown) {
+    return scaleDown.served()
         ? RecordCountCheck.missing(
-            left.removal().records(), situation.observed(), situation.ledger(), situation.now())
+            scaleDown.removal().records(), context.observed(), context.ledger(), context.now())
         : Optional.empty();
   }
 
-  private static PolicyResult undo(
-      ReconcileContext situation, ScaleDownProgress left, String missing) {
-    ScaleDownRollback undone =
+  private static PolicyResult rollBack(
+      ReconcileContext context, ScaleDownProgress scaleDown, String missing) {
+    ScaleDownRollback rollback =
         new ScaleDownRollback(
-            left.removal().statefulSet(),
-            left.removal().replicas(),
+            scaleDown.removal().statefulSet(),
+            scaleDown.removal().replicas(),
             missing,
-            situation.resource().generation());
+            context.resource().generation());
     return new PolicyResult.Wait(
         new WaitReason(
             "RecordsMissing",
-            String.join(", ", left.pods().keySet()) + " comes back: " + missing,
+            String.join(", ", scaleDown.pods().keySet())
+                + " is being restored because records are missing after the scale-down: "
+                + missing,
             Optional.empty()),
         Optional.of(
-            situation
+            context
                 .ledger()
                 .withDisruption(
-                    state -> state.withoutScaleDown().withScaleDownRollback(Optional.of(undone)))));
+                    state ->
+                        state.withoutScaleDown().withScaleDownRollback(Optional.of(rollback)))));
   }
 
-  private static PolicyResult forget(ReconcileContext situation, ScaleDownProgress left) {
+  private static PolicyResult clearSeeds(ReconcileContext context, ScaleDownProgress scaleDown) {
     List<HostAndPort> seeds =
-        left.pods().keySet().stream().flatMap(pod -> seeds(situation, left, pod)).toList();
-    Step forget =
+        scaleDown.pods().keySet().stream().flatMap(pod -> seeds(context, scaleDown, pod)).toList();
+    Step clearSeeds =
         new Step.SendInfoCommands(
-            situation.names().self(),
-            situation.observed().servers(),
+            context.names().self(),
+            context.observed().servers(),
             List.of(new AdminCommand.TipClear(seeds), new AdminCommand.AlumniReset()));
     return new PolicyResult.Apply(
-        List.of(forget),
+        List.of(clearSeeds),
         Optional.empty(),
-        Optional.of(situation.ledger().withDisruption(state -> state.withoutScaleDown())));
+        Optional.of(context.ledger().withDisruption(state -> state.withoutScaleDown())));
   }
 
   private static Stream<HostAndPort> seeds(
-      ReconcileContext situation, ScaleDownProgress left, String pod) {
+      ReconcileContext context, ScaleDownProgress scaleDown, String pod) {
     Rack rack =
-        RackTopology.of(situation.observed())
-            .named(left.removal().statefulSet())
+        RackTopology.of(context.observed())
+            .named(scaleDown.removal().statefulSet())
             .flatMap(RackStatefulSet::wanted)
             .orElse(Rack.IMPLICIT);
-    int port = ServerConfig.of(situation.spec(), rack).heartbeatPort();
-    return situation.names().podAddresses(pod).stream().map(host -> new HostAndPort(host, port));
+    int port = ServerConfig.of(context.spec(), rack).heartbeatPort();
+    return context.names().podAddresses(pod).stream().map(host -> new HostAndPort(host, port));
   }
 }

@@ -11,16 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Says why a cluster does not grow although it is to: the workload leaves such pods out. */
+/**
+ * Reports a stale PVC that blocks a scale-up. The missing pod cannot report that itself, and the
+ * cluster would otherwise look complete.
+ */
 public final class ScaleUpBlockedPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    List<Rack> racks = situation.spec().racks();
-    List<Integer> replicas = ScaleUpCalculator.replicas(situation.observed());
+  public PolicyResult examine(ReconcileContext context) {
+    List<Rack> racks = context.spec().racks();
+    List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     return IntStream.range(0, racks.size())
-        .filter(i -> replicas.get(i) < situation.spec().rackSizes().get(i))
-        .mapToObj(i -> StalePvcCheck.obstacle(situation.observed(), racks.get(i), replicas.get(i)))
+        .filter(i -> replicas.get(i) < context.spec().rackSizes().get(i))
+        .mapToObj(i -> StalePvcCheck.obstacle(context.observed(), racks.get(i), replicas.get(i)))
         .flatMap(Optional::stream)
         .findFirst()
         .<PolicyResult>map(

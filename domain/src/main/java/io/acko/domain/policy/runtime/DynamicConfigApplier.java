@@ -20,21 +20,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Bringing servers to what is wanted of them. */
+/** Applies a dynamic configuration change to the running Aerospike nodes. */
 record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) {
 
-  /** Nothing is told before it is written down what every server has. */
+  /** Records the current values of all nodes before any command is sent. */
   PolicyResult begin() {
     Optional<PolicyResult> waiting = SetConfigSteps.unknown(situation, plan.targets());
     if (waiting.isPresent()) {
       return waiting.get();
     }
     if (SetConfigSteps.differing(situation, plan.targets()).isEmpty()) {
-      return PolicyResult.of(marks());
+      return PolicyResult.of(recordHashes());
     }
     SortedMap<String, Uid> servers = new TreeMap<>();
     plan.targets().forEach((pod, target) -> servers.put(pod, target.pod().uid()));
-    return announce(
+    return recordRollout(
         new DynamicConfigRollout(
             plan.wish(),
             DynamicConfigRollout.Stage.APPLYING,
@@ -46,39 +46,39 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
             situation.now().truncatedTo(ChronoUnit.MILLIS)));
   }
 
-  PolicyResult goOn(DynamicConfigRollout trial) {
-    if (!knowsAll(trial)) {
-      return extend(trial);
+  PolicyResult goOn(DynamicConfigRollout rollout) {
+    if (!coversAllTargets(rollout)) {
+      return extend(rollout);
     }
     SortedMap<String, Target> differing = SetConfigSteps.differing(situation, plan.targets());
-    if (!differing.isEmpty() && trial.tries() < SetConfigSteps.TRIES) {
-      return tell(trial, differing);
+    if (!differing.isEmpty() && rollout.tries() < SetConfigSteps.TRIES) {
+      return send(rollout, differing);
     }
     if (!differing.isEmpty()) {
-      return announce(
-          trial
+      return recordRollout(
+          rollout
               .in(DynamicConfigRollout.Stage.RESTORING)
               .refusedBy(SetConfigSteps.refusals(situation, differing)));
     }
     return SetConfigSteps.unknown(situation, plan.targets()).orElseGet(this::finish);
   }
 
-  private boolean knowsAll(DynamicConfigRollout trial) {
+  private boolean coversAllTargets(DynamicConfigRollout rollout) {
     return plan.targets().values().stream()
         .allMatch(
             target ->
                 Optional.of(target.pod().uid())
-                    .equals(Optional.ofNullable(trial.servers().get(target.pod().name()))));
+                    .equals(Optional.ofNullable(rollout.servers().get(target.pod().name()))));
   }
 
-  /** A server that has come back meanwhile with the former file is one more to be told. */
-  private PolicyResult extend(DynamicConfigRollout trial) {
+  /** Adds the nodes that have restarted meanwhile with the previous configuration file. */
+  private PolicyResult extend(DynamicConfigRollout rollout) {
     Optional<PolicyResult> waiting = SetConfigSteps.unknown(situation, plan.targets());
     if (waiting.isPresent()) {
       return waiting.get();
     }
-    SortedMap<String, Uid> servers = new TreeMap<>(trial.servers());
-    SortedMap<String, SortedMap<String, String>> before = new TreeMap<>(trial.before());
+    SortedMap<String, Uid> servers = new TreeMap<>(rollout.servers());
+    SortedMap<String, SortedMap<String, String>> before = new TreeMap<>(rollout.before());
     plan.targets()
         .forEach(
             (pod, target) -> {
@@ -87,43 +87,44 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
                 before.put(pod, readings().getOrDefault(pod, new TreeMap<>()));
               }
             });
-    return announce(
+    return recordRollout(
         new DynamicConfigRollout(
-            trial.wish(),
-            trial.stage(),
-            trial.tries(),
+            rollout.wish(),
+            rollout.stage(),
+            rollout.tries(),
             servers,
             hashes(),
             before,
-            trial.refused(),
-            trial.since()));
+            rollout.refused(),
+            rollout.since()));
   }
 
-  private PolicyResult announce(DynamicConfigRollout trial) {
+  private PolicyResult recordRollout(DynamicConfigRollout rollout) {
     return new PolicyResult.Wait(
         new WaitReason(
             SetConfigSteps.REASON,
-            "settings of running servers are changed: "
-                + String.join(", ", plan.targets().keySet()),
+            "Applying the dynamic configuration to " + String.join(", ", plan.targets().keySet()),
             Optional.of(SetConfigSteps.SOON)),
-        Optional.of(situation.ledger().withDynamicConfig(Optional.of(trial))));
+        Optional.of(situation.ledger().withDynamicConfig(Optional.of(rollout))));
   }
 
-  private PolicyResult tell(DynamicConfigRollout trial, SortedMap<String, Target> differing) {
+  private PolicyResult send(DynamicConfigRollout rollout, SortedMap<String, Target> differing) {
     List<Step> steps = new ArrayList<>();
     differing.forEach(
         (pod, target) -> {
-          List<AdminCommand> orders =
+          List<AdminCommand> commands =
               target.settings().stream()
                   .filter(setting -> !SetConfigSteps.has(situation, pod, setting, setting.value()))
                   .map(setting -> setting.orderFor(setting.value()))
                   .toList();
-          SetConfigSteps.step(situation, pod, orders).ifPresent(steps::add);
+          SetConfigSteps.step(situation, pod, commands).ifPresent(steps::add);
         });
-    return SetConfigSteps.acting(situation, steps, trial.triedAgain());
+    return SetConfigSteps.acting(situation, steps, rollout.triedAgain());
   }
 
-  /** All have it: the cluster is to go by it, and the pods are what was wanted. */
+  /**
+   * All nodes have the new values: reclusters if required, and records the new hash on the pods.
+   */
   private PolicyResult finish() {
     List<Step> steps = new ArrayList<>();
     if (plan.targets().values().stream().anyMatch(Target::together)) {
@@ -133,14 +134,14 @@ record DynamicConfigApplier(ReconcileContext situation, DynamicConfigPlan plan) 
               situation.observed().servers(),
               List.of(new AdminCommand.Recluster())));
     }
-    steps.addAll(marks());
+    steps.addAll(recordHashes());
     return new PolicyResult.Apply(
         steps,
         Optional.empty(),
         Optional.of(situation.ledger().withDynamicConfig(Optional.empty())));
   }
 
-  private List<Step> marks() {
+  private List<Step> recordHashes() {
     return plan.targets().values().stream()
         .filter(Target::whole)
         .<Step>map(

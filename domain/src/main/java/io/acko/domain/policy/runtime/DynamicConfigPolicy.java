@@ -7,33 +7,40 @@ import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.status.DynamicConfigRollout;
 import java.util.Optional;
 
-/** Tells running servers what they can take without a restart. */
+/**
+ * Applies configuration changes that need no restart with {@code set-config}.
+ *
+ * <p>It records the current values, sets the new ones, and reads them back, because the server
+ * responds {@code ok} to some values that it treats as 0. A pod's configuration hash changes only
+ * after the read-back. If any node rejects the change, all nodes are rolled back.
+ */
 public final class DynamicConfigPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    Optional<DynamicConfigPlan> plan = situation.live();
-    Optional<DynamicConfigRollout> trial = situation.ledger().dynamicConfig();
-    if (trial.isPresent() && isAnother(plan, trial.get())) {
-      return new DynamicConfigRollback(situation, trial.get()).thenForget();
+  public PolicyResult examine(ReconcileContext context) {
+    Optional<DynamicConfigPlan> plan = context.live();
+    Optional<DynamicConfigRollout> rollout = context.ledger().dynamicConfig();
+    if (rollout.isPresent() && isSuperseded(plan, rollout.get())) {
+      return new DynamicConfigRollback(context, rollout.get()).thenForget();
     }
     if (plan.isEmpty()) {
       return new PolicyResult.InSync();
     }
-    DynamicConfigApplier application = new DynamicConfigApplier(situation, plan.get());
-    return trial
+    DynamicConfigApplier applier = new DynamicConfigApplier(context, plan.get());
+    return rollout
         .map(
             begun ->
                 switch (begun.stage()) {
-                  case APPLYING -> application.goOn(begun);
-                  case RESTORING -> new DynamicConfigRollback(situation, begun).thenRest();
-                  case RESTORED -> new DynamicConfigRollback(situation, begun).rest();
+                  case APPLYING -> applier.goOn(begun);
+                  case RESTORING -> new DynamicConfigRollback(context, begun).thenRest();
+                  case RESTORED -> new DynamicConfigRollback(context, begun).rest();
                 })
-        .orElseGet(application::begin);
+        .orElseGet(applier::begin);
   }
 
-  /** What was begun for another wish is taken back before anything else is begun. */
-  private static boolean isAnother(Optional<DynamicConfigPlan> plan, DynamicConfigRollout trial) {
-    return plan.filter(wanted -> wanted.wish().equals(trial.wish())).isEmpty();
+  /** A rollout for a different configuration is rolled back before a new one starts. */
+  private static boolean isSuperseded(
+      Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
+    return plan.filter(desired -> desired.wish().equals(rollout.wish())).isEmpty();
   }
 }

@@ -12,27 +12,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Giving servers back what they had before a trial. */
+/** Restores the values that the Aerospike nodes had before a dynamic configuration change. */
 record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout trial) {
 
-  /** For a wish that has changed meanwhile: nothing is left of the trial then. */
+  /** Rolls back a superseded change and then discards its state. */
   PolicyResult thenForget() {
     return trial.stage() == DynamicConfigRollout.Stage.RESTORED
-        ? remembering(situation.ledger().withDynamicConfig(Optional.empty()))
-        : towards(situation.ledger().withDynamicConfig(Optional.empty()));
+        ? store(situation.ledger().withDynamicConfig(Optional.empty()))
+        : restoreThenStore(situation.ledger().withDynamicConfig(Optional.empty()));
   }
 
-  /** For a wish that servers refuse: it is remembered as refused. */
+  /** Rolls back a rejected change and records it as rejected. */
   PolicyResult thenRest() {
-    return towards(
+    return restoreThenStore(
         situation
             .ledger()
             .withDynamicConfig(Optional.of(trial.in(DynamicConfigRollout.Stage.RESTORED))));
   }
 
   /**
-   * What running servers refuse is not tried on one that starts either. A pod that is broken is
-   * another matter, and the restart's to mend.
+   * Blocks restarts, so that a rejected configuration is not tried on a starting node. If a pod is
+   * unhealthy, the rolling restart may proceed to repair it.
    */
   PolicyResult rest() {
     boolean broken =
@@ -43,18 +43,18 @@ record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout tr
         : new PolicyResult.Wait(
             new WaitReason(
                 "DynamicConfigRejected",
-                "running servers do not take the changed settings and have what they had; correct"
-                    + " the configuration, or set enableDynamicConfigUpdate to false to have it"
-                    + " brought about by restarts",
+                "Aerospike rejected the dynamic configuration change, and the previous values"
+                    + " were restored. Correct spec.aerospikeConfig, or set "
+                    + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart",
                 Optional.empty()));
   }
 
-  private PolicyResult towards(OperatorState after) {
+  private PolicyResult restoreThenStore(OperatorState after) {
     List<ConfigDrift> drifts = ConfigDrift.of(situation.observed(), trial);
     List<ConfigDrift> known = drifts.stream().filter(drift -> drift.has().isPresent()).toList();
     if (known.isEmpty()) {
       return drifts.isEmpty()
-          ? remembering(after)
+          ? store(after)
           : SetConfigSteps.waiting(drifts.stream().map(ConfigDrift::text).toList());
     }
     List<Step> steps = new ArrayList<>();
@@ -79,11 +79,11 @@ record DynamicConfigRollback(ReconcileContext situation, DynamicConfigRollout tr
         restoring.tries() < SetConfigSteps.TRIES ? restoring.triedAgain() : restoring);
   }
 
-  private PolicyResult remembering(OperatorState after) {
+  private PolicyResult store(OperatorState after) {
     return new PolicyResult.Wait(
         new WaitReason(
             SetConfigSteps.REASON,
-            "running servers have what they had before",
+            "The previous configuration is restored on all Aerospike nodes",
             Optional.of(SetConfigSteps.SOON)),
         Optional.of(after));
   }

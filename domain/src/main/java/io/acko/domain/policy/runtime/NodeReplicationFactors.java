@@ -15,14 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What replication factors the running servers have, and those that start would have. */
+/** Compares the desired replication factors with those of the running nodes and the ConfigMaps. */
 record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wanted) {
 
   private ObservedCluster observed() {
     return situation.observed();
   }
 
-  /** Whether a file would give a server that starts with it another factor than is wanted. */
+  /**
+   * Returns whether a ConfigMap would start a node with a replication factor other than the desired
+   * one.
+   */
   boolean wouldStartOtherwise() {
     return observed().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
@@ -35,7 +38,7 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
     return situation.owned(ref).isPresent() && situation.names().rackOf(ref).isPresent();
   }
 
-  /** Those that are known to have another factor than is wanted. */
+  /** Returns the nodes that are known to run with a different replication factor. */
   List<AerospikeEndpoint> others() {
     return observed().servers().stream()
         .filter(node -> running(node.pod()).known().filter(wanted::differFrom).isPresent())
@@ -46,14 +49,16 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
     return observed().node(pod).then(ReplicationFactors::of);
   }
 
-  /** What a server is told to have what is wanted; nothing if nobody knows what it has. */
+  /**
+   * Returns the commands that set the desired factors on a node; none if its factors are unknown.
+   */
   List<AdminCommand> orders(String pod) {
     return running(pod).known().map(wanted::orders).orElse(List.of());
   }
 
   /**
-   * Servers of which nobody knows what they have, or will have in a moment. One that is down, or
-   * was never started, is not waited for: what it waits for may be the very change.
+   * Describes the nodes whose replication factors are unknown or about to change. A pod that is
+   * down or never started is not awaited, because it may be waiting for this change.
    */
   List<String> unknown() {
     List<String> unknown = new ArrayList<>();
@@ -62,14 +67,16 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
         case ABSENT, ENDED -> {}
         case RUNNING -> unknown.add(hanging(pod.name()));
         case UNKNOWN ->
-            unknown.add("nobody can tell whether the server of " + pod.name() + " runs");
+            unknown.add("the state of the Aerospike container in " + pod.name() + " is unknown");
         case READY -> {
           if (pod.terminating()) {
-            unknown.add(pod.name() + " is on its way out");
+            unknown.add(pod.name() + " is terminating");
           } else {
             running(pod.name())
                 .unknown()
-                .ifPresent(why -> unknown.add(pod.name() + " leaves it open: " + why));
+                .ifPresent(
+                    why ->
+                        unknown.add(pod.name() + " did not report its replication factor: " + why));
           }
         }
       }
@@ -77,29 +84,32 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
     return unknown;
   }
 
-  /** One that is down is not waited for, so deleting the pod of one that hangs is a way out. */
+  /** A pod that is down is not awaited, so deleting a hanging pod unblocks the change. */
   private static String hanging(String pod) {
     return pod
-        + " runs and is not ready; if it hangs, kubectl delete pod "
+        + " is running but not ready; if it hangs, kubectl delete pod "
         + pod
-        + " lets the change go on, at the cost of what that server alone holds in memory";
-  }
-
-  /** Whether the cluster at rest still goes by other factors than all its servers have. */
-  boolean goByOthers() {
-    return observed().servers().stream()
-            .allMatch(
-                node -> observed().node(node.pod()).known().filter(this::isAtRest).isPresent())
-        && observed().servers().stream()
-            .flatMap(this::namespaces)
-            .anyMatch(NodeReplicationFactors::isLate);
+        + " unblocks the change but loses the in-memory data that only this pod holds";
   }
 
   /**
-   * One that takes others for members than those that were asked may know of one that has another
-   * factor; whoever makes them agree anew then stops all of them (8.1.2).
+   * Returns whether the cluster is stable but its effective replication factor lags the configured
+   * one.
    */
-  private boolean isAtRest(AerospikeNodeInfo node) {
+  boolean goByOthers() {
+    return observed().servers().stream()
+            .allMatch(
+                node -> observed().node(node.pod()).known().filter(this::isStable).isPresent())
+        && observed().servers().stream()
+            .flatMap(this::namespaces)
+            .anyMatch(NodeReplicationFactors::isLagging);
+  }
+
+  /**
+   * A node that counts more members than were queried may know one with a different factor. A
+   * recluster would then stall the whole cluster (server 8.1.2).
+   */
+  private boolean isStable(AerospikeNodeInfo node) {
     return node.membership().size().is(observed().servers().size())
         && node.migrations().allowed().is(true)
         && node.migrations().partitionsRemaining().is(0L);
@@ -111,7 +121,7 @@ record NodeReplicationFactors(ReconcileContext situation, ReplicationFactors wan
         .flatMap(all -> all.values().stream());
   }
 
-  private static boolean isLate(ObservedNamespace namespace) {
+  private static boolean isLagging(ObservedNamespace namespace) {
     return namespace
         .wantedReplicationFactor()
         .then(

@@ -26,18 +26,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Sees to it that no server starts with another replication factor than the running ones have. */
+/**
+ * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
+ *
+ * <p>Nodes with different factors admit no members and stop migrating until one of them leaves
+ * (server 8.1.2). Even a scale-up from one node to two can cause that. No ConfigMap or StatefulSet
+ * changes until every running node reports the new factor, regardless of {@code
+ * enableDynamicConfigUpdate}. A node that was orphaned meanwhile is recreated once the factors are
+ * equal.
+ */
 public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    // What a template says of it is not known then; nothing is applied without it.
-    if (situation.resource().template() instanceof TemplateResolution.Unavailable) {
+  public PolicyResult examine(ReconcileContext context) {
+    // The template may set the replication factor, and nothing is applied without it.
+    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
     NodeReplicationFactors servers =
-        new NodeReplicationFactors(situation, ReplicationFactors.of(situation.spec()));
+        new NodeReplicationFactors(context, ReplicationFactors.of(context.spec()));
     List<String> unknown = servers.unknown();
     List<AerospikeEndpoint> others = servers.others();
     boolean changes = servers.wouldStartOtherwise();
@@ -45,100 +53,100 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       return waiting(unknown);
     }
     if (!others.isEmpty()) {
-      return tell(situation, servers, others);
+      return setFactors(context, servers, others);
     }
-    return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : settle(situation, servers);
+    return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }
 
   private static PolicyResult waiting(List<String> unknown) {
     return new PolicyResult.Wait(
         new WaitReason(
             "ReplicationFactorUnknown",
-            "the replication factor changes, and nothing is started before every running server"
-                + " has the new one: "
+            "No pod is started until every running Aerospike node has the new replication"
+                + " factor: "
                 + String.join("; ", unknown.stream().limit(3).toList()),
             Optional.of(SOON)));
   }
 
-  /** Nothing else in this pass: only reading back will tell whether they took it. */
-  private static PolicyResult tell(
-      ReconcileContext situation, NodeReplicationFactors servers, List<AerospikeEndpoint> others) {
+  /**
+   * Nothing else runs in this reconcile: only the next read shows whether the commands took effect.
+   */
+  private static PolicyResult setFactors(
+      ReconcileContext context, NodeReplicationFactors servers, List<AerospikeEndpoint> others) {
     List<Step> steps =
         others.stream()
             .<Step>map(
                 node ->
                     new Step.SendInfoCommands(
-                        situation.names().self(), List.of(node), servers.orders(node.pod())))
+                        context.names().self(), List.of(node), servers.orders(node.pod())))
             .toList();
     Optional<OperatorState> same =
-        Optional.of(
-            DisruptionStateTracker.withoutIdleWord(situation.ledger(), situation.observed()));
+        Optional.of(DisruptionStateTracker.withoutIdleWord(context.ledger(), context.observed()));
     return new PolicyResult.Apply(steps, same, same);
   }
 
-  /** All servers have what is wanted, and so has every file. */
-  private static PolicyResult settle(ReconcileContext situation, NodeReplicationFactors servers) {
-    Optional<ObservedPod> shutOut =
-        situation.observed().pods().stream()
+  /** Runs when all nodes and ConfigMaps have the desired factors. */
+  private static PolicyResult recover(ReconcileContext context, NodeReplicationFactors servers) {
+    Optional<ObservedPod> orphan =
+        context.observed().pods().stream()
             .filter(ObservedPod::isServerReady)
-            .filter(pod -> OrphanNodes.isShutOut(situation.observed(), pod.name()))
+            .filter(pod -> OrphanNodes.isShutOut(context.observed(), pod.name()))
             .findFirst();
-    if (shutOut.isPresent()) {
-      return makeAnew(situation, shutOut.get());
+    if (orphan.isPresent()) {
+      return replaceOrphan(context, orphan.get());
     }
-    Optional<PolicyResult> thaw = thaw(situation);
-    if (thaw.isPresent()) {
-      return thaw.get();
+    Optional<PolicyResult> resumeMigrations = resumeMigrations(context);
+    if (resumeMigrations.isPresent()) {
+      return resumeMigrations.get();
     }
     return servers.goByOthers()
         ? new PolicyResult.Apply(
             List.of(
                 new Step.SendInfoCommands(
-                    situation.names().self(),
-                    situation.observed().servers(),
+                    context.names().self(),
+                    context.observed().servers(),
                     List.of(new AdminCommand.Recluster()))))
         : new PolicyResult.InSync();
   }
 
   /**
-   * Nobody else frees a cluster whose members met with unequal factors. The first is taken: the
-   * principal is who has the highest id.
+   * Restarts one pod to resume stalled migrations. It picks the first, because the principal has
+   * the highest node ID.
    */
-  private static Optional<PolicyResult> thaw(ReconcileContext situation) {
-    if (!StalledMigrations.isWhole(situation.observed(), situation.ledger(), situation.now())) {
+  private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
+    if (!StalledMigrations.isWhole(context.observed(), context.ledger(), context.now())) {
       return Optional.empty();
     }
-    ObservedPod first = situation.observed().pods().getFirst();
+    ObservedPod first = context.observed().pods().getFirst();
     DisruptionRequest request =
         DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
     return switch (DisruptionGuard.examine(
-        situation.observed(), situation.ledger(), request, situation.now())) {
-      // What it would take may come by itself, and others must not wait for it here.
+        context.observed(), context.ledger(), request, context.now())) {
+      // The blocker may clear by itself, and other policies must not wait for it.
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
           Optional.of(
               DisruptionPlanner.plan(
-                  situation,
+                  context,
                   request,
-                  "the restart of "
+                  "Restart of "
                       + first.name()
-                      + ", without which nothing would migrate any more since replication factors"
-                      + " were unequal,",
+                      + " (to resume migrations that stalled on different replication factors)",
                   List.of(
                       DisruptionPlanner.restartStep(
-                          situation, first, "frees a cluster in which nothing migrates"))));
+                          context, first, "resumes stalled migrations"))));
     };
   }
 
-  private static PolicyResult makeAnew(ReconcileContext situation, ObservedPod pod) {
+  private static PolicyResult replaceOrphan(ReconcileContext context, ObservedPod pod) {
     return DisruptionPlanner.plan(
-        situation,
+        context,
         DisruptionRequest.repair(pod.name(), RestartReason.CONFIG_CHANGED),
-        "the repair of " + pod.name(),
+        "Replacement of " + pod.name(),
         List.of(
             new Step.Delete(
                 new ObjectRef(ObjectKind.POD, pod.name()),
                 new WritePrecondition(pod.uid(), pod.version()),
-                "was shut out of the cluster by unequal replication factors")));
+                "it could not join the cluster because replication factors differed")));
   }
 }

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What applying and restoring have in common. */
+/** Steps shared by applying and rolling back a dynamic configuration change. */
 final class SetConfigSteps {
-  /** How often servers are told the same. */
+  /** How many times the same command is sent. */
   static final int TRIES = 3;
 
   static final String REASON = "ApplyingDynamicConfig";
@@ -30,25 +30,25 @@ final class SetConfigSteps {
 
   private SetConfigSteps() {}
 
-  static boolean has(ReconcileContext situation, String pod, DynamicSetting setting, String value) {
-    return situation.observed().aerospike().settings().of(pod, setting.beginning()).is(value);
+  static boolean has(ReconcileContext context, String pod, DynamicSetting setting, String value) {
+    return context.observed().aerospike().settings().of(pod, setting.beginning()).is(value);
   }
 
-  /** Those that are known to have another value than they are to have. */
+  /** Returns the targets that are known to have a value other than the desired one. */
   static SortedMap<String, Target> differing(
-      ReconcileContext situation, SortedMap<String, Target> targets) {
+      ReconcileContext context, SortedMap<String, Target> targets) {
     SortedMap<String, Target> differing = new TreeMap<>();
     targets.forEach(
         (pod, target) -> {
-          if (target.settings().stream().anyMatch(setting -> differs(situation, pod, setting))) {
+          if (target.settings().stream().anyMatch(setting -> differs(context, pod, setting))) {
             differing.put(pod, target);
           }
         });
     return differing;
   }
 
-  private static boolean differs(ReconcileContext situation, String pod, DynamicSetting setting) {
-    return situation
+  private static boolean differs(ReconcileContext context, String pod, DynamicSetting setting) {
+    return context
         .observed()
         .aerospike()
         .settings()
@@ -58,42 +58,43 @@ final class SetConfigSteps {
         .isPresent();
   }
 
-  /** What each did not take, in words. */
+  /** Describes the rejected settings of each pod. */
   static SortedMap<String, String> refusals(
-      ReconcileContext situation, SortedMap<String, Target> differing) {
+      ReconcileContext context, SortedMap<String, Target> differing) {
     SortedMap<String, String> refusals = new TreeMap<>();
     differing.forEach(
         (pod, target) ->
             refusals.put(
                 pod,
                 target.settings().stream()
-                    .filter(setting -> differs(situation, pod, setting))
+                    .filter(setting -> differs(context, pod, setting))
                     .map(setting -> setting.words() + " " + setting.value())
                     .collect(Collectors.joining(", "))));
     return refusals;
   }
 
-  /** A server that leaves open what it has is waited for: it is neither changed nor unchanged. */
+  /**
+   * Waits for nodes whose values are unknown, since they count as neither changed nor unchanged.
+   */
   static Optional<PolicyResult> unknown(
-      ReconcileContext situation, SortedMap<String, Target> targets) {
+      ReconcileContext context, SortedMap<String, Target> targets) {
     List<String> unknown =
-        targets.entrySet().stream().flatMap(target -> unknown(situation, target)).toList();
+        targets.entrySet().stream().flatMap(target -> unknown(context, target)).toList();
     return unknown.isEmpty() ? Optional.empty() : Optional.of(waiting(unknown));
   }
 
   private static Stream<String> unknown(
-      ReconcileContext situation, Map.Entry<String, Target> target) {
+      ReconcileContext context, Map.Entry<String, Target> target) {
     return target.getValue().settings().stream()
         .flatMap(
             setting ->
-                situation
+                context
                     .observed()
                     .aerospike()
                     .settings()
                     .of(target.getKey(), setting.beginning())
                     .unknown()
-                    .map(
-                        why -> target.getKey() + " leaves open its " + setting.words() + ": " + why)
+                    .map(why -> target.getKey() + " did not report " + setting.words() + ": " + why)
                     .stream())
         .limit(1);
   }
@@ -106,23 +107,26 @@ final class SetConfigSteps {
             Optional.of(LATER)));
   }
 
-  /** Tells one server; none where it is not known where to reach it. */
-  static Optional<Step> step(ReconcileContext situation, String pod, List<AdminCommand> orders) {
+  /** Returns the step that sends commands to one node; empty if it has no endpoint. */
+  static Optional<Step> step(ReconcileContext context, String pod, List<AdminCommand> commands) {
     List<AerospikeEndpoint> nodes =
-        situation.observed().servers().stream().filter(node -> node.pod().equals(pod)).toList();
-    return nodes.isEmpty() || orders.isEmpty()
+        context.observed().servers().stream().filter(node -> node.pod().equals(pod)).toList();
+    return nodes.isEmpty() || commands.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Step.SendInfoCommands(situation.names().self(), nodes, orders));
+        : Optional.of(new Step.SendInfoCommands(context.names().self(), nodes, commands));
   }
 
-  /** The steps, and the trial with them whatever comes of them: only reading back will tell. */
+  /**
+   * Stores the rollout whatever the outcome of the steps, because only the read-back shows the
+   * result.
+   */
   static PolicyResult acting(
-      ReconcileContext situation, List<Step> steps, DynamicConfigRollout trial) {
+      ReconcileContext context, List<Step> steps, DynamicConfigRollout rollout) {
     Optional<OperatorState> tried =
-        Optional.of(situation.ledger().withDynamicConfig(Optional.of(trial)));
+        Optional.of(context.ledger().withDynamicConfig(Optional.of(rollout)));
     return steps.isEmpty()
         ? new PolicyResult.Wait(
-            new WaitReason(REASON, "servers are not reached", Optional.of(LATER)))
+            new WaitReason(REASON, "The Aerospike nodes are unreachable", Optional.of(LATER)))
         : new PolicyResult.Apply(steps, tried, tried);
   }
 }

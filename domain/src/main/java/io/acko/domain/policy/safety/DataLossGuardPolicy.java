@@ -17,71 +17,76 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Holds back a spec with which servers would start without the records that they have. */
+/**
+ * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
+ * during hibernation, or lowers its replication factor to 1 during a scale-down.
+ *
+ * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
+ * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
+ * to recover from.
+ */
 public final class DataLossGuardPolicy implements ReconcilePolicy {
-  private static final String DROPPED =
-      "may have records and is not in the spec any more; write it again";
+  private static final String DROPPED = "may hold data but was removed from the spec. Add it back";
   private static final String MOVED =
-      "may not wake where its records are; change its storage only while the cluster is awake,"
-          + " and let that roll end before it hibernates";
-  private static final String THINNED =
-      "is to have one copy while pods leave, each of which would take its share of the"
-          + " records along; keep two copies";
+      "may not find its data after hibernation. Change its storage only while the "
+          + "cluster is running, and let that rolling restart finish before hibernating";
+  private static final String SINGLE_REPLICA =
+      "would have replication factor 1 during a scale-down, so each removed pod "
+          + "would take its records with it. Keep the replication factor at 2 or more";
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    if (situation.resource().template() instanceof TemplateResolution.Unavailable) {
+  public PolicyResult examine(ReconcileContext context) {
+    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
-    return unlessGivenUp(situation, dropped(situation), DROPPED)
-        .or(() -> unlessGivenUp(situation, moved(situation), MOVED))
-        .or(() -> unlessGivenUp(situation, thinned(situation), THINNED))
+    return unlessOverridden(context, dropped(context), DROPPED)
+        .or(() -> unlessOverridden(context, moved(context), MOVED))
+        .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  private static Optional<PolicyResult> unlessGivenUp(
-      ReconcileContext situation, Stream<String> namespaces, String why) {
+  private static Optional<PolicyResult> unlessOverridden(
+      ReconcileContext context, Stream<String> namespaces, String why) {
     return namespaces
-        .filter(name -> !DataLossOverride.in(situation.resource().annotations()).covers(name))
+        .filter(name -> !DataLossOverride.in(context.resource().annotations()).covers(name))
         .findFirst()
-        .map(name -> hold(name, why));
+        .map(name -> block(name, why));
   }
 
-  private static PolicyResult hold(String namespace, String why) {
-    String what =
-        "nothing is applied: namespace " + namespace + " " + why + ", or give its records up: ";
+  private static PolicyResult block(String namespace, String why) {
+    String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
     return new PolicyResult.Wait(
         new WaitReason(
             "SpecWouldLoseData", what + DataLossOverride.how(namespace), Optional.empty()));
   }
 
-  /** Those that a file still has. */
-  private static Stream<String> dropped(ReconcileContext situation) {
-    Set<String> wanted = names(situation.spec());
-    return files(situation)
+  /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */
+  private static Stream<String> dropped(ReconcileContext context) {
+    Set<String> desired = names(context.spec());
+    return files(context)
         .flatMap(file -> file.namespaces().stream())
-        .filter(name -> !wanted.contains(name) && mayHaveRecords(situation, name));
+        .filter(name -> !desired.contains(name) && mayHaveRecords(context, name));
   }
 
-  /** The gate would ask too, but only when the second copies are gone already. */
-  private static Stream<String> thinned(ReconcileContext situation) {
-    return RackTopology.of(situation.observed()).sets().stream()
+  /** The safety checks would catch this too, but only after the second replicas are gone. */
+  private static Stream<String> reducedToOneReplica(ReconcileContext context) {
+    return RackTopology.of(context.observed()).sets().stream()
             .allMatch(set -> set.replicas() <= set.target())
         ? Stream.empty()
-        : files(situation)
-            .flatMap(ReplicationFactors.of(situation.spec())::singleUnlike)
-            .filter(name -> mayHaveRecords(situation, name));
+        : files(context)
+            .flatMap(ReplicationFactors.of(context.spec())::singleUnlike)
+            .filter(name -> mayHaveRecords(context, name));
   }
 
-  private static Stream<ReplicationFactors> files(ReconcileContext situation) {
-    return RackTopology.of(situation.observed()).sets().stream()
-        .flatMap(set -> situation.owned(situation.names().configMap(set.id())).stream())
+  private static Stream<ReplicationFactors> files(ReconcileContext context) {
+    return RackTopology.of(context.observed()).sets().stream()
+        .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
         .map(file -> ReplicationFactors.inFile(file.body().map("data")));
   }
 
-  /** Where nobody tells, one has records if it was ever brought about. */
-  private static boolean mayHaveRecords(ReconcileContext situation, String name) {
-    ObservedCluster observed = situation.observed();
+  /** If the record count is unknown, a namespace counts as non-empty if it was ever applied. */
+  private static boolean mayHaveRecords(ReconcileContext context, String name) {
+    ObservedCluster observed = context.observed();
     List<Optional<Long>> counts =
         observed.servers().stream()
             .map(
@@ -90,32 +95,32 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             .toList();
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
     return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
-        || (unknown && reached(situation).filter(spec -> names(spec).contains(name)).isPresent());
+        || (unknown && appliedSpec(context).filter(spec -> names(spec).contains(name)).isPresent());
   }
 
-  private static Stream<String> moved(ReconcileContext situation) {
-    return reached(situation).filter(_ -> situation.resource().rests()).stream()
+  private static Stream<String> moved(ReconcileContext context) {
+    return appliedSpec(context).filter(_ -> context.resource().rests()).stream()
         .flatMap(
             before ->
-                runsAThirdConfiguration(situation, before)
-                    ? names(situation.spec()).stream()
-                    : NonPersistentNamespaces.moved(before, situation.spec(), situation.names())
+                runsAThirdConfiguration(context, before)
+                    ? names(context.spec()).stream()
+                    : NonPersistentNamespaces.moved(before, context.spec(), context.names())
                         .stream());
   }
 
-  /** Of a roll that was overtaken by another change: nobody knows where such a server stores. */
-  private static boolean runsAThirdConfiguration(ReconcileContext situation, ClusterSpec before) {
+  /** A pod left from a superseded rollout runs a configuration whose storage paths are unknown. */
+  private static boolean runsAThirdConfiguration(ReconcileContext context, ClusterSpec before) {
     List<String> known =
-        Stream.of(before, situation.spec())
+        Stream.of(before, context.spec())
             .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack).hash()))
             .toList();
-    return situation.ledger().hibernation().isEmpty()
-        && situation.observed().pods().stream()
+    return context.ledger().hibernation().isEmpty()
+        && context.observed().pods().stream()
             .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
   }
 
-  private static Optional<ClusterSpec> reached(ReconcileContext situation) {
-    return situation.resource().status().appliedSpec().map(ClusterSpec::read);
+  private static Optional<ClusterSpec> appliedSpec(ReconcileContext context) {
+    return context.resource().status().appliedSpec().map(ClusterSpec::read);
   }
 
   private static Set<String> names(ClusterSpec spec) {

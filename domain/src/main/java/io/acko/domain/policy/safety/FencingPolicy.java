@@ -18,17 +18,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives another version to every object that a withdrawn announcement named. */
+/**
+ * Fences a cancelled disruption by bumping the {@code resourceVersion} of its targets.
+ *
+ * <p>The write that starts a disruption can be delayed indefinitely, in a frozen process or a
+ * timed-out request, and the API server checks only its version precondition, not the lease.
+ * Without fencing, it could delete a pod while the next leader is disrupting another one (ADR
+ * 0047).
+ */
 public final class FencingPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    OperatorState ledger = situation.ledger();
+  public PolicyResult examine(ReconcileContext context) {
+    OperatorState ledger = context.ledger();
     List<Step> steps =
         ledger.disruption().cancelled().stream()
-            .flatMap(one -> named(one, situation.observed()))
+            .flatMap(one -> named(one, context.observed()))
             .distinct()
-            .flatMap(ref -> seen(situation, ref).map(seen -> revoke(ref, seen)).stream())
+            .flatMap(ref -> seen(context, ref).map(seen -> fence(ref, seen)).stream())
             .toList();
     return steps.isEmpty()
         ? new PolicyResult.InSync()
@@ -38,32 +45,32 @@ public final class FencingPolicy implements ReconcilePolicy {
             Optional.of(ledger.withDisruption(state -> state.withCancelled(List.of()))));
   }
 
-  /** A repair may begin with the claims of its pod. */
-  private static Stream<ObjectRef> named(PendingDisruption given, ObservedCluster observed) {
-    Stream<ObjectRef> claims =
+  /** A repair may start by deleting the PVCs of its pod. */
+  private static Stream<ObjectRef> named(PendingDisruption cancelled, ObservedCluster observed) {
+    Stream<ObjectRef> pvcs =
         ClusterPvcs.of(observed).all().stream()
             .filter(
-                claim ->
-                    given.type() instanceof DisruptionType.Repair
-                        && given.pods().containsKey(claim.pod()))
-            .map(claim -> claim.object().ref());
-    return Stream.concat(claims, DisruptionProgress.untouched(given, observed).stream());
+                pvc ->
+                    cancelled.type() instanceof DisruptionType.Repair
+                        && cancelled.pods().containsKey(pvc.pod()))
+            .map(pvc -> pvc.object().ref());
+    return Stream.concat(pvcs, DisruptionProgress.untouched(cancelled, observed).stream());
   }
 
-  private static Optional<WritePrecondition> seen(ReconcileContext situation, ObjectRef ref) {
+  private static Optional<WritePrecondition> seen(ReconcileContext context, ObjectRef ref) {
     return ref.kind() == ObjectKind.POD
-        ? situation
+        ? context
             .observed()
             .pod(ref.name())
             .map(pod -> new WritePrecondition(pod.uid(), pod.version()))
-        : situation
+        : context
             .observed()
             .object(ref)
             .map(one -> new WritePrecondition(one.uid(), one.version()));
   }
 
-  /** The version that is ended is the value, so that the write always changes something. */
-  private static Step revoke(ObjectRef ref, WritePrecondition seen) {
+  /** The value is the fenced version, so that the write always changes the object. */
+  private static Step fence(ObjectRef ref, WritePrecondition seen) {
     return new Step.Annotate(ref, ObjectNames.REVOKED_VERSION, seen.version().text(), seen);
   }
 }

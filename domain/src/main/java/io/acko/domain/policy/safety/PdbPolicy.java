@@ -26,41 +26,41 @@ public final class PdbPolicy implements ReconcilePolicy {
   private static final String MAX = "maxUnavailable";
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     // Without its template nobody knows yet what the cluster is to be.
-    return situation.resource().template() instanceof TemplateResolution.Unavailable
+    return context.resource().template() instanceof TemplateResolution.Unavailable
         ? new PolicyResult.InSync()
-        : budget(situation);
+        : budget(context);
   }
 
-  private static PolicyResult budget(ReconcileContext situation) {
-    Optional<ObservedObject> budget = situation.owned(situation.names().disruptionBudget());
-    if (situation.spec().disruptionBudgetDisabled()) {
+  private static PolicyResult budget(ReconcileContext context) {
+    Optional<ObservedObject> budget = context.owned(context.names().disruptionBudget());
+    if (context.spec().disruptionBudgetDisabled()) {
       return PolicyResult.of(
-          Stream.concat(budget.stream(), rackPdbs(situation))
+          Stream.concat(budget.stream(), rackPdbs(context))
               .flatMap(pdb -> delete(pdb, "spec.disablePDB"))
               .toList());
     }
     List<Step> steps =
-        situation.apply(
-            isOpen(situation, budget) ? open(situation.observed()) : closed(situation.observed()));
+        context.apply(
+            isOpen(context, budget) ? open(context.observed()) : closed(context.observed()));
     // The pods must never be without a PDB, so ACKO's are deleted only once ours is observed.
     if (steps.isEmpty() && budget.filter(pdb -> !pdb.terminating()).isPresent()) {
       steps =
-          rackPdbs(situation)
+          rackPdbs(context)
               .flatMap(pdb -> delete(pdb, "replaced by the cluster-wide PDB"))
               .toList();
     }
-    return kept(situation, steps);
+    return kept(context, steps);
   }
 
   /** ACKO's per-rack PDBs. Kubernetes does not evict a pod that two PDBs select. */
-  private static Stream<ObservedObject> rackPdbs(ReconcileContext situation) {
-    String pattern = Pattern.quote(situation.names().cluster().name()) + "-[0-9]+-pdb";
-    return situation.observed().objects().keySet().stream()
+  private static Stream<ObservedObject> rackPdbs(ReconcileContext context) {
+    String pattern = Pattern.quote(context.names().cluster().name()) + "-[0-9]+-pdb";
+    return context.observed().objects().keySet().stream()
         .filter(ref -> ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET)
         .filter(ref -> ref.name().matches(pattern))
-        .flatMap(ref -> situation.owned(ref).stream());
+        .flatMap(ref -> context.owned(ref).stream());
   }
 
   private static Stream<Step> delete(ObservedObject budget, String reason) {
@@ -72,15 +72,15 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   /** An announcement that is waiting for its second look outlives this write. */
-  private static PolicyResult kept(ReconcileContext situation, List<Step> steps) {
-    return steps.isEmpty() || situation.ledger().disruption().current().isEmpty()
+  private static PolicyResult kept(ReconcileContext context, List<Step> steps) {
+    return steps.isEmpty() || context.ledger().disruption().current().isEmpty()
         ? PolicyResult.of(steps)
-        : new PolicyResult.Apply(steps, Optional.of(situation.ledger()), Optional.empty());
+        : new PolicyResult.Apply(steps, Optional.of(context.ledger()), Optional.empty());
   }
 
-  private static boolean isOpen(ReconcileContext situation, Optional<ObservedObject> budget) {
+  private static boolean isOpen(ReconcileContext context, Optional<ObservedObject> budget) {
     return switch (PdbMode.of(
-        situation.observed(), situation.ledger(), situation.now(), situation.delays())) {
+        context.observed(), context.ledger(), context.now(), context.delays())) {
       case ALLOWED -> true;
       case HELD -> false;
       case UNDECIDED -> budget.filter(PdbPolicy::isClosed).isEmpty();

@@ -6,18 +6,21 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import java.util.List;
 
-/** Fails the reconcile permanently if the spec violates a validation rule. */
+/**
+ * Fails the reconcile permanently if the spec violates a validation rule. It uses the admission
+ * rules, so a bad value never reaches a pod even without the webhook.
+ */
 public final class SpecValidationPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     List<Finding> violations =
-        situation.judged().violations(isRunning(situation)).stream().distinct().toList();
+        context.judged().violations(isRunning(context)).stream().distinct().toList();
     return violations.isEmpty() ? new PolicyResult.InSync() : PolicyResult.reject(violations);
   }
 
-  private static boolean isRunning(ReconcileContext situation) {
-    return situation.spec().racks().stream()
-        .anyMatch(rack -> situation.owned(situation.names().statefulSet(rack.id())).isPresent());
+  private static boolean isRunning(ReconcileContext context) {
+    return context.spec().racks().stream()
+        .anyMatch(rack -> context.owned(context.names().statefulSet(rack.id())).isPresent());
   }
 }

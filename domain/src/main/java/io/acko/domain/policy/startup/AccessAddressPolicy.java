@@ -13,28 +13,35 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import java.util.List;
 
-/** Tells pods that wait for them the addresses that are known. */
+/**
+ * Annotates waiting pods with the access addresses that they cannot determine themselves.
+ *
+ * <p>External node addresses and node ports are in objects that a database pod should not have RBAC
+ * permission to read. An unknown address is awaited, because a wrong one would send clients to the
+ * wrong server (B100). The address of a running server is never changed; the condition {@code
+ * AddressesResolved} reports a difference.
+ */
 public final class AccessAddressPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     // The template may change which addresses are advertised.
-    if (situation.resource().template() instanceof TemplateResolution.Unavailable) {
+    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
-    AccessAddressResolver advertising = new AccessAddressResolver(situation.observed());
+    AccessAddressResolver resolver = new AccessAddressResolver(context.observed());
     List<Step> steps =
-        situation.observed().pods().stream()
+        context.observed().pods().stream()
             .filter(ObservedPod::awaitsAddresses)
             .flatMap(
                 pod ->
-                    advertising.of(pod).known().filter(text -> !text.isEmpty()).stream()
-                        .<Step>map(text -> tell(pod, text)))
+                    resolver.of(pod).known().filter(text -> !text.isEmpty()).stream()
+                        .<Step>map(text -> annotate(pod, text)))
             .toList();
     return PolicyResult.of(steps);
   }
 
-  private static Step tell(ObservedPod pod, String text) {
+  private static Step annotate(ObservedPod pod, String text) {
     return new Step.Annotate(
         new ObjectRef(ObjectKind.POD, pod.name()),
         ObjectNames.ADVERTISED,

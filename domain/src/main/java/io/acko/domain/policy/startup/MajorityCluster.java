@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster in which most of the serving servers say that they are, if there is one.
+ * The Aerospike cluster that contains the majority of the ready pods, if there is one.
  *
- * <p>Most of those that serve, and not of those that are wanted: a set that makes one pod after the
- * other waits for the first to be ready before there is a second.
+ * <p>It counts ready pods, not desired pods, because with {@code OrderedReady} the second pod is
+ * created only after the first is ready.
  *
- * @param key of that cluster
- * @param all what every server that answers says
+ * @param key the cluster key of the majority
+ * @param all the membership reported by each responding node
  */
 record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
   private static final String NO_CLUSTER = "0";
@@ -26,24 +26,24 @@ record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
   static MajorityCluster of(ObservedCluster observed) {
     List<ObservedPod> serving =
         observed.pods().stream().filter(ObservedPod::isServerReady).toList();
-    List<ObservedMembership> told =
+    List<ObservedMembership> reported =
         serving.stream()
             .flatMap(pod -> observed.node(pod.name()).known().stream())
             .map(node -> node.membership())
             .toList();
     Optional<String> most =
-        told.stream()
+        reported.stream()
             .flatMap(one -> joined(one).stream())
-            .filter(key -> with(told, key).count() * 2 > serving.size())
+            .filter(key -> with(reported, key).count() * 2 > serving.size())
             .findFirst();
-    return new MajorityCluster(most, told);
+    return new MajorityCluster(most, reported);
   }
 
   private static Stream<ObservedMembership> with(List<ObservedMembership> all, String key) {
     return all.stream().filter(one -> joined(one).equals(Optional.of(key)));
   }
 
-  /** The cluster that a server surely is in. */
+  /** Returns the cluster key if the node is known to be a member. */
   private static Optional<String> joined(ObservedMembership one) {
     return one.member().is(true)
         ? one.key().known().filter(key -> !key.isEmpty() && !key.equals(NO_CLUSTER))
@@ -55,18 +55,18 @@ record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
   }
 
   /**
-   * Whether it is known that a server is not with the others.
+   * Returns whether a node is known to be outside the majority.
    *
-   * <p>While a cluster changes its servers tell of the new one at different moments. So both are to
-   * be whole in the eyes of all their servers: as many answer a key as each of them counts.
+   * <p>During a cluster change, nodes report the new cluster at different times. So both clusters
+   * must be consistent: the number of nodes with a key equals the size that each of them reports.
    */
   boolean isSurelyWithout(ObservedMembership one) {
     boolean inNone = one.member().is(false);
-    boolean inAnother = joined(one).filter(other -> isWhole(other)).isPresent();
-    return key.filter(this::isWhole).isPresent() && !includes(one) && (inNone || inAnother);
+    boolean inAnother = joined(one).filter(other -> isConsistent(other)).isPresent();
+    return key.filter(this::isConsistent).isPresent() && !includes(one) && (inNone || inAnother);
   }
 
-  private boolean isWhole(String cluster) {
+  private boolean isConsistent(String cluster) {
     int members = (int) with(all, cluster).count();
     return with(all, cluster).allMatch(one -> one.size().is(members));
   }

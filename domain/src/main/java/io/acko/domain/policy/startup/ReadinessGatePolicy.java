@@ -11,42 +11,55 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells Kubernetes which pods may be called ready, where their servers leave no doubt. */
+/**
+ * Sets the readiness gate condition of pods that have joined the majority cluster and received
+ * their data.
+ *
+ * <p>An isolated node passes every probe, but its clients read nothing and their writes are
+ * discarded later. The condition is cleared only for a node known to be outside the majority, never
+ * for migrations or missing responses, which could empty the Service of a healthy database. This
+ * policy also runs while the cluster is paused or the circuit breaker is open.
+ */
 public final class ReadinessGatePolicy implements ReconcilePolicy {
-  /** The peer's word for it. */
+  /** The reason that ACKO uses. */
   private static final String READY = "AerospikeReady";
 
-  private static final String APART = "NotInCluster";
+  private static final String NOT_IN_CLUSTER = "NotInCluster";
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
+  public PolicyResult examine(ReconcileContext context) {
     List<ObservedPod> gated =
-        situation.observed().pods().stream().filter(pod -> pod.readiness().hasGate()).toList();
-    return gated.isEmpty() ? new PolicyResult.InSync() : judge(situation, gated);
+        context.observed().pods().stream().filter(pod -> pod.readiness().hasGate()).toList();
+    return gated.isEmpty() ? new PolicyResult.InSync() : updateGates(context, gated);
   }
 
-  private static PolicyResult judge(ReconcileContext situation, List<ObservedPod> gated) {
-    MajorityCluster company = MajorityCluster.of(situation.observed());
+  private static PolicyResult updateGates(ReconcileContext context, List<ObservedPod> gated) {
+    MajorityCluster majority = MajorityCluster.of(context.observed());
     return PolicyResult.of(
         gated.stream()
             .filter(ObservedPod::isServerReady)
-            .flatMap(pod -> word(situation, company, pod).stream())
+            .flatMap(pod -> update(context, majority, pod).stream())
             .toList());
   }
 
-  /** What is to be told of a pod; nothing where that is what was told, or where it is not known. */
-  private static Optional<Step> word(
-      ReconcileContext situation, MajorityCluster company, ObservedPod pod) {
-    Optional<AerospikeNodeInfo> node = situation.observed().node(pod.name()).known();
+  /**
+   * Returns the step that changes the condition; empty if it is correct or the state is unknown.
+   */
+  private static Optional<Step> update(
+      ReconcileContext context, MajorityCluster majority, ObservedPod pod) {
+    Optional<AerospikeNodeInfo> node = context.observed().node(pod.name()).known();
     return pod.readiness().gateSatisfied()
-        ? node.filter(one -> company.isSurelyWithout(one.membership()))
-            .map(_ -> vouch(situation, pod, false))
-        : node.filter(one -> company.includes(one.membership()))
+        ? node.filter(one -> majority.isSurelyWithout(one.membership()))
+            .map(_ -> setCondition(context, pod, false))
+        : node.filter(one -> majority.includes(one.membership()))
             .filter(one -> hasItsRecords(one.migrations()))
-            .map(_ -> vouch(situation, pod, true));
+            .map(_ -> setCondition(context, pod, true));
   }
 
-  /** Asked before the first word only: later the others have what it has not yet. */
+  /**
+   * Required only to set the condition. In later migrations, the other nodes serve the missing
+   * data.
+   */
   private static boolean hasItsRecords(ObservedMigrations migrations) {
     return migrations.allowed().is(true)
         && migrations.partitionsRemaining().is(0L)
@@ -57,13 +70,15 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
             .isPresent();
   }
 
-  private static Step vouch(ReconcileContext situation, ObservedPod pod, boolean holds) {
+  private static Step setCondition(ReconcileContext context, ObservedPod pod, boolean satisfied) {
     return new Step.SetReadinessGate(
         pod.name(),
-        holds,
-        holds ? READY : APART,
-        holds ? "" : "its server is not in the cluster of the others",
-        situation.now().truncatedTo(ChronoUnit.SECONDS),
+        satisfied,
+        satisfied ? READY : NOT_IN_CLUSTER,
+        satisfied
+            ? ""
+            : "The Aerospike node is not in the same cluster as the majority of the pods",
+        context.now().truncatedTo(ChronoUnit.SECONDS),
         pod.uid());
   }
 }

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a pod's init containers are told, in the words that their script understands. */
+/** Builds the command that the volume init script reads from a pod annotation. */
 final class VolumeInitCommand {
-  /** The server may start. It is never taken back: from then on there may be records. */
+  /**
+   * Allows the server to start. It is never revoked, because the volumes may hold data afterwards.
+   */
   static final String START = "start";
 
   private static final String PREPARE = "prepare";
@@ -16,16 +18,17 @@ final class VolumeInitCommand {
   private VolumeInitCommand() {}
 
   /**
-   * What a pod is to be told next, given all of its volumes that may have to be emptied.
+   * Returns the next command for a pod; empty if it does not change.
    *
-   * @param threads how many volumes are emptied at a time
+   * @param threads how many volumes are erased in parallel
    */
   static Optional<String> next(ObservedPod pod, List<VolumeInitProgress> volumes, int threads) {
-    Optional<String> told = pod.volumes().map(ObservedVolumeInit::order);
+    Optional<String> current = pod.volumes().map(ObservedVolumeInit::command);
     boolean mayGoOn = volumes.stream().allMatch(volume -> volume.isFor(pod.uid()));
-    return told.filter(order -> mayGoOn && !order.equals(START))
+    return current
+        .filter(command -> mayGoOn && !command.equals(START))
         .map(_ -> wanted(volumes, threads))
-        .filter(order -> !told.equals(Optional.of(order)));
+        .filter(command -> !current.equals(Optional.of(command)));
   }
 
   private static String wanted(List<VolumeInitProgress> volumes, int threads) {
@@ -40,9 +43,9 @@ final class VolumeInitCommand {
                 .collect(Collectors.joining());
   }
 
-  /** Whether an order is to empty a volume. */
-  static boolean covers(String order, String volume) {
-    List<String> words = List.of(order.split(" ", -1));
+  /** Returns whether the command erases the volume. */
+  static boolean covers(String command, String volume) {
+    List<String> words = List.of(command.split(" ", -1));
     return words.getFirst().equals(PREPARE)
         && words.stream().anyMatch(word -> word.startsWith(volume + "="));
   }

@@ -26,53 +26,62 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Lets each pod that waits for it have its volumes, emptied where that is due. */
+/**
+ * Runs {@code initMethod} once on a new volume and {@code wipeMethod} once on a reused one, and
+ * then lets the server start.
+ *
+ * <p>Before a pod gets any command, its UID is written to each of its PVCs with a UID and version
+ * precondition. It may start only when all of them are marked as in use. A stale cache, a crash or
+ * a second operator therefore results in a rejected write or a volume that is not erased. A PVC
+ * with a missing or unreadable state may hold data and is never erased. ACKO erases volumes at
+ * every pod start (F060).
+ */
 public final class VolumeInitPolicy implements ReconcilePolicy {
 
   @Override
-  public PolicyResult examine(ReconcileContext situation) {
-    ClusterPvcs claims = ClusterPvcs.of(situation.observed());
-    RackTopology formation = RackTopology.of(situation.observed());
+  public PolicyResult examine(ReconcileContext context) {
+    ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
+    RackTopology topology = RackTopology.of(context.observed());
     List<Step> steps = new ArrayList<>();
-    for (ObservedPod pod : situation.observed().pods()) {
+    for (ObservedPod pod : context.observed().pods()) {
       if (!pod.terminating()) {
-        formation
+        topology
             .setOf(pod.name())
-            .ifPresent(set -> steps.addAll(prepare(situation.spec(), claims, set, pod)));
+            .ifPresent(set -> steps.addAll(prepare(context.spec(), pvcs, set, pod)));
       }
     }
     return PolicyResult.of(steps);
   }
 
   private static List<Step> prepare(
-      ClusterSpec spec, ClusterPvcs claims, RackStatefulSet set, ObservedPod pod) {
+      ClusterSpec spec, ClusterPvcs pvcs, RackStatefulSet set, ObservedPod pod) {
     Optional<VolumeInitMarker> mark = VolumeInitMarker.on(set.object());
     List<Pvc> marked =
-        claims.all().stream()
-            .filter(claim -> claim.pod().equals(pod.name()) && !claim.object().terminating())
-            .filter(claim -> mark.filter(one -> one.volumes().contains(claim.volume())).isPresent())
+        pvcs.all().stream()
+            .filter(pvc -> pvc.pod().equals(pod.name()) && !pvc.object().terminating())
+            .filter(pvc -> mark.filter(one -> one.volumes().contains(pvc.volume())).isPresent())
             .toList();
-    Stream<Step> states = marked.stream().flatMap(claim -> state(spec, claim, pod).stream());
+    Stream<Step> states = marked.stream().flatMap(pvc -> state(spec, pvc, pod).stream());
     boolean complete = marked.size() == mark.map(one -> one.volumes().size()).orElse(0);
     return Stream.concat(states, complete ? order(spec, set, marked, pod).stream() : Stream.of())
         .toList();
   }
 
-  private static Optional<Step> state(ClusterSpec spec, Pvc claim, ObservedPod pod) {
-    return handover(spec, claim)
+  private static Optional<Step> state(ClusterSpec spec, Pvc pvc, ObservedPod pod) {
+    return progress(spec, pvc)
         .next(pod)
         .map(
             next ->
                 new Step.Annotate(
-                    claim.object().ref(),
+                    pvc.object().ref(),
                     ObjectNames.VOLUME_STATE,
                     next.text(),
-                    new WritePrecondition(claim.object().uid(), claim.object().version())));
+                    new WritePrecondition(pvc.object().uid(), pvc.object().version())));
   }
 
   private static Optional<Step> order(
-      ClusterSpec spec, RackStatefulSet set, List<Pvc> claims, ObservedPod pod) {
-    List<VolumeInitProgress> volumes = claims.stream().map(claim -> handover(spec, claim)).toList();
+      ClusterSpec spec, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
+    List<VolumeInitProgress> volumes = pvcs.stream().map(pvc -> progress(spec, pvc)).toList();
     int threads = storage(spec, set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
         .map(
@@ -88,17 +97,17 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     return set.wanted().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
   }
 
-  private static VolumeInitProgress handover(ClusterSpec spec, Pvc claim) {
+  private static VolumeInitProgress progress(ClusterSpec spec, Pvc pvc) {
     return new VolumeInitProgress(
-        claim.volume(),
-        VolumeInitState.of(claim.object()),
-        method(spec, claim, Volume::init),
-        method(spec, claim, Volume::wipe));
+        pvc.volume(),
+        VolumeInitState.of(pvc.object()),
+        method(spec, pvc, Volume::init),
+        method(spec, pvc, Volume::wipe));
   }
 
-  /** What nobody knows any more how to empty is left as it is. */
+  /** A volume that is no longer in the spec is not erased. */
   private static VolumeInitMethod method(
-      ClusterSpec spec, Pvc claim, Function<Volume, VolumeInitMethod> which) {
-    return claim.volumeIn(spec).map(which).orElse(VolumeInitMethod.NONE);
+      ClusterSpec spec, Pvc pvc, Function<Volume, VolumeInitMethod> which) {
+    return pvc.volumeIn(spec).map(which).orElse(VolumeInitMethod.NONE);
   }
 }

@@ -8,22 +8,22 @@ import io.acko.domain.state.storage.VolumeInitState;
 import java.util.Optional;
 
 /**
- * The way of one volume to one pod.
+ * The state machine that hands one volume to one pod.
  *
- * @param init how it is emptied if it is new
- * @param wipe how it is emptied if an earlier pod left it
+ * @param init the method for a new volume
+ * @param wipe the method for a volume that a previous pod used
  */
 record VolumeInitProgress(
     String volume, VolumeInitState state, VolumeInitMethod init, VolumeInitMethod wipe) {
 
-  /** What the claim is to say next, if a pod is to come nearer to its start. */
+  /** Returns the next state of the PVC; empty if it does not change. */
   Optional<VolumeInitState> next(ObservedPod pod) {
     return pod.volumes()
         .map(preparation -> ofWaiting(pod.uid(), preparation))
         .orElseGet(() -> ofStarted(pod.uid()));
   }
 
-  /** A server that waits for nobody may have written at once. */
+  /** A pod without the volume init containers may already have written data. */
   private Optional<VolumeInitState> ofStarted(Uid pod) {
     return switch (state) {
       case VolumeInitState.Pending _, VolumeInitState.InProgress _ ->
@@ -51,7 +51,7 @@ record VolumeInitProgress(
     };
   }
 
-  /** Pods of another mark may have run on it without a word. */
+  /** If the markers differ, other pods may have used the volume without recording it. */
   private VolumeInitState begun(
       VolumeInitState.Task task, String mark, Uid pod, ObservedVolumeInit preparation) {
     return mark.equals(preparation.mark()) && method(task) != VolumeInitMethod.NONE
@@ -59,7 +59,7 @@ record VolumeInitProgress(
         : new VolumeInitState.InUse(pod);
   }
 
-  /** Whether the claim says of that pod that it may go on with it. */
+  /** Returns whether the PVC is assigned to the pod. */
   boolean isFor(Uid pod) {
     return switch (state) {
       case VolumeInitState.InProgress(VolumeInitState.Task _, String _, Uid user) ->
@@ -69,14 +69,14 @@ record VolumeInitProgress(
     };
   }
 
-  /** How it is to be emptied now; none if it is not. */
+  /** Returns the method to run now; {@code NONE} unless erasing is in progress. */
   VolumeInitMethod now() {
     return state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
         ? method(task)
         : VolumeInitMethod.NONE;
   }
 
-  /** Whether it waits to be emptied, or to be said to have been. */
+  /** Returns whether erasing has not finished or its completion is not yet recorded. */
   boolean isUnderWay() {
     return state instanceof VolumeInitState.InProgress;
   }

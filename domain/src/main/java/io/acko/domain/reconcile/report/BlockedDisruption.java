@@ -101,7 +101,7 @@ record BlockedDisruption(String reason, String message) {
 
   /** A wait for a maintenance window is never overdue. The timer starts when the window opens. */
   static boolean isPlanned(String reason) {
-    return reason.equals(SafetyCheck.MAINTENANCE_TIME.reason());
+    return reason.equals(SafetyCheck.IN_MAINTENANCE_WINDOW.reason());
   }
 
   /** Returns the start times of the current disruption and scale-down. */

@@ -19,7 +19,7 @@ final class RolloutEvents {
 
   /** Reasons that occur in every rollout, or that have an event of their own. */
   private static final Set<String> NOT_A_DEFERRAL =
-      Set.of("GenerationNotObserved", SafetyCheck.SETS_SETTLED.reason(), "RestartFailed");
+      Set.of("GenerationNotObserved", SafetyCheck.STATEFULSETS_OBSERVED.reason(), "RestartFailed");
 
   private RolloutEvents() {}
 

@@ -10,42 +10,43 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A server that has another value than it had before a trial, or leaves open what it has.
+ * A setting whose value on a node is unknown or differs from the one before a dynamic change.
  *
- * @param setting with the value that it had
- * @param has what it has now, if that is known
+ * @param setting the setting with its previous value
+ * @param has the current value, if known
  */
 public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> has) {
 
-  /** Every drift of the servers that were tried and still run in the same pods. */
-  public static List<ConfigDrift> of(ObservedCluster observed, DynamicConfigRollout trial) {
+  /** Returns the drift on all nodes of a rollout whose pods have not been replaced. */
+  public static List<ConfigDrift> of(ObservedCluster observed, DynamicConfigRollout rollout) {
     List<ConfigDrift> drifts = new ArrayList<>();
-    trial
+    rollout
         .before()
         .forEach(
             (pod, values) -> {
-              if (isSame(observed, trial, pod)) {
+              if (isSame(observed, rollout, pod)) {
                 values.entrySet().forEach(value -> of(observed, pod, value).ifPresent(drifts::add));
               }
             });
     return drifts;
   }
 
-  /** What there is to read to know of any. */
-  public static List<DynamicSetting> settings(DynamicConfigRollout trial) {
-    return trial.before().values().stream()
+  /** Returns the settings that must be read to detect drift. */
+  public static List<DynamicSetting> settings(DynamicConfigRollout rollout) {
+    return rollout.before().values().stream()
         .flatMap(values -> values.entrySet().stream())
         .flatMap(value -> setting(value).stream())
         .distinct()
         .toList();
   }
 
-  /** A pod that is recorded to have what was wanted is done with. */
-  private static boolean isSame(ObservedCluster observed, DynamicConfigRollout trial, String pod) {
+  /** A pod that already has the new configuration hash is not rolled back. */
+  private static boolean isSame(
+      ObservedCluster observed, DynamicConfigRollout rollout, String pod) {
     return observed
         .pod(pod)
-        .filter(one -> one.uid().equals(trial.servers().get(pod)) && one.node().isPresent())
-        .filter(one -> !one.revision().configHash().equals(trial.wanted().get(pod)))
+        .filter(one -> one.uid().equals(rollout.servers().get(pod)) && one.node().isPresent())
+        .filter(one -> !one.revision().configHash().equals(rollout.wanted().get(pod)))
         .isPresent();
   }
 
@@ -57,7 +58,10 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> h
         : setting(value).map(setting -> new ConfigDrift(pod, setting, reading.known()));
   }
 
-  /** No replication factor is taken back: servers are always told the wanted one first. */
+  /**
+   * The replication factor is never rolled back: ReplicationFactorPolicy always sets the desired
+   * one.
+   */
   private static Optional<DynamicSetting> setting(Map.Entry<String, String> value) {
     return DynamicSetting.of(new SetConfigCommand(value.getKey() + value.getValue()))
         .filter(setting -> !setting.name().equals(ReplicationFactors.NAME));
@@ -66,7 +70,7 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> h
   public String text() {
     return pod
         + has.map(value -> " has " + setting.words() + " " + value)
-            .orElse(" leaves open its " + setting.words())
+            .orElse(" has an unknown " + setting.words())
         + " instead of "
         + setting.value();
   }

@@ -24,21 +24,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What running servers can be told, so that they need no restart for it, or must be told before any
- * of them is restarted.
+ * The settings to change on running nodes, either instead of a restart or before one.
  *
- * @param wish names what is wanted; another wish has another name
- * @param targets by pod name; only pods whose servers serve
+ * @param wish a hash that identifies the change
+ * @param targets by pod name; only pods with a ready server
  */
 public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) {
 
   /**
-   * What is wanted of one server.
+   * The change for one Aerospike node.
    *
-   * @param settings in an order in which each is taken
-   * @param whole whether nothing else differs, so that the pod is as wanted afterwards
-   * @param together whether servers with unequal values do not form a cluster
-   * @param configHash of the wanted configuration
+   * @param settings in an order that the server accepts
+   * @param whole whether these settings are the only difference, so that the pod needs no restart
+   * @param together whether a setting must be equal on all nodes for them to form a cluster
+   * @param configHash the hash of the desired configuration
    */
   public record Target(
       ObservedPod pod,
@@ -55,7 +54,7 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
     targets = ImmutableSortedMap.copyOf(targets);
   }
 
-  /** The plan, if there is anything to tell. */
+  /** Returns the plan; empty if there is nothing to set. */
   public static Optional<DynamicConfigPlan> of(ObservedCluster observed) {
     PodRevisions revisions = PodRevisions.of(observed);
     if (revisions.superseded().isEmpty()) {
@@ -102,7 +101,7 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
                     config.changeTo(after, observed.resource().names(), spec)));
   }
 
-  /** From one configuration of a rack to another. */
+  /** The change from the applied to the desired configuration of a rack. */
   private record Step(String from, String to, ConfigChangeSet change) {
 
     SortedMap<String, Target> targets(
@@ -132,7 +131,8 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
     }
 
     /**
-     * Pods whose servers run and are known to have the former configuration, or to be between both.
+     * Returns the ready pods that run the previous configuration, or were created during the
+     * change.
      */
     private Collection<ObservedPod> pods(ObservedCluster observed, RackStatefulSet set) {
       List<String> started = List.of(from, ConfigHash.of(from, to), ConfigHash.of(to, from));
@@ -143,7 +143,7 @@ public record DynamicConfigPlan(String wish, SortedMap<String, Target> targets) 
           .toList();
     }
 
-    /** All of them, or none if one could not be read back. */
+    /** Returns all settings, or none if any of them cannot be read back. */
     private static Optional<List<DynamicSetting>> settings(List<SetConfigCommand> commands) {
       List<DynamicSetting> settings =
           commands.stream().flatMap(command -> DynamicSetting.of(command).stream()).toList();

@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One setting that running servers are to have, which {@code get-config} tells of.
+ * A setting that is changed with {@code set-config} and read back with {@code get-config}.
  *
- * @param context where it is read
- * @param beginning of the command, up to the value
- * @param name as it stands in the command
- * @param value that is wanted, in the server's own way of writing it
+ * @param context the get-config context
+ * @param beginning the set-config command up to the value
+ * @param name the parameter name in the command
+ * @param value the desired value, formatted as the server reports it
  */
 public record DynamicSetting(ConfigContext context, String beginning, String name, String value) {
   private static final Pattern COMMAND =
@@ -24,7 +24,7 @@ public record DynamicSetting(ConfigContext context, String beginning, String nam
   private static final String ENGINE = "storage-engine.";
   private static final String GEO = "geo2dsphere-within";
 
-  /** The setting of a command; none where nothing could be read back, as of a set or a log. */
+  /** Parses a command; empty if it cannot be read back, as for set and log settings. */
   public static Optional<DynamicSetting> of(SetConfigCommand command) {
     Matcher match = COMMAND.matcher(command.text());
     return match.matches()
@@ -44,7 +44,10 @@ public record DynamicSetting(ConfigContext context, String beginning, String nam
     };
   }
 
-  /** What a server has; in its list the name begins with the section that a command leaves out. */
+  /**
+   * Reads the value from a get-config response, where names have a section prefix that set-config
+   * omits.
+   */
   public Reading<String> in(InfoFields fields) {
     return List.of(name, ENGINE + name, name.replaceFirst("^" + GEO + "-", GEO + ".")).stream()
         .filter(key -> !fields.values(key).isEmpty())
@@ -53,12 +56,12 @@ public record DynamicSetting(ConfigContext context, String beginning, String nam
         .orElseGet(() -> new Reading.Unknown<>(name + " is missing"));
   }
 
-  /** The order that gives it a value. */
+  /** Returns the command that sets the given value. */
   public AdminCommand orderFor(String other) {
     return new AdminCommand.SetConfig(new SetConfigCommand(beginning + other));
   }
 
-  /** What it is called where people read it. */
+  /** Returns the name used in messages. */
   public String words() {
     return switch (context) {
       case ConfigContext.Service _ -> name;

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which settings of which servers have to be read before anything can be said of a change.
+ * The settings and nodes to read with {@code get-config} before a dynamic change is evaluated.
  *
- * @param settings with whatever value
+ * @param settings their values are ignored
  */
 public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting> settings) {
   public GetConfigQuery {
@@ -20,17 +20,18 @@ public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting>
     settings = List.copyOf(settings);
   }
 
-  /** Nothing, unless settings of running servers are to change or have been changed. */
+  /** Returns the query; empty unless a dynamic change is planned or in progress. */
   public static Optional<GetConfigQuery> of(ObservedCluster observed) {
     Optional<DynamicConfigPlan> plan = DynamicConfigPlan.of(observed);
-    Optional<DynamicConfigRollout> trial = observed.resource().status().ledger().dynamicConfig();
+    Optional<DynamicConfigRollout> rollout = observed.resource().status().ledger().dynamicConfig();
     List<DynamicSetting> settings = new ArrayList<>();
     plan.ifPresent(
-        wanted -> wanted.targets().values().forEach(target -> settings.addAll(target.settings())));
-    trial.ifPresent(begun -> settings.addAll(ConfigDrift.settings(begun)));
+        desired ->
+            desired.targets().values().forEach(target -> settings.addAll(target.settings())));
+    rollout.ifPresent(begun -> settings.addAll(ConfigDrift.settings(begun)));
     Set<String> pods = new LinkedHashSet<>();
-    plan.ifPresent(wanted -> pods.addAll(wanted.targets().keySet()));
-    trial.ifPresent(begun -> pods.addAll(begun.servers().keySet()));
+    plan.ifPresent(desired -> pods.addAll(desired.targets().keySet()));
+    rollout.ifPresent(begun -> pods.addAll(begun.servers().keySet()));
     List<AerospikeEndpoint> nodes =
         observed.servers().stream().filter(node -> pods.contains(node.pod())).toList();
     return settings.isEmpty() || nodes.isEmpty()

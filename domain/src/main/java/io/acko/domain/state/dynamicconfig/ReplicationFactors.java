@@ -22,13 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Replication factors by namespace: those that are wanted, those a server is set to, or those a
- * server would start with.
- */
+/** Replication factors by namespace, taken from a spec, a ConfigMap or a running node. */
 public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
-  /** What a server takes if its file names none (8.1.2). */
-  private static final int SERVERS_OWN = 2;
+  /** The server's default (8.1.2). */
+  private static final int SERVER_DEFAULT = 2;
 
   static final String NAME = "replication-factor";
 
@@ -36,7 +33,7 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
     byNamespace = ImmutableSortedMap.copyOf(byNamespace);
   }
 
-  /** Those that a spec wants. */
+  /** Returns the desired factors. */
   public static ReplicationFactors of(ClusterSpec spec) {
     SortedMap<String, Integer> factors = new TreeMap<>();
     spec.racks().stream()
@@ -46,14 +43,11 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
             namespace ->
                 factors.put(
                     namespace.text("name").orElse(""),
-                    namespace.get(NAME).flatMap(JsonValue::asInteger).orElse(SERVERS_OWN)));
+                    namespace.get(NAME).flatMap(JsonValue::asInteger).orElse(SERVER_DEFAULT)));
     return new ReplicationFactors(factors);
   }
 
-  /**
-   * Those that the file in the data of a ConfigMap gives a server that starts with it; none if no
-   * server starts with it.
-   */
+  /** Returns the factors in the data of a ConfigMap; none if its file cannot be parsed. */
   public static ReplicationFactors inFile(JsonObject data) {
     return switch (ConfParser.parse(data.text("aerospike.conf").orElse(""))) {
       case ConfParseResult.Read(ConfFile conf) -> of(conf.blocks("namespace"));
@@ -73,10 +67,10 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
         .values(NAME)
         .filter(values -> values.size() == 1 && values.getFirst().matches("\\d{1,3}"))
         .map(values -> Integer.parseInt(values.getFirst()))
-        .orElse(SERVERS_OWN);
+        .orElse(SERVER_DEFAULT);
   }
 
-  /** Those that a running server is set to; unknown if one of them is. */
+  /** Returns the configured factors of a running node; unknown if any of them is. */
   public static Reading<ReplicationFactors> of(AerospikeNodeInfo node) {
     return node.namespaces().then(ReplicationFactors::of);
   }
@@ -100,8 +94,8 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   }
 
   /**
-   * How many pods others may evict at once: one less than the fewest copies, but one at least, or
-   * no host could ever be drained.
+   * Returns how many pods may be evicted at once: the smallest factor minus one, but at least 1, or
+   * no Kubernetes node could be drained.
    */
   public int evictable() {
     return Math.max(1, byNamespace.values().stream().min(Integer::compare).orElse(1) - 1);
@@ -111,19 +105,19 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
     return byNamespace.keySet();
   }
 
-  /** The namespaces that have one copy here and several there. */
+  /** Returns the namespaces that have factor 1 here and a higher one in {@code others}. */
   public Stream<String> singleUnlike(ReplicationFactors others) {
     return byNamespace.entrySet().stream()
         .filter(one -> one.getValue() == 1 && others.byNamespace.getOrDefault(one.getKey(), 1) > 1)
         .map(Map.Entry::getKey);
   }
 
-  /** Whether a namespace that both have has another factor there. */
+  /** Returns whether a namespace that both contain has different factors. */
   public boolean differFrom(ReplicationFactors others) {
     return !orders(others).isEmpty();
   }
 
-  /** What a server that has those others is told to have these. */
+  /** Returns the commands that change a node from {@code others} to these factors. */
   public List<AdminCommand> orders(ReplicationFactors others) {
     return byNamespace.entrySet().stream()
         .filter(

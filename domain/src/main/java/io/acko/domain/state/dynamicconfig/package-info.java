@@ -1,9 +1,9 @@
 /**
- * Settings of running servers that a changed configuration changes: what to tell them, and where to
- * read back whether they took it.
+ * Derives the {@code set-config} commands for a configuration change and the queries that read it
+ * back.
  *
- * <p>Why: servers answer {@code ok} to values that they take for something else, and lose all of it
- * at their next start. So nothing counts as changed that was not read back.
+ * <p>The server responds {@code ok} to values that it misinterprets, and loses dynamic settings
+ * when it restarts. A setting therefore counts as changed only after it has been read back.
  */
 @NullMarked
 package io.acko.domain.state.dynamicconfig;

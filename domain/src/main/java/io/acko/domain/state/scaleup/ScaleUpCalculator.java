@@ -18,65 +18,62 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * How many pods each rack may have now, growing only.
+ * Calculates the replica count of each rack. It never scales down.
  *
- * <p>Growth waits for nobody's health, since a sick cluster may need the node. It waits for room: a
- * ninth node is never taken into a cluster of the Community Edition and calls itself well all the
- * same (8.1.2), so racks that replace others get their pods as the others lose theirs. And it waits
- * for claims of the same names to be gone, or to be allowed again.
+ * <p>A scale-up does not wait for cluster health, because an unhealthy cluster may need the new
+ * node. It is limited to eight nodes: Community Edition does not admit a ninth, which still reports
+ * itself healthy (server 8.1.2). New racks therefore grow as the replaced ones shrink. It also
+ * waits until stale PVCs are deleted or approved for reuse.
  */
 public final class ScaleUpCalculator {
-  /** The largest cluster of the Community Edition. */
+  /** The maximum cluster size of Community Edition. */
   public static final int MAX_NODES = 8;
 
   private ScaleUpCalculator() {}
 
-  /** The replicas of each rack, in the order of the spec. */
+  /** Returns the replica count of each rack, in spec order. */
   public static List<Integer> replicas(ObservedCluster observed) {
     return observed.resource().rests()
         ? observed.resource().spec().racks().stream()
-            .map(rack -> resting(observed, rack.id()))
+            .map(rack -> hibernatedReplicas(observed, rack.id()))
             .toList()
-        : grown(observed);
+        : scaledUp(observed);
   }
 
   /**
-   * How many pods a set may have as it is: those it was told to have, or had before it slept. A
-   * cluster wakes in the size in which it fell asleep, since who comes new could stand for one that
-   * is not back.
+   * Returns the current replica count, or the one before hibernation. A cluster resumes at its
+   * previous size, because a new node could satisfy min-cluster-size in place of a missing one.
    */
   public static int replicas(ObservedCluster observed, RackStatefulSet set) {
     return HibernationProgress.hasBegun(observed) ? set.replicas() : set.held();
   }
 
   /**
-   * Whether an object is a StatefulSet that is to have more pods in a cluster that has sets
-   * already: on a view that shows another as it was, or not at all, the eighth place would be given
-   * twice (promise 4163).
+   * Returns whether the manifest scales up a StatefulSet of an existing cluster. That needs a fresh
+   * read: with a stale view of another StatefulSet, the cluster could exceed eight nodes.
    */
   public static boolean takesSharedRoom(
-      ObservedCluster observed, ObjectRef ref, JsonObject wanted) {
-    RackTopology formation = RackTopology.of(observed);
+      ObservedCluster observed, ObjectRef ref, JsonObject desired) {
+    RackTopology topology = RackTopology.of(observed);
     return ref.kind() == ObjectKind.STATEFUL_SET
-        && !formation.sets().isEmpty()
-        && wanted.at("spec", "replicas").flatMap(JsonValue::asInteger).orElse(0)
-            > formation.named(ref.name()).map(RackStatefulSet::replicas).orElse(0);
+        && !topology.sets().isEmpty()
+        && desired.at("spec", "replicas").flatMap(JsonValue::asInteger).orElse(0)
+            > topology.named(ref.name()).map(RackStatefulSet::replicas).orElse(0);
   }
 
-  private static int resting(ObservedCluster observed, int rack) {
+  private static int hibernatedReplicas(ObservedCluster observed, int rack) {
     boolean sleeps = observed.resource().status().ledger().hibernation().isPresent();
     return RackTopology.of(observed)
         .set(rack)
         .map(set -> replicas(observed, set))
-        .orElseGet(() -> sleeps ? 0 : left(observed, rack));
+        .orElseGet(() -> sleeps ? 0 : lastKnownReplicas(observed, rack));
   }
 
   /**
-   * How many pods a set had that somebody deleted. They may run on without it ({@code kubectl
-   * delete --cascade=orphan}), and one that comes in its place would stop all that it is not to
-   * have.
+   * Returns the last stable replica count of a deleted StatefulSet. Its pods may still run ({@code
+   * kubectl delete --cascade=orphan}), and a smaller replacement would delete the surplus ones.
    */
-  private static int left(ObservedCluster observed, int rack) {
+  private static int lastKnownReplicas(ObservedCluster observed, int rack) {
     String pod = observed.resource().names().statefulSet(rack).name() + "-";
     Set<String> known =
         observed
@@ -85,7 +82,7 @@ public final class ScaleUpCalculator {
             .ledger()
             .disruption()
             .lastStable()
-            .map(calm -> calm.pods().keySet())
+            .map(stable -> stable.pods().keySet())
             .orElse(Collections.emptySortedSet());
     return IntStream.rangeClosed(1, MAX_NODES)
         .filter(count -> known.contains(pod + (count - 1)))
@@ -93,17 +90,18 @@ public final class ScaleUpCalculator {
         .orElse(0);
   }
 
-  private static List<Integer> grown(ObservedCluster observed) {
+  private static List<Integer> scaledUp(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
-    RackTopology formation = RackTopology.of(observed);
-    int room = MAX_NODES - taken(formation, observed);
+    RackTopology topology = RackTopology.of(observed);
+    int room = MAX_NODES - occupiedSlots(topology, observed);
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
-      Optional<RackStatefulSet> set = formation.set(spec.racks().get(i).id());
+      Optional<RackStatefulSet> set = topology.set(spec.racks().get(i).id());
       int running = set.map(RackStatefulSet::replicas).orElse(0);
-      int left = set.isPresent() ? 0 : left(observed, spec.racks().get(i).id());
-      int wanted = Math.max(spec.rackSizes().get(i), left);
-      int more = Math.min(Math.max(0, wanted - running), Math.max(0, room));
+      int lastKnownReplicas =
+          set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
+      int desired = Math.max(spec.rackSizes().get(i), lastKnownReplicas);
+      int more = Math.min(Math.max(0, desired - running), Math.max(0, room));
       int made = unobstructed(observed, spec.racks().get(i), running, more);
       room -= made;
       replicas.add(running + made);
@@ -111,7 +109,7 @@ public final class ScaleUpCalculator {
     return replicas;
   }
 
-  /** How many of so many more pods can be made before one would find a claim it may not have. */
+  /** Returns how many of the additional pods can be created before one would get a stale PVC. */
   private static int unobstructed(ObservedCluster observed, Rack rack, int running, int more) {
     return IntStream.range(0, more)
         .filter(i -> StalePvcCheck.obstacle(observed, rack, running + i).isPresent())
@@ -119,10 +117,11 @@ public final class ScaleUpCalculator {
         .orElse(more);
   }
 
-  /** Pods told to be, and those told to go that have not gone yet. */
-  private static int taken(RackTopology formation, ObservedCluster observed) {
-    List<String> told = formation.pods();
-    long going = observed.pods().stream().filter(pod -> !told.contains(pod.name())).count();
-    return told.size() + (int) going;
+  /** Counts the expected pods and the scaled-down pods that still exist. */
+  private static int occupiedSlots(RackTopology topology, ObservedCluster observed) {
+    List<String> expected = topology.pods();
+    long terminating =
+        observed.pods().stream().filter(pod -> !expected.contains(pod.name())).count();
+    return expected.size() + (int) terminating;
   }
 }

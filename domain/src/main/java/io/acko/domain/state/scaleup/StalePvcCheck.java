@@ -19,22 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a pod may be made that would find a claim of its name there already.
+ * Checks whether a new pod may use an existing PVC with its name.
  *
- * <p>Why: what a pod left behind when it was taken away is older than what the others hold now. A
- * node that comes back with it brings deleted records to life again, and a record that was deleted
- * and written anew loses against its own older, more often written version. So it is deleted first,
- * or a person allows it.
+ * <p>The data of a scaled-down pod is stale. A node that starts with it brings deleted records
+ * back, and a record that was deleted and rewritten loses against its older version with a higher
+ * generation. The user must delete the PVC or approve its reuse.
  */
 public final class StalePvcCheck {
-  /**
-   * The annotation of a cluster that names pods which may have the claims of their predecessors.
-   */
+  /** The cluster annotation that lists the pods that may reuse existing PVCs. */
   public static final String ANNOTATION = "acko.io/reuse-pvcs";
 
   private StalePvcCheck() {}
 
-  /** What keeps a pod of a rack from being made; nothing for a pod that was told to be before. */
+  /** Returns the reason why an additional pod cannot be created, if there is one. */
   public static Optional<String> obstacle(ObservedCluster observed, Rack rack, int ordinal) {
     ClusterResource resource = observed.resource();
     String pod = resource.names().pod(rack.id(), ordinal);
@@ -42,91 +39,86 @@ public final class StalePvcCheck {
         .flatMap(
             volume ->
                 observed.object(ObjectNames.claim(volume.name(), pod)).stream()
-                    .flatMap(claim -> obstacle(observed, rack, pod, volume, claim).stream()))
+                    .flatMap(pvc -> obstacle(observed, rack, pod, volume, pvc).stream()))
         .findFirst();
   }
 
   /**
-   * The claims that are to be emptied before a pod that may have them is made, each with what it is
-   * to say then. Whether nobody needs what is on them is for the caller to prove.
+   * Returns the PVCs to wipe before the pod is created, with their new state. The caller must
+   * verify that their data is no longer needed.
    */
   public static Map<ObservedObject, VolumeInitState> discards(
       ObservedCluster observed, Rack rack, int ordinal) {
     String pod = observed.resource().names().pod(rack.id(), ordinal);
     Map<ObservedObject, VolumeInitState> discards = new LinkedHashMap<>();
     for (Volume volume : observed.resource().spec().storageOf(rack).claims()) {
-      Optional<ObservedObject> claim =
+      Optional<ObservedObject> pvc =
           observed
               .object(ObjectNames.claim(volume.name(), pod))
               .filter(one -> !one.terminating())
               .filter(one -> isAllowed(observed.resource(), pod))
-              .filter(one -> isToBeEmptied(observed, rack, volume, one));
+              .filter(one -> needsWipe(observed, rack, volume, one));
       Optional<String> mark = mark(observed, rack, volume);
-      if (claim.isPresent() && mark.isPresent()) {
-        discards.put(
-            claim.get(), new VolumeInitState.Pending(VolumeInitState.Task.WIPE, mark.get()));
+      if (pvc.isPresent() && mark.isPresent()) {
+        discards.put(pvc.get(), new VolumeInitState.Pending(VolumeInitState.Task.WIPE, mark.get()));
       }
     }
     return discards;
   }
 
   private static Optional<String> obstacle(
-      ObservedCluster observed, Rack rack, String pod, Volume volume, ObservedObject claim) {
-    if (claim.terminating()) {
-      return Optional.of(named(claim.ref()) + " of an earlier " + pod + " is being deleted");
+      ObservedCluster observed, Rack rack, String pod, Volume volume, ObservedObject pvc) {
+    if (pvc.terminating()) {
+      return Optional.of(named(pvc.ref()) + " of a previous pod " + pod + " is being deleted");
     }
-    if (isDue(VolumeInitState.of(claim), mark(observed, rack, volume))) {
-      return Optional.empty(); // No server ran on it, or it is given up: it will be emptied.
+    if (isErasePending(VolumeInitState.of(pvc), mark(observed, rack, volume))) {
+      return Optional.empty(); // It is unused or already marked for wiping, so it will be erased.
     }
     if (isAllowed(observed.resource(), pod)) {
-      return isToBeEmptied(observed, rack, volume, claim)
-          ? Optional.of(named(claim.ref()) + emptying(observed, rack, volume))
+      return needsWipe(observed, rack, volume, pvc)
+          ? Optional.of(named(pvc.ref()) + wipeMessage(observed, rack, volume))
           : Optional.empty();
     }
-    return isStale(observed, rack, claim)
+    return isStale(observed, rack, pvc)
         ? Optional.of(
-            named(claim.ref())
-                + " has what an earlier "
+            named(pvc.ref())
+                + " holds stale data of a previous pod "
                 + pod
-                + " left, which is older than what the others hold: delete it, or let it be used by"
-                + " naming "
+                + ", which could bring deleted records back. Delete the PVC or, to reuse it, add "
                 + pod
-                + " in the annotation "
+                + " to the annotation "
                 + ANNOTATION)
         : Optional.empty();
   }
 
   /**
-   * A StatefulSet that is there was told to do without that pod. Where there is none it was deleted
-   * or is yet to be, and the claims are the cluster's own, or a new cluster takes over all that a
-   * former one left.
+   * If the StatefulSet exists, the pod was scaled down. Otherwise the PVC is current if it belongs
+   * to this cluster, or if a new cluster adopts all PVCs of a former one.
    */
-  private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject claim) {
-    boolean ours = ClusterPvcs.bearer(claim).equals(Optional.of(observed.resource().uid().text()));
+  private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
+    boolean ours = ClusterPvcs.bearer(pvc).equals(Optional.of(observed.resource().uid().text()));
     return RackTopology.of(observed).set(rack.id()).isPresent()
         || (!ours && observed.resource().status().appliedSpec().isPresent());
   }
 
-  private static String emptying(ObservedCluster observed, Rack rack, Volume volume) {
+  private static String wipeMessage(ObservedCluster observed, Rack rack, Volume volume) {
     return mark(observed, rack, volume).isPresent()
-        ? " is to be emptied (wipeMethod "
+        ? " will be wiped (wipeMethod " + volume.wipe().text() + ") once the cluster is stable"
+        : " cannot be wiped (wipeMethod "
             + volume.wipe().text()
-            + ") once all servers are one cluster at rest without it"
-        : " cannot be emptied (wipeMethod "
-            + volume.wipe().text()
-            + "), since its StatefulSet was made before it was to be: delete the claim, or set"
-            + " wipeMethod to none to have what is on it";
+            + ") because its StatefulSet was created without volume initialization. Delete "
+            + "the PVC, or set wipeMethod to none to reuse its data";
   }
 
-  /** Whether it is stale, wiping is asked for, and it does not say yet that it waits for that. */
-  private static boolean isToBeEmptied(
-      ObservedCluster observed, Rack rack, Volume volume, ObservedObject claim) {
+  /** Returns whether the PVC is stale, has a wipe method, and is not yet marked for wiping. */
+  private static boolean needsWipe(
+      ObservedCluster observed, Rack rack, Volume volume, ObservedObject pvc) {
     return volume.wipe() != VolumeInitMethod.NONE
-        && isStale(observed, rack, claim)
-        && !isDue(VolumeInitState.of(claim), mark(observed, rack, volume));
+        && isStale(observed, rack, pvc)
+        && !isErasePending(VolumeInitState.of(pvc), mark(observed, rack, volume));
   }
 
-  private static boolean isDue(VolumeInitState state, Optional<String> mark) {
+  private static boolean isErasePending(VolumeInitState state, Optional<String> mark) {
     return switch (state) {
       case VolumeInitState.Pending(VolumeInitState.Task _, String of) ->
           mark.equals(Optional.of(of));
@@ -151,7 +143,7 @@ public final class StalePvcCheck {
         .anyMatch(pod::equals);
   }
 
-  private static String named(ObjectRef claim) {
-    return "claim " + claim.name();
+  private static String named(ObjectRef pvc) {
+    return "PVC " + pvc.name();
   }
 }

@@ -1,8 +1,8 @@
 /**
- * How many pods each rack may have now.
+ * Calculates how far each rack may scale up.
  *
- * <p>Why: to grow is safe whoever is sick, but for two dangers that no server tells of: a ninth
- * node, and a node that comes back with what an earlier one left.
+ * <p>A scale-up is safe in any cluster state, except for two cases that Aerospike does not report:
+ * a ninth node, and a node that starts with stale data.
  */
 @NullMarked
 package io.acko.domain.state.scaleup;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The claims of a cluster: those that bear its UID, and those that bear none and are the claims of
- * a StatefulSet that it controls, by their whole name.
+ * The PVCs of a cluster: those labelled with its UID, and those whose full name matches one of its
+ * StatefulSets.
  */
 public record ClusterPvcs(List<Pvc> all) {
 
@@ -23,21 +23,19 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   public static ClusterPvcs of(ObservedCluster observed) {
-    RackTopology formation = RackTopology.of(observed);
+    RackTopology topology = RackTopology.of(observed);
     List<Pvc> all = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       if (object.ref().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM) {
-        marked(observed, object)
-            .or(() -> unmarked(observed, formation, object))
-            .ifPresent(all::add);
+        marked(observed, object).or(() -> unmarked(observed, topology, object)).ifPresent(all::add);
       }
     }
     return new ClusterPvcs(all);
   }
 
-  /** The UID of the cluster that a claim bears. */
-  public static Optional<String> bearer(ObservedObject claim) {
-    return label(claim, ObjectNames.CLUSTER_UID_LABEL);
+  /** Returns the cluster UID label of a PVC. */
+  public static Optional<String> bearer(ObservedObject pvc) {
+    return label(pvc, ObjectNames.CLUSTER_UID_LABEL);
   }
 
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
@@ -57,8 +55,8 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   private static Optional<Pvc> unmarked(
-      ObservedCluster observed, RackTopology formation, ObservedObject object) {
-    return formation.sets().stream()
+      ObservedCluster observed, RackTopology topology, ObservedObject object) {
+    return topology.sets().stream()
         .filter(
             _ ->
                 label(object, ObjectNames.INSTANCE_LABEL)
@@ -81,7 +79,7 @@ public record ClusterPvcs(List<Pvc> all) {
         : none();
   }
 
-  /** The volumes for which a StatefulSet makes claims. */
+  /** Returns the names of the PVC templates of a StatefulSet. */
   static Stream<String> templates(RackStatefulSet set) {
     return set.object().body().map("spec").list("volumeClaimTemplates").maps().stream()
         .flatMap(template -> template.text("metadata", "name").stream());

@@ -8,35 +8,34 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Claims of local storage that go with pods that are restarted on purpose, so that the next ones
- * may come up on other nodes.
+ * Implements {@code deleteLocalStorageOnRestart}: local PVCs are deleted in a planned restart, so
+ * that the new pod can run on a different Kubernetes node.
  */
 public final class LocalPvcs {
-  private static final String WHY =
-      "its pod is restarted and may move, as deleteLocalStorageOnRestart says";
+  private static final String WHY = "its pod is restarting and deleteLocalStorageOnRestart is true";
 
   private LocalPvcs() {}
 
-  /** The deletion of those of some pods: none of a class that the user did not list. */
+  /** Returns the steps that delete the pods' PVCs of the listed storage classes. */
   public static List<Step> release(ObservedCluster observed, Collection<String> pods) {
-    return of(observed, pods).stream().map(claim -> remove(claim, WHY)).toList();
+    return of(observed, pods).stream().map(pvc -> remove(pvc, WHY)).toList();
   }
 
-  /** Those of some pods that the user lets go. */
+  /** Returns the pods' PVCs that the user allows to be deleted. */
   static List<Pvc> of(ObservedCluster observed, Collection<String> pods) {
     List<String> classes = observed.resource().spec().storage().releasedOnRestart();
     return classes.isEmpty()
         ? List.of()
         : ClusterPvcs.of(observed).all().stream()
-            .filter(claim -> pods.contains(claim.pod()))
-            .filter(claim -> claim.isMarkedBy(observed.resource().uid()))
-            .filter(claim -> !claim.object().terminating())
-            .filter(claim -> classes.contains(claim.storageClass()))
+            .filter(pvc -> pods.contains(pvc.pod()))
+            .filter(pvc -> pvc.isMarkedBy(observed.resource().uid()))
+            .filter(pvc -> !pvc.object().terminating())
+            .filter(pvc -> classes.contains(pvc.storageClass()))
             .toList();
   }
 
-  static Step remove(Pvc claim, String why) {
-    ObservedObject object = claim.object();
+  static Step remove(Pvc pvc, String why) {
+    ObservedObject object = pvc.object();
     return new Step.Delete(
         object.ref(), new WritePrecondition(object.uid(), object.version()), why);
   }

@@ -9,40 +9,39 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Claims of local storage whose volume went with its Kubernetes node. Their pod waits for ever: no
- * other node reaches the volume, and the StatefulSet gives each next pod the same claims.
+ * Finds local PVCs whose volume was lost with its Kubernetes node. Their pod stays Pending forever,
+ * because every replacement gets the same PVCs.
  *
- * <p>Only those of a class that the user lets go at a restart, {@code deleteLocalStorageOnRestart},
- * and only if it is known that no node reaches the volume: a node that is shut or does not answer
- * is still there, and may come back with the records.
+ * <p>This applies only with {@code deleteLocalStorageOnRestart}, and only if it is known that no
+ * Kubernetes node can access the volume. A cordoned or unreachable node still exists and may return
+ * with its data.
  */
 public final class LostLocalPvcs {
   private static final String WHY =
-      "no node reaches its volume any more, and deleteLocalStorageOnRestart says that it may go";
+      "no Kubernetes node can access its volume and deleteLocalStorageOnRestart is true";
 
   private LostLocalPvcs() {}
 
-  /** Whether a pod waits for such a volume. */
+  /** Returns whether the pod waits for a lost volume. */
   public static boolean hold(ObservedCluster observed, ObservedPod pod) {
     return !of(observed, pod).isEmpty();
   }
 
-  /** The deletion of those that keep a pod from being placed. */
+  /** Returns the steps that delete the pod's lost PVCs. */
   public static List<Step> release(ObservedCluster observed, ObservedPod pod) {
-    return of(observed, pod).stream().map(claim -> LocalPvcs.remove(claim, WHY)).toList();
+    return of(observed, pod).stream().map(pvc -> LocalPvcs.remove(pvc, WHY)).toList();
   }
 
   private static List<Pvc> of(ObservedCluster observed, ObservedPod pod) {
     return pod.awaitsNode()
         ? LocalPvcs.of(observed, List.of(pod.name())).stream()
-            .filter(claim -> isOutOfReach(observed, claim))
+            .filter(pvc -> isOutOfReach(observed, pvc))
             .toList()
         : List.of();
   }
 
-  private static boolean isOutOfReach(ObservedCluster observed, Pvc claim) {
-    return claim
-        .volumeName()
+  private static boolean isOutOfReach(ObservedCluster observed, Pvc pvc) {
+    return pvc.volumeName()
         .flatMap(
             volume -> Optional.ofNullable(observed.kubernetes().surroundings().reach().get(volume)))
         .flatMap(Reading::known)

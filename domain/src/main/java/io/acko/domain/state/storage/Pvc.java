@@ -9,35 +9,34 @@ import io.acko.domain.spec.Volume;
 import java.util.Optional;
 
 /**
- * A claim with data of this very cluster.
+ * A PVC that belongs to this cluster.
  *
- * @param rack whose StatefulSet it was made for
- * @param set the name of that StatefulSet
- * @param ordinal of the pod that it was made for
+ * @param set the name of the StatefulSet that created it
+ * @param ordinal the ordinal of its pod
  */
 public record Pvc(ObservedObject object, String volume, int rack, String set, int ordinal) {
 
-  /** The pod that has it, or had it, or would get it. */
+  /** Returns the name of its pod, which need not exist. */
   public String pod() {
     return set + "-" + ordinal;
   }
 
-  /** Whether it bears itself the UID of a cluster. */
+  /** Returns whether it is labelled with the cluster's UID. */
   public boolean isMarkedBy(Uid cluster) {
     return ClusterPvcs.bearer(object).equals(Optional.of(cluster.text()));
   }
 
-  /** Whether it has a volume already. */
+  /** Returns whether its phase is Bound. */
   public boolean isBound() {
     return object.body().text("status", "phase").equals(Optional.of("Bound"));
   }
 
-  /** The PersistentVolume that it is bound to; absent if it has none yet. */
+  /** Returns the name of its PersistentVolume; empty if it is not bound. */
   public Optional<String> volumeName() {
     return object.body().text("spec", "volumeName").filter(name -> !name.isEmpty());
   }
 
-  /** What a spec says of its volume; absent once nothing is said of it any more. */
+  /** Returns its volume in the spec; empty if the rack or volume was removed. */
   public Optional<Volume> volumeIn(ClusterSpec spec) {
     return spec.rack(rack)
         .map((Rack one) -> spec.storageOf(one))
@@ -45,8 +44,8 @@ public record Pvc(ObservedObject object, String volume, int rack, String set, in
   }
 
   /**
-   * Whether it goes when its pod has left for good: what the spec says of its volume, and what it
-   * bears itself when the spec knows neither rack nor volume any more.
+   * Returns {@code cascadeDelete} from the spec, or from the PVC's annotation if the rack or volume
+   * was removed.
    */
   public boolean goesWithItsPod(ClusterSpec spec) {
     return volumeIn(spec)
@@ -59,12 +58,12 @@ public record Pvc(ObservedObject object, String volume, int rack, String set, in
                     .equals(Optional.of("true")));
   }
 
-  /** The storage class that it was made with; empty if that is not known. */
+  /** Returns its storage class; the empty string if it has none. */
   public String storageClass() {
     return object.body().text("spec", "storageClassName").orElse("");
   }
 
-  /** How much it asks for, as the API server has it. */
+  /** Returns the requested size as a Kubernetes quantity. */
   public String requested() {
     return object.body().text("spec", "resources", "requests", "storage").orElse("");
   }

@@ -14,26 +14,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The mark that a StatefulSet puts on the claims that it makes, if their volumes are ever emptied.
+ * The ID that a StatefulSet puts on its PVCs and pods if it has volumes to initialize or wipe.
  *
- * <p>Kubernetes lets nobody change what a set makes claims of, so a set has its mark from its
- * beginning to its end or never: all pods that may ever have its claims wait for the operator's
- * word. Claims of a set without one, such as one taken over from the peer, are never emptied.
+ * <p>PVC templates are immutable, so a StatefulSet has its marker for its whole life or never.
+ * Every pod that can use a marked PVC therefore waits for the operator before it starts. PVCs of an
+ * unmarked StatefulSet, such as one taken over from ACKO, are never erased.
  *
- * @param volumes whose claims bear it
+ * @param volumes the volumes whose PVCs have the marker
  */
 public record VolumeInitMarker(String text, SortedSet<String> volumes) {
   public VolumeInitMarker {
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
   }
 
-  /** The mark that a rack's set has, or is to be made with. */
+  /** Returns the marker of the existing StatefulSet, or the one for a new StatefulSet. */
   public static Optional<VolumeInitMarker> of(
       ClusterResource owner, Rack rack, Optional<ObservedObject> set) {
     return set.map(VolumeInitMarker::on).orElseGet(() -> fresh(owner, rack));
   }
 
-  /** The mark that a set has. */
+  /** Returns the marker of a StatefulSet. */
   public static Optional<VolumeInitMarker> on(ObservedObject set) {
     TreeSet<String> volumes = new TreeSet<>();
     TreeSet<String> marks = new TreeSet<>();
@@ -50,7 +50,7 @@ public record VolumeInitMarker(String text, SortedSet<String> volumes) {
         : Optional.empty();
   }
 
-  /** Another for each cluster and each state of its spec, and always the same for the same. */
+  /** Derives the marker from the cluster UID, the generation and the rack. */
   private static Optional<VolumeInitMarker> fresh(ClusterResource owner, Rack rack) {
     List<String> volumes =
         owner.spec().storageOf(rack).claims().stream()
@@ -65,7 +65,7 @@ public record VolumeInitMarker(String text, SortedSet<String> volumes) {
                 new TreeSet<>(volumes)));
   }
 
-  /** What a claim of that volume bears when it is made. */
+  /** Returns the initial state annotation for a PVC of the volume. */
   public Optional<String> firstState(String volume) {
     return volumes.contains(volume)
         ? Optional.of(new VolumeInitState.Pending(VolumeInitState.Task.INIT, text).text())

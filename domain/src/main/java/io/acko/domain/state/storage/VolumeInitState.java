@@ -6,18 +6,18 @@ import io.acko.domain.spec.Uid;
 import java.util.List;
 
 /**
- * What a claim says of its volume, in one annotation.
+ * The initialization state of a volume, stored in one PVC annotation.
  *
- * <p>Each change of it is written under the claim's UID and version, so of two that decide on the
- * same view one loses. A mark ties a claim to the pods of the StatefulSet that made it: all of them
- * wait for the operator's word before their servers start, so no server ran on it unrecorded.
+ * <p>Each change has a UID and version precondition, so only one of two concurrent writers
+ * succeeds. The marker ties the PVC to the pods of the StatefulSet that created it. They all wait
+ * for the operator, so no server can have used the volume unrecorded.
  */
 public sealed interface VolumeInitState {
-  /** Why a volume is to be emptied. */
+  /** Why a volume must be erased. */
   enum Task {
     /** It is new. */
     INIT("new", "initialising"),
-    /** An earlier pod left it for good, and a person lets another have it. */
+    /** A scaled-down pod used it, and the user has approved its reuse. */
     WIPE("discarded", "wiping");
 
     private final String due;
@@ -29,10 +29,10 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** As the annotation has it. */
+  /** Returns the annotation value. */
   String text();
 
-  /** To be emptied by the first pod with that mark. */
+  /** The first pod with this marker will erase the volume. */
   record Pending(Task task, String mark) implements VolumeInitState {
     @Override
     public String text() {
@@ -40,7 +40,7 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** That pod may be emptying it, and no server started on it since it was due. */
+  /** The pod may be erasing the volume. No server has started on it since it became pending. */
   record InProgress(Task task, String mark, Uid pod) implements VolumeInitState {
     @Override
     public String text() {
@@ -48,7 +48,7 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** The server of that pod may have written on it. */
+  /** The pod's server may have written to the volume. */
   record InUse(Uid pod) implements VolumeInitState {
     @Override
     public String text() {
@@ -56,7 +56,7 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** It says nothing, or nothing that can be understood: there may be records on it. */
+  /** The annotation is missing or unreadable, so the volume may hold data. */
   record Unknown() implements VolumeInitState {
     @Override
     public String text() {
@@ -64,14 +64,14 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** The word for a volume that may have records. */
+  /** The annotation prefix of {@link InUse}. */
   String USED = "used";
 
-  static VolumeInitState of(ObservedObject claim) {
-    return read(claim.body().text("metadata", "annotations", ObjectNames.VOLUME_STATE).orElse(""));
+  static VolumeInitState of(ObservedObject pvc) {
+    return read(pvc.body().text("metadata", "annotations", ObjectNames.VOLUME_STATE).orElse(""));
   }
 
-  /** What such an annotation says. */
+  /** Parses an annotation value. */
   static VolumeInitState read(String text) {
     List<String> words = List.of(text.split(" ", -1));
     if (words.size() == 2 && words.getFirst().equals(USED)) {

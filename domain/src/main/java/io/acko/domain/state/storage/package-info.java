@@ -1,9 +1,8 @@
 /**
- * The claims in which a cluster's data lives.
+ * The PVCs of a cluster and their initialization state.
  *
- * <p>Why: a claim outlives its pod and its cluster, and Kubernetes gives it to whatever pod comes
- * to bear the same name. So each says itself whose it is, and no claim is taken for another's
- * because of how its name ends.
+ * <p>A PVC outlives its pod and its cluster, and Kubernetes gives it to any pod with the same name.
+ * Ownership is therefore recorded in a label and never inferred from a name suffix.
  */
 @NullMarked
 package io.acko.domain.state.storage;

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the pods of a cluster are to be told of their addresses. */
+/** Resolves the access addresses and ports that the operator passes to a pod. */
 public final class AccessAddressResolver {
-  /** An address or a name of a host: it goes into a file, and nothing else may. */
+  /** An IP address or host name. It is written to aerospike.conf, so nothing else is accepted. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:-]{1,253}");
 
   private final ObservedCluster observed;
@@ -30,8 +30,8 @@ public final class AccessAddressResolver {
   }
 
   /**
-   * What stands for what in a pod's file, as {@code NAME=value} with a space between; unknown as
-   * long as any of it is.
+   * Returns the placeholder values as space-separated {@code NAME=value} pairs; unknown if any of
+   * them is.
    */
   public Reading<String> of(ObservedPod pod) {
     Reading<String> text = new Reading.Known<>("");
@@ -78,7 +78,7 @@ public final class AccessAddressResolver {
   private Reading<String> known(String address) {
     return ADDRESS.matcher(address).matches()
         ? new Reading.Known<>(address)
-        : new Reading.Unknown<>("'" + address + "' is no address");
+        : new Reading.Unknown<>("'" + address + "' is not a valid address");
   }
 
   private Reading<String> balancer(ObservedPod pod) {
@@ -90,10 +90,10 @@ public final class AccessAddressResolver {
                     .flatMap(Optional::stream)
                     .findFirst()
                     .<Reading<String>>map(Reading.Known::new)
-                    .orElseGet(() -> unknown(pod, "was given no address yet")));
+                    .orElseGet(() -> unknown(pod, "has no load balancer address yet")));
   }
 
-  /** The port at which every host leads to a pod. */
+  /** Returns the node port of the pod's Service. */
   public Reading<Integer> nodePort(ObservedPod pod) {
     return service(pod)
         .then(
@@ -103,7 +103,7 @@ public final class AccessAddressResolver {
                     .flatMap(port -> port.get("nodePort").flatMap(JsonValue::asInteger).stream())
                     .findFirst()
                     .<Reading<Integer>>map(Reading.Known::new)
-                    .orElseGet(() -> unknown(pod, "was given no port of the hosts yet")));
+                    .orElseGet(() -> unknown(pod, "has no node port yet")));
   }
 
   private Reading<JsonObject> service(ObservedPod pod) {
@@ -113,7 +113,7 @@ public final class AccessAddressResolver {
         .filter(object -> !object.terminating())
         .map(ObservedObject::body)
         .<Reading<JsonObject>>map(Reading.Known::new)
-        .orElseGet(() -> unknown(pod, "is not there yet"));
+        .orElseGet(() -> unknown(pod, "does not exist yet"));
   }
 
   private static <T> Reading<T> unknown(ObservedPod pod, String why) {

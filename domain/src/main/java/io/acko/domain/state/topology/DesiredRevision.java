@@ -8,11 +8,11 @@ import io.acko.domain.status.RestartReason;
 import java.util.Optional;
 
 /**
- * What a StatefulSet would make a pod of.
+ * The revision that a StatefulSet would give a new pod.
  *
- * @param revision the name that its controller gives the whole template
- * @param adopted a hash of another recipe that counts as this one's
- * @param keepsOff which nodes it would keep off; empty if none
+ * @param revision the StatefulSet's {@code updateRevision}
+ * @param adopted an ACKO pod spec hash that counts as equal to this one
+ * @param keepsOff the node block list; empty if there is none
  */
 public record DesiredRevision(
     String image,
@@ -51,7 +51,7 @@ public record DesiredRevision(
     return new DesiredRevision(image, other, podSpecHash, revision, adopted, keepsOff);
   }
 
-  /** Why a pod is not what the user wants any more, if it is not. */
+  /** Returns why the pod is outdated; empty if it is up to date. */
   public Optional<RestartReason> supersedes(ObservedPod pod) {
     if (!pod.revision().image().equals(image)) {
       return Optional.of(RestartReason.IMAGE_CHANGED);
@@ -63,8 +63,8 @@ public record DesiredRevision(
   }
 
   /**
-   * Whether a pod is as the user wants it and yet would be made differently today. Of one that
-   * keeps off other nodes nobody can tell: that alone is no reason, since it moves by itself.
+   * Returns whether the pod is up to date but has the pod template of an older operator version. It
+   * is false if the block list differs, because that also changes the revision.
    */
   public boolean isNewerRecipeOf(ObservedPod pod) {
     return supersedes(pod).isEmpty()

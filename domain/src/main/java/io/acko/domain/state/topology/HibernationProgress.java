@@ -7,28 +7,29 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * Whether a cluster sleeps, or has begun to fall asleep.
+ * Determines whether a cluster is hibernated or has started to stop.
  *
- * <p>Once some have stopped no other takes clients any more, so the rest follow them without
- * another look at servers that cannot be at rest. Who was made since has been woken: those are
- * taken as any that run are, once they are whole.
+ * <p>Once some pods have stopped, the others accept no clients and cannot be stable, so they stop
+ * without further checks. Pods created since then belong to a resume and need the full checks
+ * again.
  */
 public final class HibernationProgress {
   private HibernationProgress() {}
 
   public static boolean hasBegun(ObservedCluster observed) {
-    RackTopology formation = RackTopology.of(observed);
+    RackTopology topology = RackTopology.of(observed);
     return observed.resource().lifecycle().isHibernated()
-        && (formation.pods().isEmpty() || (anyStopped(formation) && restSlept(observed)));
+        && (topology.pods().isEmpty()
+            || (anyStopped(topology) && areRemainingPodsRecorded(observed)));
   }
 
-  private static boolean anyStopped(RackTopology formation) {
-    return formation.sets().stream().anyMatch(set -> set.replicas() < set.held());
+  private static boolean anyStopped(RackTopology topology) {
+    return topology.sets().stream().anyMatch(set -> set.replicas() < set.held());
   }
 
-  /** Whether all that are still to run are the very pods that were to stop with the others. */
-  private static boolean restSlept(ObservedCluster observed) {
-    SortedMap<String, Uid> slept =
+  /** Returns whether all remaining pods are the ones recorded when hibernation started. */
+  private static boolean areRemainingPodsRecorded(ObservedCluster observed) {
+    SortedMap<String, Uid> recorded =
         observed
             .resource()
             .status()
@@ -39,6 +40,6 @@ public final class HibernationProgress {
     return RackTopology.of(observed).pods().stream()
         .allMatch(
             name ->
-                observed.pod(name).filter(pod -> pod.uid().equals(slept.get(name))).isPresent());
+                observed.pod(name).filter(pod -> pod.uid().equals(recorded.get(name))).isPresent());
   }
 }

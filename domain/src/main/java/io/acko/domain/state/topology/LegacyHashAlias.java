@@ -10,22 +10,21 @@ import io.acko.domain.spec.Rack;
 import java.util.Optional;
 
 /**
- * A pod hash that was computed otherwise and counts as equal to one of ours.
+ * Declares an ACKO pod spec hash equal to this operator's hash.
  *
- * <p>The peer hashes another text, so after a takeover every pod would count as out of date. What
- * its StatefulSet carried when it was taken over is written down on the set, unless the user's wish
- * has changed since the peer last brought one about.
+ * <p>ACKO hashes different input, so every pod would be outdated after a takeover. The hash found
+ * at takeover is stored on the StatefulSet, unless the spec has changed since ACKO last applied it.
  *
- * @param foreign the hash that pods bear
- * @param own what it counts as
+ * @param foreign the hash on the existing pods
+ * @param own the equivalent hash of this operator
  */
 public record LegacyHashAlias(String foreign, String own) {
-  /** The annotation of a StatefulSet that bears it. */
+  /** The StatefulSet annotation that stores the alias. */
   public static final String ANNOTATION = "acko.io/adopted-podspec-hash";
 
   private static final String EQUALS = "=";
 
-  /** What a StatefulSet bears. */
+  /** Reads the alias of a StatefulSet. */
   static Optional<LegacyHashAlias> on(JsonObject set) {
     return set.text("metadata", "annotations", ANNOTATION)
         .map(text -> text.split(EQUALS, -1))
@@ -33,7 +32,7 @@ public record LegacyHashAlias(String foreign, String own) {
         .map(parts -> new LegacyHashAlias(parts[0], parts[1]));
   }
 
-  /** The annotations a rack's StatefulSet is to bear, given the one that is there. */
+  /** Returns the desired annotations of a rack's StatefulSet, given the existing one. */
   public static JsonObject annotations(
       ClusterResource resource, Rack rack, Optional<ObservedObject> set) {
     return set.flatMap(there -> on(there.body()).or(() -> takenOver(resource, rack, there)))
@@ -44,10 +43,10 @@ public record LegacyHashAlias(String foreign, String own) {
   private static Optional<LegacyHashAlias> takenOver(
       ClusterResource resource, Rack rack, ObservedObject set) {
     if (set.body().at("metadata", "annotations", Manifest.DIGEST).isPresent()) {
-      return Optional.empty(); // It is ours already.
+      return Optional.empty(); // This operator already manages it.
     }
     String own = PodSpecHash.digest(resource.spec(), rack);
-    boolean sameWish =
+    boolean isSpecUnchanged =
         resource
             .status()
             .appliedSpec()
@@ -55,7 +54,7 @@ public record LegacyHashAlias(String foreign, String own) {
             .map(applied -> PodSpecHash.digest(applied, applied.rack(rack.id()).orElse(rack)))
             .filter(last -> !last.equals(own))
             .isEmpty();
-    return !sameWish
+    return !isSpecUnchanged
         ? Optional.empty()
         : DesiredRevision.annotation(set.body(), ObjectNames.POD_SPEC_HASH)
             .map(foreign -> new LegacyHashAlias(foreign, own));
@@ -65,8 +64,8 @@ public record LegacyHashAlias(String foreign, String own) {
     return foreign + EQUALS + own;
   }
 
-  /** Whether a pod with this hash counts as having that one. */
-  boolean makesEqual(String pods, String wanted) {
-    return foreign.equals(pods) && own.equals(wanted);
+  /** Returns whether the alias maps the pod's hash to the desired one. */
+  boolean makesEqual(String pods, String desired) {
+    return foreign.equals(pods) && own.equals(desired);
   }
 }

@@ -6,33 +6,33 @@ import io.acko.domain.status.HibernationState;
 import java.util.List;
 
 /**
- * Whom servers wait for before they take clients, while a cluster falls asleep or wakes.
+ * Calculates the temporary {@code min-cluster-size} for hibernation and resume.
  *
- * <p>A few that are up without the others would give records that they do not have a first
- * generation again, and lose them to the older ones when those come back ({@code
- * conflict-resolution-policy generation}, 8.1.2). So they are all or none.
+ * <p>A partial cluster would recreate missing records at generation 1 and lose those writes when
+ * the other nodes return ({@code conflict-resolution-policy generation}, server 8.1.2). So either
+ * all nodes accept clients or none does.
  */
 public final class MinClusterSize {
-  /** The setting that keeps servers from being a smaller cluster. */
+  /** The name of the server parameter. */
   public static final String SETTING = "min-cluster-size";
 
   private MinClusterSize() {}
 
-  /** How many servers have to be together; 0 when those that sleep are all back, or none do. */
+  /** Returns the required cluster size; 0 if no hibernated pod is missing. */
   public static int of(ObservedCluster observed) {
     return observed
         .resource()
         .status()
         .ledger()
         .hibernation()
-        .filter(sleep -> !missing(observed, sleep).isEmpty())
-        .map(sleep -> sleep.served().size())
+        .filter(hibernation -> !missing(observed, hibernation).isEmpty())
+        .map(hibernation -> hibernation.served().size())
         .orElse(0);
   }
 
-  /** Those of a sleeping cluster that do not serve. */
-  public static List<String> missing(ObservedCluster observed, HibernationState sleep) {
-    return sleep.served().keySet().stream()
+  /** Returns the hibernated pods that are not ready yet. */
+  public static List<String> missing(ObservedCluster observed, HibernationState hibernation) {
+    return hibernation.served().keySet().stream()
         .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerReady).isEmpty())
         .toList();
   }

@@ -16,31 +16,29 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The namespaces that would forget their records if all servers stopped: those that are in memory
- * alone, or in files and on devices that no claim keeps.
+ * Finds the namespaces that lose their data when all pods stop: those in memory only, or in files
+ * or devices that are not on a PVC.
  */
 public final class NonPersistentNamespaces {
   private NonPersistentNamespaces() {}
 
   public static SortedSet<String> namespaces(ClusterSpec spec, ObjectNames names) {
-    TreeSet<String> forgetful = new TreeSet<>();
+    TreeSet<String> result = new TreeSet<>();
     for (Rack rack : spec.racks()) {
       stanzas(spec, rack, names)
-          .filter(namespace -> !isKept(namespace, spec.storageOf(rack)))
+          .filter(namespace -> !isPersistent(namespace, spec.storageOf(rack)))
           .map(ConfigStanza::labelText)
-          .forEach(forgetful::add);
+          .forEach(result::add);
     }
-    return Collections.unmodifiableSortedSet(forgetful);
+    return Collections.unmodifiableSortedSet(result);
   }
 
-  /**
-   * Those of both specs that servers which stop with one and start with the other would not find.
-   */
+  /** Returns the namespaces whose storage location differs between two specs. */
   public static SortedSet<String> moved(ClusterSpec before, ClusterSpec after, ObjectNames names) {
     TreeSet<String> moved = new TreeSet<>();
     for (Rack rack : before.racks()) {
-      Map<String, List<String>> then = homes(before, rack, names);
-      homes(after, after.rack(rack.id()).orElse(rack), names)
+      Map<String, List<String>> then = locations(before, rack, names);
+      locations(after, after.rack(rack.id()).orElse(rack), names)
           .forEach(
               (name, now) -> {
                 if (!then.getOrDefault(name, now).equals(now)) {
@@ -51,23 +49,21 @@ public final class NonPersistentNamespaces {
     return Collections.unmodifiableSortedSet(moved);
   }
 
-  /**
-   * For each namespace its files and devices, with the volumes they are in and how those are
-   * mounted.
-   */
-  private static Map<String, List<String>> homes(ClusterSpec spec, Rack rack, ObjectNames names) {
-    Map<String, List<String>> homes = new TreeMap<>();
+  /** Returns the files and devices of each namespace, with their volumes and mounts. */
+  private static Map<String, List<String>> locations(
+      ClusterSpec spec, Rack rack, ObjectNames names) {
+    Map<String, List<String>> locations = new TreeMap<>();
     Storage storage = spec.storageOf(rack);
     stanzas(spec, rack, names)
         .forEach(
             one ->
-                homes.put(
+                locations.put(
                     one.labelText(),
-                    places(one).stream().map(place -> home(place, storage)).toList()));
-    return homes;
+                    places(one).stream().map(place -> location(place, storage)).toList()));
+    return locations;
   }
 
-  private static String home(String place, Storage storage) {
+  private static String location(String place, Storage storage) {
     return place + storage.holding(place).map(volume -> volume.name() + volume.aerospike());
   }
 
@@ -83,7 +79,7 @@ public final class NonPersistentNamespaces {
         .toList();
   }
 
-  private static boolean isKept(ConfigStanza namespace, Storage storage) {
+  private static boolean isPersistent(ConfigStanza namespace, Storage storage) {
     List<String> places = places(namespace);
     return !places.isEmpty() && places.stream().allMatch(place -> isInClaim(place, storage));
   }

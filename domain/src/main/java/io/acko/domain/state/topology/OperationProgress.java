@@ -21,42 +21,49 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Carries the record of an operation on: what one more look at the cluster adds to it. */
+/**
+ * Updates the state of an on-demand operation from each observation.
+ *
+ * <p>A pod is done when a pod with its name and a new UID is ready. A crash therefore neither
+ * repeats nor skips a restart, and a pod that a rollout has replaced is not restarted again.
+ */
 public final class OperationProgress {
-  /** For so long a pod in trouble may still come up: an image is pulled again, a claim is bound. */
+  /**
+   * How long a pod with a problem may take to recover, for example to pull an image or bind a PVC.
+   */
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final String NO_WARM_RESTART =
-      "the Community Edition has no warm restart, so each pod is stopped cleanly and made anew";
+      "Community Edition has no warm restart, so each pod is stopped cleanly and " + "recreated";
 
-  private final OnDemandOperation wish;
+  private final OnDemandOperation request;
   private final ObservedCluster observed;
   private final OperatorState ledger;
   private final Instant now;
   private final TreeMap<String, Uid> due = new TreeMap<>();
   private final TreeSet<String> completed;
   private final TreeSet<String> failed = new TreeSet<>();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> messages = new ArrayList<>();
 
   private OperationProgress(
-      OnDemandOperation wish,
+      OnDemandOperation request,
       OperationState run,
       ObservedCluster observed,
       OperatorState ledger,
       Instant now) {
-    this.wish = wish;
+    this.request = request;
     this.observed = observed;
     this.ledger = ledger;
     this.now = now;
     this.completed = new TreeSet<>(run.completed());
     if (run.kind() == OperationKind.WARM_RESTART) {
-      told.add(NO_WARM_RESTART);
+      messages.add(NO_WARM_RESTART);
     }
   }
 
   /**
-   * The ledger with the operation as it stands: none where the spec asks for none. One that has
-   * ended stays as it ended.
+   * Returns the state with the operation updated, or removed if the spec has none. A finished
+   * operation does not change.
    */
   public static OperatorState follow(OperatorState ledger, ObservedCluster observed, Instant now) {
     return ledger.withOperation(
@@ -65,30 +72,30 @@ public final class OperationProgress {
             .spec()
             .operation()
             .map(
-                wish -> {
+                request -> {
                   OperationState run =
                       ledger
                           .operation()
-                          .filter(one -> one.id().equals(wish.id()))
-                          .orElseGet(() -> OperationState.begun(wish.id(), wish.kind()));
+                          .filter(one -> one.id().equals(request.id()))
+                          .orElseGet(() -> OperationState.begun(request.id(), request.kind()));
                   return run.isUnderWay()
-                      ? new OperationProgress(wish, run, observed, ledger, now).after(run)
+                      ? new OperationProgress(request, run, observed, ledger, now).after(run)
                       : run;
                 }));
   }
 
   private OperationState after(OperationState run) {
-    wish.pods().stream().filter(name -> !isWanted(name)).forEach(this::refuse);
+    request.pods().stream().filter(name -> !isWanted(name)).forEach(this::reject);
     run.due().entrySet().stream()
-        .filter(pod -> wish.isFor(pod.getKey()) && isWanted(pod.getKey()))
+        .filter(pod -> request.isFor(pod.getKey()) && isWanted(pod.getKey()))
         .forEach(pod -> due.put(pod.getKey(), pod.getValue()));
     candidates(run).stream()
         .filter(name -> isWanted(name) && !due.containsKey(name) && !completed.contains(name))
-        .forEach(this::takeUp);
+        .forEach(this::enqueue);
     new TreeMap<>(due).forEach(this::complete);
     stopAt(due.entrySet().stream().flatMap(pod -> brokenIn(pod).stream()).toList());
     return new OperationState(
-        run.id(), run.kind(), stage(), due, completed, failed, String.join("; ", told));
+        run.id(), run.kind(), stage(), due, completed, failed, String.join("; ", messages));
   }
 
   private Stage stage() {
@@ -99,18 +106,19 @@ public final class OperationProgress {
   }
 
   /**
-   * Pods that may be new to the run. All pods are those of the first look, which is also the first
-   * at one that the peer left half done: it records no pod that is due.
+   * Returns the pods that may be added to the operation. "All pods" means those of the first
+   * observation. That also covers an operation that ACKO left unfinished, because ACKO records no
+   * pending pods.
    */
   private List<String> candidates(OperationState run) {
-    if (!wish.pods().isEmpty()) {
-      return wish.pods();
+    if (!request.pods().isEmpty()) {
+      return request.pods();
     }
     return run.due().isEmpty() ? RackTopology.of(observed).pods() : List.of();
   }
 
-  /** A pod that is not there will be made after the wish, so there is nothing to be done to it. */
-  private void takeUp(String name) {
+  /** A missing pod will be created after the request, so it needs no restart. */
+  private void enqueue(String name) {
     observed.pod(name).ifPresentOrElse(pod -> due.put(name, pod.uid()), () -> completed.add(name));
   }
 
@@ -126,15 +134,15 @@ public final class OperationProgress {
   }
 
   private Optional<ObservedPod> brokenIn(Map.Entry<String, Uid> pod) {
-    return other(pod.getKey(), pod.getValue()).filter(this::isGivenUp);
+    return other(pod.getKey(), pod.getValue()).filter(this::hasFailed);
   }
 
-  private boolean isGivenUp(ObservedPod pod) {
+  private boolean hasFailed(ObservedPod pod) {
     return pod.problem().isPresent()
-        && madeAnew(pod).filter(since -> !now.isBefore(since.plus(PATIENCE))).isPresent();
+        && recreatedAt(pod).filter(since -> !now.isBefore(since.plus(PATIENCE))).isPresent();
   }
 
-  private Optional<Instant> madeAnew(ObservedPod pod) {
+  private Optional<Instant> recreatedAt(ObservedPod pod) {
     return ledger
         .disruption()
         .current()
@@ -143,22 +151,22 @@ public final class OperationProgress {
         .or(pod.readiness()::notReadySince);
   }
 
-  /** Whatever keeps one from coming up, the next would meet the same. */
+  /** Stops the operation, because the next pod would probably fail in the same way. */
   private void stopAt(List<ObservedPod> broken) {
     for (ObservedPod pod : broken) {
       due.remove(pod.name());
       failed.add(pod.name());
-      told.add(pod.name() + " does not come up: " + pod.problem().orElseThrow());
+      messages.add(pod.name() + " failed to start: " + pod.problem().orElseThrow());
     }
     if (!broken.isEmpty() && !due.isEmpty()) {
-      told.add("not restarted: " + String.join(", ", due.keySet()));
+      messages.add("not restarted: " + String.join(", ", due.keySet()));
       due.clear();
     }
   }
 
-  private void refuse(String name) {
+  private void reject(String name) {
     if (failed.add(name)) {
-      told.add(name + " is no pod that this cluster is to have");
+      messages.add(name + " is not a pod of this cluster");
     }
   }
 

@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How the pods stand against what they are to be.
+ * Compares the pods with their desired revision.
  *
- * @param superseded pods that the user wants otherwise, with the reason
- * @param pending pods as wanted that an older recipe made; the next restart takes it up
- * @param unsettled StatefulSets whose controller has not taken note of what they were told, so that
- *     nobody knows of what a pod would be made
+ * @param superseded the outdated pods, with the reason
+ * @param pending up-to-date pods that get a newer operator's pod template at their next restart
+ * @param unsettled StatefulSets whose controller has not observed their latest generation, so that
+ *     the revision of a new pod is unknown
  */
 public record PodRevisions(
     SortedMap<String, RestartReason> superseded, List<String> pending, List<String> unsettled) {
@@ -28,11 +28,11 @@ public record PodRevisions(
   }
 
   public static PodRevisions of(ObservedCluster observed) {
-    RackTopology formation = RackTopology.of(observed);
+    RackTopology topology = RackTopology.of(observed);
     SortedMap<String, RestartReason> superseded = new TreeMap<>();
     List<String> pending = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
-      formation
+      topology
           .setOf(pod.name())
           .map(set -> wanted(observed, set, pod))
           .ifPresent(
@@ -46,29 +46,29 @@ public record PodRevisions(
     return new PodRevisions(
         superseded,
         pending,
-        formation.sets().stream()
+        topology.sets().stream()
             .filter(set -> !set.isSettled())
             .map(RackStatefulSet::name)
             .toList());
   }
 
   /**
-   * While a set and its file are of different wishes every pod that is made has a file that is not
-   * its own. To restart it for that would never end.
+   * While the StatefulSet and the ConfigMap have different hashes, every new pod gets a mismatched
+   * file. Restarting it for that reason would loop forever.
    */
   private static DesiredRevision wanted(
       ObservedCluster observed, RackStatefulSet set, ObservedPod pod) {
-    DesiredRevision wanted = DesiredRevision.of(set.object());
+    DesiredRevision desired = DesiredRevision.of(set.object());
     return observed
         .object(observed.resource().names().configMap(set.id()))
         .map(file -> ConfigHash.in(file.body().map("data")))
-        .map(file -> ConfigHash.of(wanted.configHash(), file))
+        .map(file -> ConfigHash.of(desired.configHash(), file))
         .filter(pod.revision().configHash()::equals)
-        .map(wanted::withConfigHash)
-        .orElse(wanted);
+        .map(desired::withConfigHash)
+        .orElse(desired);
   }
 
-  /** Whether a pod is as the user wants it, as far as can be told. */
+  /** Returns whether the pod is not known to be outdated. */
   public boolean isCurrent(String pod) {
     return !superseded.containsKey(pod);
   }

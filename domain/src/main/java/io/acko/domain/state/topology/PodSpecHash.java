@@ -178,7 +178,7 @@ public final class PodSpecHash {
   /** Only what the pod refers to: a larger PVC, for example, needs no restart. */
   private static JsonValue source(VolumeSource source) {
     return switch (source) {
-      case VolumeSource.Claim claim -> JsonObject.of("claim", claim.mode());
+      case VolumeSource.Claim pvc -> JsonObject.of("claim", pvc.mode());
       case VolumeSource.PassedThrough(String type, JsonValue body) -> JsonObject.of(type, body);
       case VolumeSource.Missing _ -> JsonObject.EMPTY;
     };

@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 /**
  * The StatefulSet of a rack.
  *
- * @param id of the rack
- * @param wanted the rack as the spec has it; absent when it is no longer listed
- * @param target how many pods it is to have
- * @param replicas how many pods it was told to have
- * @param pods their names, by ordinal
- * @param asleep how many it gets back when the cluster wakes; none while nothing sleeps
+ * @param id the rack ID
+ * @param wanted the rack in the spec; empty if it was removed
+ * @param target the desired number of pods
+ * @param replicas its current {@code spec.replicas}
+ * @param pods the pod names by ordinal
+ * @param asleep the replica count to restore after hibernation; otherwise 0
  */
 public record RackStatefulSet(
     ObservedObject object,
@@ -37,7 +37,7 @@ public record RackStatefulSet(
       int id,
       Optional<Rack> wanted,
       int target,
-      Optional<HibernationState> sleep) {
+      Optional<HibernationState> hibernation) {
     int replicas = number(object, "spec", "replicas").orElse(0);
     String name = object.ref().name();
     return new RackStatefulSet(
@@ -47,13 +47,13 @@ public record RackStatefulSet(
         target,
         replicas,
         named(name, replicas),
-        sleep
+        hibernation
             .map(one -> one.replicasOf(name))
-            .orElseGet(() -> replicas == 0 ? written(object) : 0));
+            .orElseGet(() -> replicas == 0 ? annotatedReplicas(object) : 0));
   }
 
-  /** What a set that sleeps says itself: the status may be lost meanwhile. */
-  private static int written(ObservedObject object) {
+  /** Reads the count from the annotation, because the status may have been lost. */
+  private static int annotatedReplicas(ObservedObject object) {
     return number(object, "metadata", "annotations", ObjectNames.ASLEEP).orElse(0);
   }
 
@@ -61,7 +61,7 @@ public record RackStatefulSet(
     return object.ref().name();
   }
 
-  /** How many pods it has more than it is to have. */
+  /** Returns the number of pods above the desired count. */
   public int surplus() {
     return Math.max(0, replicas - target);
   }
@@ -70,22 +70,22 @@ public record RackStatefulSet(
     return IntStream.range(0, count).mapToObj(ordinal -> set + "-" + ordinal).toList();
   }
 
-  /** How many pods it has, sleeping ones included: so many have claims that are in use. */
+  /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */
   public int held() {
     return Math.max(replicas, asleep);
   }
 
-  /** The names of its pods by ordinal, sleeping ones included. */
+  /** Returns the pod names by ordinal, including hibernated ones. */
   public List<String> heldPods() {
     return named(name(), held());
   }
 
-  /** The pod that goes first when it shrinks. */
+  /** Returns the pod that a scale-down removes next. */
   public String lastPod() {
     return name() + "-" + (replicas - 1);
   }
 
-  /** Whether its controller has taken note of what it was told last. */
+  /** Returns whether its controller has observed its latest generation. */
   public boolean isSettled() {
     return !object.terminating()
         && number(object, "metadata", "generation").orElse(0)

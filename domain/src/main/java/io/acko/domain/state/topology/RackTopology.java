@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The StatefulSets that this very resource controls, as they were told to be.
+ * The StatefulSets that this AerospikeCluster controls. Restarts and scaling all count pods here,
+ * so they agree on the expected members.
  *
- * @param sets those of listed racks in the order of the spec, then the others by id
+ * @param sets racks in spec order, then removed racks by ID
  */
 public record RackTopology(List<RackStatefulSet> sets) {
 
@@ -26,12 +27,12 @@ public record RackTopology(List<RackStatefulSet> sets) {
   public static RackTopology of(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     ObjectNames names = observed.resource().names();
-    Optional<HibernationState> sleep = observed.resource().status().ledger().hibernation();
+    Optional<HibernationState> hibernation = observed.resource().status().ledger().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       boolean ours = object.owner().equals(Optional.of(observed.resource().uid()));
       if (ours && object.ref().kind() == ObjectKind.STATEFUL_SET) {
-        names.rackOf(object.ref()).ifPresent(id -> sets.add(set(object, id, spec, sleep)));
+        names.rackOf(object.ref()).ifPresent(id -> sets.add(set(object, id, spec, hibernation)));
       }
     }
     sets.sort(
@@ -41,11 +42,12 @@ public record RackTopology(List<RackStatefulSet> sets) {
   }
 
   private static RackStatefulSet set(
-      ObservedObject object, int id, ClusterSpec spec, Optional<HibernationState> sleep) {
+      ObservedObject object, int id, ClusterSpec spec, Optional<HibernationState> hibernation) {
     int place = place(id, spec);
     boolean listed = place < spec.racks().size();
-    Optional<Rack> wanted = listed ? Optional.of(spec.racks().get(place)) : Optional.empty();
-    return RackStatefulSet.of(object, id, wanted, listed ? spec.rackSizes().get(place) : 0, sleep);
+    Optional<Rack> desired = listed ? Optional.of(spec.racks().get(place)) : Optional.empty();
+    return RackStatefulSet.of(
+        object, id, desired, listed ? spec.rackSizes().get(place) : 0, hibernation);
   }
 
   private static int place(int id, ClusterSpec spec) {
@@ -57,24 +59,24 @@ public record RackTopology(List<RackStatefulSet> sets) {
     return spec.racks().size();
   }
 
-  /** The set of a rack, if it exists. */
+  /** Returns the StatefulSet of a rack, if it exists. */
   public Optional<RackStatefulSet> set(int rack) {
     return sets.stream().filter(set -> set.id() == rack).findFirst();
   }
 
-  /** The set of that name, if it exists. */
+  /** Returns the StatefulSet with this name, if it exists. */
   public Optional<RackStatefulSet> named(String name) {
     return sets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
-  /** Every pod that was told to be. */
+  /** Returns the names of all pods that the replica counts call for. */
   public List<String> pods() {
     List<String> pods = new ArrayList<>();
     sets.forEach(set -> pods.addAll(set.pods()));
     return List.copyOf(pods);
   }
 
-  /** The set that a pod is one of, if any was told to have it. */
+  /** Returns the StatefulSet whose replica count includes the pod. */
   public Optional<RackStatefulSet> setOf(String pod) {
     return sets.stream().filter(set -> set.pods().contains(pod)).findFirst();
   }

@@ -6,10 +6,11 @@ import io.acko.domain.spec.Rack;
 import java.util.List;
 
 /**
- * Racks that are no longer listed and still have pods, as they were last brought about.
+ * Finds racks that were removed from the spec but still have pods, with their last applied
+ * settings.
  *
- * <p>Their pods are to leave, and those that do not start can neither serve nor leave before a
- * corrected image or file has reached them too.
+ * <p>Their pods must still receive corrections: a pod that cannot start can be scaled down only
+ * after a fixed image or configuration has reached it.
  */
 public final class RemovedRacks {
   private RemovedRacks() {}
@@ -29,7 +30,7 @@ public final class RemovedRacks {
         .toList();
   }
 
-  /** One that was never brought about is taken for one that differs from no other. */
+  /** A rack that was never applied gets the default settings. */
   private static Rack rack(int id, List<Rack> before) {
     return before.stream()
         .filter(rack -> rack.id() == id)

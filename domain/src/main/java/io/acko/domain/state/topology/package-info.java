@@ -1,9 +1,9 @@
 /**
- * Which pods are as the user wants them: decided from what a pod itself reports.
+ * The layout of a cluster's pods over racks, their revisions, and the progress of hibernation and
+ * on-demand operations.
  *
- * <p>Why: a user's change must reach every pod, whatever it touches, and a new operator must reach
- * none. So the hash of a pod is one of what the user wrote and not of what was made of it; a pod
- * made by an older recipe, or by the peer, from the same wish is as wanted.
+ * <p>A spec change must reach every affected pod, and an operator upgrade must restart none. The
+ * pod spec hash therefore covers what the user wrote, not the generated pod template.
  */
 @NullMarked
 package io.acko.domain.state.topology;

@@ -51,8 +51,8 @@ class DeletionPolicyTest {
 
   @Test
   void nothingOfAProtectedClusterGoesThoughItWasDeleted() {
-    PolicyResult verdict = verdict(dying(kept("true")));
-    assertThat(verdict)
+    PolicyResult result = verdict(dying(kept("true")));
+    assertThat(result)
         .isInstanceOfSatisfying(
             PolicyResult.Wait.class,
             hold -> {
@@ -104,8 +104,8 @@ class DeletionPolicyTest {
             alive.annotations(),
             alive.spec(),
             alive.status());
-    PolicyResult verdict = verdict(resource);
-    if (!(verdict instanceof PolicyResult.Apply(List<Step> steps, var _, var _))) {
+    PolicyResult result = verdict(resource);
+    if (!(result instanceof PolicyResult.Apply(List<Step> steps, var _, var _))) {
       return Optional.empty();
     }
     Step.PatchMetadata amend = (Step.PatchMetadata) steps.getFirst();

@@ -28,131 +28,132 @@ class HibernationPolicyTest {
 
   @Test
   void allPodsStopTogetherAndNoServerTakesClientsAlone() {
-    TestCluster world = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
+    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
 
-    List<Step> steps = Shrinking.next(world, WHILE);
+    List<Step> steps = Shrinking.next(cluster, WHILE);
 
     assertThat(steps).hasSize(2);
     assertThat(orders(steps.getFirst())).containsExactly("min-cluster-size=3");
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
     assertThat(((Step.Scale) steps.getLast()).replicas()).isZero();
-    assertThat(world.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
+    assertThat(cluster.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
         .as("written down before a pod is taken")
         .isEqualTo(3);
   }
 
   @Test
   void whoSleepsKeepsItsClaimsAndIsNotLostAndCostsNothing() {
-    TestCluster world = sleeping(3);
+    TestCluster cluster = sleeping(3);
 
-    assertThat(world.status().phase()).contains(ClusterPhase.HIBERNATED);
-    assertThat(condition(world, ConditionType.AVAILABLE).truth()).isEqualTo(Status.FALSE);
-    assertThat(condition(world, ConditionType.AVAILABLE).reason()).isEqualTo("Hibernated");
-    assertThat(condition(world, ConditionType.READY).truth()).isEqualTo(Status.TRUE);
-    assertThat(world.status().condition(ConditionType.DATA_AT_RISK)).isEmpty();
-    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD)).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
+    assertThat(condition(cluster, ConditionType.AVAILABLE).truth()).isEqualTo(Status.FALSE);
+    assertThat(condition(cluster, ConditionType.AVAILABLE).reason()).isEqualTo("Hibernated");
+    assertThat(condition(cluster, ConditionType.READY).truth()).isEqualTo(Status.TRUE);
+    assertThat(cluster.status().condition(ConditionType.DATA_AT_RISK)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD)).isEmpty();
     for (int day = 0; day < 3; day++) {
-      var before = world.status();
-      assertThat(world.later(Duration.ofDays(1)).pass().plan().steps()).isEmpty();
-      assertThat(world.status()).isEqualTo(before);
-      assertThat(world.settled().requeue().at()).isEmpty();
+      var before = cluster.status();
+      assertThat(cluster.later(Duration.ofDays(1)).pass().plan().steps()).isEmpty();
+      assertThat(cluster.status()).isEqualTo(before);
+      assertThat(cluster.settled().requeue().at()).isEmpty();
     }
   }
 
   @Test
   void isHeldWhereRecordsLiveInServersAloneUntilTheirUserConsents() {
-    TestCluster world = TestCluster.calm(3).wanting(asleep(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.calm(3).wanting(asleep(TestCluster.spec(3)));
 
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
-    Condition held = condition(world, ConditionType.DISRUPTION_HELD);
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    Condition held = condition(cluster, ConditionType.DISRUPTION_HELD);
     assertThat(held.reason()).isEqualTo("DataNotPersisted");
     assertThat(held.message()).contains("namespace test", "acko.io/allow-data-loss");
 
-    world.annotate("acko.io/allow-data-loss", "test");
-    assertThat(Shrinking.next(world, WHILE)).hasSize(2);
+    cluster.annotate("acko.io/allow-data-loss", "test");
+    assertThat(Shrinking.next(cluster, WHILE)).hasSize(2);
   }
 
   @Test
   void wakesInTheSizeInWhichItFellAsleepAndChangesItAfterwards() {
     for (int size : List.of(2, 5)) {
-      TestCluster world = sleeping(3);
+      TestCluster cluster = sleeping(3);
 
-      world.wantingOnly(Clusters.kept(size)).pass();
+      cluster.wantingOnly(Clusters.kept(size)).pass();
 
-      assertThat(world.replicasOf("demo-0")).isEqualTo(3);
-      assertThat(file(world)).contains("min-cluster-size 3");
-      comesBack(world);
-      Step.SendInfoCommands free = (Step.SendInfoCommands) Shrinking.next(world, WHILE).getFirst();
+      assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
+      assertThat(file(cluster)).contains("min-cluster-size 3");
+      comesBack(cluster);
+      Step.SendInfoCommands free =
+          (Step.SendInfoCommands) Shrinking.next(cluster, WHILE).getFirst();
       assertThat(orders(free)).containsExactly("min-cluster-size=1");
-      assertThat(world.ledger().hibernation()).isEmpty();
-      world.pass();
-      assertThat(file(world)).doesNotContain("min-cluster-size");
+      assertThat(cluster.ledger().hibernation()).isEmpty();
+      cluster.pass();
+      assertThat(file(cluster)).doesNotContain("min-cluster-size");
       if (size == 5) {
-        assertThat(world.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
+        assertThat(cluster.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
       } else {
-        assertThat(Shrinking.rescale(world).replicas()).as("one at a time").isEqualTo(2);
+        assertThat(Shrinking.rescale(cluster).replicas()).as("one at a time").isEqualTo(2);
       }
     }
   }
 
   @Test
   void aChangeWhileItSleepsRestartsNobody() {
-    TestCluster world = sleeping(3);
+    TestCluster cluster = sleeping(3);
     ClusterSpec changed = TestCluster.changed(Clusters.kept(3));
 
-    world.wantingOnly(asleep(changed)).pass();
-    assertThat(world.replicasOf("demo-0")).isZero();
-    assertThat(file(world)).contains("proto-fd-max 20000");
+    cluster.wantingOnly(asleep(changed)).pass();
+    assertThat(cluster.replicasOf("demo-0")).isZero();
+    assertThat(file(cluster)).contains("proto-fd-max 20000");
 
-    world.wantingOnly(changed).pass();
-    comesBack(world);
-    assertThat(Shrinking.next(world, WHILE)).noneMatch(Step::disrupts);
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(world.status().restarts()).as("nobody was restarted").isEmpty();
+    cluster.wantingOnly(changed).pass();
+    comesBack(cluster);
+    assertThat(Shrinking.next(cluster, WHILE)).noneMatch(Step::disrupts);
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().restarts()).as("nobody was restarted").isEmpty();
   }
 
   /** Its user wants all three again, and their pods are there. */
-  private static TestCluster woken(TestCluster world) {
-    world.wantingOnly(Clusters.kept(3)).pass();
-    comesBack(world);
-    return world;
+  private static TestCluster woken(TestCluster cluster) {
+    cluster.wantingOnly(Clusters.kept(3)).pass();
+    comesBack(cluster);
+    return cluster;
   }
 
   @Test
   void waitsForEachServerOnWaking() {
-    TestCluster world = woken(sleeping(3));
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
 
-    Condition held = condition(world, ConditionType.DISRUPTION_HELD);
+    Condition held = condition(cluster, ConditionType.DISRUPTION_HELD);
     assertThat(held.reason()).isEqualTo("Resuming");
     assertThat(held.message()).contains("demo-0-1");
-    assertThat(world.status().phase()).contains(ClusterPhase.SCALING_UP);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_UP);
   }
 
   /** Else one that starts late would wait for all long after nobody remembers that any slept. */
   @Test
   void consentDoesNotOvertakeServersThatAreStarting() {
-    TestCluster world = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
-    world.pod("demo-0-1").server(ServerContainerState.ABSENT);
+    TestCluster cluster = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
+    cluster.pod("demo-0-1").server(ServerContainerState.ABSENT);
 
-    world.pass();
-    world.pass();
+    cluster.pass();
+    cluster.pass();
 
-    assertThat(world.ledger().hibernation()).isPresent();
-    assertThat(file(world)).contains("min-cluster-size 3");
+    assertThat(cluster.ledger().hibernation()).isPresent();
+    assertThat(file(cluster)).contains("min-cluster-size 3");
   }
 
   @Test
   void consentLetsTheOthersGoOnWithoutOneThatDoesNotComeBack() {
-    TestCluster world = woken(sleeping(3));
-    world.pod("demo-0-1").down("CrashLoopBackOff");
-    assertThat(Shrinking.next(world, WHILE)).as("nobody has consented").isEmpty();
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(Shrinking.next(cluster, WHILE)).as("nobody has consented").isEmpty();
 
-    world.annotate("acko.io/allow-data-loss", "test");
-    List<Step> steps = Shrinking.next(world, WHILE);
+    cluster.annotate("acko.io/allow-data-loss", "test");
+    List<Step> steps = Shrinking.next(cluster, WHILE);
 
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())
         .as("who is down cannot be told, and must not keep the others waiting")
@@ -166,55 +167,55 @@ class HibernationPolicyTest {
                     && pod.name().equals("demo-0-1")
                     && annotation.equals(ObjectNames.CHANGED_IN)
                     && !process.equals("run-1"));
-    assertThat(world.settled().notices())
+    assertThat(cluster.settled().notices())
         .as("what is told of it")
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()
         .satisfies(notice -> assertThat(notice.message()).contains("is not ready"));
-    assertThat(world.ledger().hibernation()).isEmpty();
+    assertThat(cluster.ledger().hibernation()).isEmpty();
   }
 
   @Test
   void whoWakesIsPutToSleepAgainOnlyOnceAllAreBackAndAtRest() {
-    TestCluster world = woken(sleeping(3));
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    world.wantingOnly(asleep(3));
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
-    assertThat(condition(world, ConditionType.DISRUPTION_HELD).message()).contains("demo-0-1");
+    cluster.wantingOnly(asleep(3));
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
+    assertThat(condition(cluster, ConditionType.DISRUPTION_HELD).message()).contains("demo-0-1");
 
-    world.pod("demo-0-1").server(ServerContainerState.READY).silent();
-    assertThat(Shrinking.next(world, WHILE)).as("nobody knows how it stands").isEmpty();
+    cluster.pod("demo-0-1").server(ServerContainerState.READY).silent();
+    assertThat(Shrinking.next(cluster, WHILE)).as("nobody knows how it stands").isEmpty();
 
-    world.joined("BAB");
-    assertThat(orders(Shrinking.next(world, WHILE).getFirst())).contains("min-cluster-size=1");
-    assertThat(orders(Shrinking.next(world, WHILE).getFirst())).contains("min-cluster-size=3");
+    cluster.joined("BAB");
+    assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=1");
+    assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=3");
   }
 
   /** It could not be told to wait for the others, and would take clients without them. */
   @Test
   void whoeverIsGoneRightBeforeAllStopHoldsThemUp() {
-    TestCluster world = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
-    while (world.ledger().hibernation().isEmpty()) {
-      world.later(Duration.ofSeconds(5)).pass();
+    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
+    while (cluster.ledger().hibernation().isEmpty()) {
+      cluster.later(Duration.ofSeconds(5)).pass();
     }
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
 
-    world.pod("demo-0-1").server(ServerContainerState.READY);
-    world.joined("BAB");
-    assertThat(Shrinking.next(world, WHILE)).hasSize(2);
+    cluster.pod("demo-0-1").server(ServerContainerState.READY);
+    cluster.joined("BAB");
+    assertThat(Shrinking.next(cluster, WHILE)).hasSize(2);
   }
 
   @Test
   void whoeverComesToAHalfSleepingClusterGoesOn() {
-    TestCluster world = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
-    assertThat(Shrinking.next(world, WHILE)).as("an order and two StatefulSets").hasSize(3);
-    world.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
-    world.pod("demo-2-0").silent();
+    TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
+    assertThat(Shrinking.next(cluster, WHILE)).as("an order and two StatefulSets").hasSize(3);
+    cluster.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
+    cluster.pod("demo-2-0").silent();
 
-    Step.Scale rescale = (Step.Scale) Shrinking.next(world, WHILE).getLast();
+    Step.Scale rescale = (Step.Scale) Shrinking.next(cluster, WHILE).getLast();
 
     assertThat(rescale.target().name()).isEqualTo("demo-2");
     assertThat(rescale.replicas()).isZero();
@@ -222,56 +223,56 @@ class HibernationPolicyTest {
 
   @Test
   void aClusterWhoseWakingWasCutShortComesUpWholeBeforeItSleepsAgain() {
-    TestCluster world = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
-    Shrinking.next(world, WHILE);
-    world.podNames().forEach(world::without);
-    world.replicas("demo-1", 2).replicas("demo-2", 0);
+    TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
+    Shrinking.next(cluster, WHILE);
+    cluster.podNames().forEach(cluster::without);
+    cluster.replicas("demo-1", 2).replicas("demo-2", 0);
 
-    world.pass();
+    cluster.pass();
 
-    assertThat(world.replicasOf("demo-1")).isEqualTo(2);
-    assertThat(world.replicasOf("demo-2")).isEqualTo(2);
+    assertThat(cluster.replicasOf("demo-1")).isEqualTo(2);
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
   }
 
   @Test
   void aClusterThatIsMadeAsleepHasNoPod() {
-    TestCluster world = TestCluster.fresh(asleep(3));
-    assertThat(world.podNames()).isEmpty();
-    world.pass();
-    assertThat(world.status().phase()).contains(ClusterPhase.HIBERNATED);
+    TestCluster cluster = TestCluster.fresh(asleep(3));
+    assertThat(cluster.podNames()).isEmpty();
+    cluster.pass();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
 
-    world.wantingOnly(Clusters.kept(3)).pass();
+    cluster.wantingOnly(Clusters.kept(3)).pass();
 
-    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 
   /** A cluster that sleeps, with claims that would go with pods that leave for good. */
   private static TestCluster sleeping(int size) {
-    TestCluster world = TestCluster.calm(Clusters.kept(size)).claimed();
-    world.wanting(asleep(size));
-    Shrinking.next(world, WHILE);
-    world.replicas("demo-0", 0);
-    world.podNames().forEach(world::without);
-    Shrinking.next(world, WHILE);
-    assertThat(claims(world)).isEqualTo(size);
-    return world;
+    TestCluster cluster = TestCluster.calm(Clusters.kept(size)).claimed();
+    cluster.wanting(asleep(size));
+    Shrinking.next(cluster, WHILE);
+    cluster.replicas("demo-0", 0);
+    cluster.podNames().forEach(cluster::without);
+    Shrinking.next(cluster, WHILE);
+    assertThat(claims(cluster)).isEqualTo(size);
+    return cluster;
   }
 
-  private static void comesBack(TestCluster world) {
+  private static void comesBack(TestCluster cluster) {
     for (int i = 0; i < 3; i++) {
-      world.born("demo-0-" + i, 0, "ABA");
+      cluster.born("demo-0-" + i, 0, "ABA");
     }
-    world.joined("ABA");
+    cluster.joined("ABA");
   }
 
-  private static long claims(TestCluster world) {
-    return world.view().objects().keySet().stream()
+  private static long claims(TestCluster cluster) {
+    return cluster.view().objects().keySet().stream()
         .filter(ref -> ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
         .count();
   }
 
-  private static String file(TestCluster world) {
-    return world.view().objects().values().stream()
+  private static String file(TestCluster cluster) {
+    return cluster.view().objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
         .flatMap(object -> object.body().map("data").text("aerospike.conf").stream())
         .findFirst()
@@ -286,8 +287,8 @@ class HibernationPolicyTest {
     return orders;
   }
 
-  private static Condition condition(TestCluster world, ConditionType type) {
-    return world.status().condition(type).orElseThrow();
+  private static Condition condition(TestCluster cluster, ConditionType type) {
+    return cluster.status().condition(type).orElseThrow();
   }
 
   private static ClusterSpec asleep(int size) {
@@ -304,7 +305,7 @@ class HibernationPolicyTest {
   }
 
   private static ClusterSpec asleep(ClusterSpec spec) {
-    JsonObject wish = JsonObject.build().put("hibernated", true).build();
-    return ClusterSpec.read(spec.document().with("lifecycle", wish));
+    JsonObject desired = JsonObject.build().put("hibernated", true).build();
+    return ClusterSpec.read(spec.document().with("lifecycle", desired));
   }
 }

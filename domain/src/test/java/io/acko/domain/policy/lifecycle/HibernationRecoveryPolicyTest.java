@@ -17,19 +17,19 @@ class HibernationRecoveryPolicyTest {
   /** As after a restore from a backup: what a status says is in none. */
   @Test
   void aClusterWhoseStatusIsLostWhileItSleepsWakesAsItFellAsleep() {
-    JsonObject wish = JsonObject.build().put("hibernated", true).build();
-    ClusterSpec asleep = ClusterSpec.read(Clusters.kept(3).document().with("lifecycle", wish));
-    TestCluster world = TestCluster.calm(Clusters.kept(3)).claimed().wanting(asleep);
-    Shrinking.next(world, WHILE);
-    world.replicas("demo-0", 0);
-    world.podNames().forEach(world::without);
-    Shrinking.next(world, WHILE);
+    JsonObject desired = JsonObject.build().put("hibernated", true).build();
+    ClusterSpec asleep = ClusterSpec.read(Clusters.kept(3).document().with("lifecycle", desired));
+    TestCluster cluster = TestCluster.calm(Clusters.kept(3)).claimed().wanting(asleep);
+    Shrinking.next(cluster, WHILE);
+    cluster.replicas("demo-0", 0);
+    cluster.podNames().forEach(cluster::without);
+    Shrinking.next(cluster, WHILE);
 
-    world.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
-    assertThat(world.replicasOf("demo-0")).as("first it is written down again").isZero();
-    assertThat(world.ledger().hibernation().orElseThrow().served()).hasSize(3);
-    world.pass();
+    cluster.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
+    assertThat(cluster.replicasOf("demo-0")).as("first it is written down again").isZero();
+    assertThat(cluster.ledger().hibernation().orElseThrow().served()).hasSize(3);
+    cluster.pass();
 
-    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 }

@@ -99,7 +99,7 @@ class TemplateResyncPolicyTest {
 
     assertThat(decision.plan().steps()).noneMatch(Step.Apply.class::isInstance);
     assertThat(((ReconcileMode.Active) decision.course()).awaited())
-        .anyMatch(one -> one.message().contains("there is no AerospikeClusterTemplate small"));
+        .anyMatch(one -> one.message().contains("AerospikeClusterTemplate small does not exist"));
     assertThat(settled(decision).status().orElseThrow().failedReconcileCount()).isZero();
   }
 

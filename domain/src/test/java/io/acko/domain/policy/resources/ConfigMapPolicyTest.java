@@ -57,9 +57,9 @@ class ConfigMapPolicyTest {
    */
   @Test
   void namesEveryPodThatIsThereAmongTheSeedsWhetherItIsToStayOrNot() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.spec(2));
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(2));
     assertThat(
-            world.pass().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
+            cluster.pass().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
                 .map(map -> map.body().text("data", "aerospike.conf").orElse("")))
         .singleElement()
         .asString()

@@ -32,104 +32,103 @@ class HandedOverClaimsTest {
   @Tag("B026")
   @Tag("F062")
   void aClaimIsEmptiedOnceForThePodThatIsNamedAndThePodIsMadeOnlyThen() {
-    TestCluster world = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
+    TestCluster cluster = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
 
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
-    assertThat(StalePvcCheck.obstacle(world.view(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(why -> assertThat(why).contains("is to be emptied"));
-    Step.Annotate step = (Step.Annotate) steps(world).getFirst();
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
+    assertThat(StalePvcCheck.obstacle(cluster.view(), Rack.IMPLICIT, 2))
+        .hasValueSatisfying(why -> assertThat(why).contains("will be wiped"));
+    Step.Annotate step = (Step.Annotate) steps(cluster).getFirst();
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
     assertThat(step)
         .isEqualTo(
             new Step.Annotate(
                 CLAIM,
                 ObjectNames.VOLUME_STATE,
-                new VolumeInitState.Pending(VolumeInitState.Task.WIPE, mark(world)).text(),
-                new WritePrecondition(claim.uid(), claim.version())));
+                new VolumeInitState.Pending(VolumeInitState.Task.WIPE, mark(cluster)).text(),
+                new WritePrecondition(pvc.uid(), pvc.version())));
 
-    put(world, step.value());
-    assertThat(steps(world)).isEmpty();
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+    put(cluster, step.value());
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
   }
 
   @Test
   void nothingIsEmptiedThatNobodyNamed() {
-    TestCluster world = grown("deleteFiles");
+    TestCluster cluster = grown("deleteFiles");
 
-    assertThat(steps(world)).isEmpty();
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
-    assertThat(steps(world.annotate(StalePvcCheck.ANNOTATION, "demo-0-1"))).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
+    assertThat(steps(cluster.annotate(StalePvcCheck.ANNOTATION, "demo-0-1"))).isEmpty();
   }
 
   /** As when a cluster was to grow and was not, before the pod had come up. */
   @Test
   void aClaimOnWhichNoServerEverRanIsNoObstacle() {
-    TestCluster world = grown("none");
+    TestCluster cluster = grown("none");
     put(
-        world,
-        new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(world), new Uid("x"))
+        cluster,
+        new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), new Uid("x"))
             .text());
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
 
-    put(world, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another").text());
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
+    put(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another").text());
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
   }
 
   @Test
   void nothingIsEmptiedWhileAServerIsSilent() {
-    TestCluster world = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
-    world.pod("demo-0-0").silent();
+    TestCluster cluster = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
+    cluster.pod("demo-0-0").silent();
 
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   void aClaimThatIsHandedOverAsItIsKeepsWhatIsOnIt() {
-    TestCluster world = grown("none").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
+    TestCluster cluster = grown("none").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
 
-    assertThat(steps(world)).isEmpty();
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
   }
 
   /** Its pods would not wait, so the old records would come back although they were to go. */
   @Test
   void noPodIsMadeOntoAClaimThatIsToBeEmptiedAndCannotBe() {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.calm(spec(2, "none", "none"))
             .claimed()
             .wantingOnly(spec(3, "none", "deleteFiles"))
             .withObject(left(spec(3, "none", "none")))
             .annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
 
-    assertThat(steps(world)).isEmpty();
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
-    assertThat(StalePvcCheck.obstacle(world.view(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(
-            why -> assertThat(why).contains("cannot be emptied", "delete the claim"));
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
+    assertThat(StalePvcCheck.obstacle(cluster.view(), Rack.IMPLICIT, 2))
+        .hasValueSatisfying(why -> assertThat(why).contains("cannot be wiped", "Delete the PVC"));
   }
 
   /** A cluster of two that is to have a third, whose claim an earlier third has left. */
   private static TestCluster grown(String wipe) {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.calm(spec(2, "deleteFiles", wipe))
             .claimed()
             .wantingOnly(spec(3, "deleteFiles", wipe))
             .withObject(left(spec(3, "deleteFiles", wipe)));
-    put(world, "used former");
-    return world;
+    put(cluster, "used former");
+    return cluster;
   }
 
   private static ObservedObject left(ClusterSpec spec) {
     return TestCluster.calm(spec).claimed().view().object(CLAIM).orElseThrow();
   }
 
-  private static void put(TestCluster world, String state) {
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
-    world.withObject(StoredClaims.annotated(claim, ObjectNames.VOLUME_STATE, state));
+  private static void put(TestCluster cluster, String state) {
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    cluster.withObject(StoredClaims.annotated(pvc, ObjectNames.VOLUME_STATE, state));
   }
 
-  private static String mark(TestCluster world) {
-    return VolumeInitMarker.on(world.view().object(SET).orElseThrow()).orElseThrow().text();
+  private static String mark(TestCluster cluster) {
+    return VolumeInitMarker.on(cluster.view().object(SET).orElseThrow()).orElseThrow().text();
   }
 
   private static ClusterSpec spec(int size, String init, String wipe) {
@@ -142,8 +141,8 @@ class HandedOverClaimsTest {
                 StoredClaims.storage("1Gi", false).with("filesystemVolumePolicy", policy)));
   }
 
-  private static List<Step> steps(TestCluster world) {
-    return new PvcPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+  private static List<Step> steps(TestCluster cluster) {
+    return new PvcPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

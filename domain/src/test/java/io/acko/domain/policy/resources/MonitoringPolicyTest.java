@@ -52,21 +52,21 @@ class MonitoringPolicyTest {
           "acko_next_reconcile_timestamp_seconds",
           "acko_circuit_breaker_active");
 
-  private static TestCluster world(String wish, ObjectLookup found) {
-    ClusterSpec spec = spec(wish);
-    TestCluster world = TestCluster.calm(spec);
+  private static TestCluster world(String desired, ObjectLookup found) {
+    ClusterSpec spec = spec(desired);
+    TestCluster cluster = TestCluster.calm(spec);
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
-    UnwatchedResourceQuery.of(world.view()).objects().forEach(ref -> objects.put(ref, found));
-    return world.surroundings(
+    UnwatchedResourceQuery.of(cluster.view()).objects().forEach(ref -> objects.put(ref, found));
+    return cluster.surroundings(
         new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
 
-  private static ClusterSpec spec(String wish) {
-    return ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(wish)));
+  private static ClusterSpec spec(String desired) {
+    return ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(desired)));
   }
 
-  private static List<String> steps(TestCluster world) {
-    return new MonitoringPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+  private static List<String> steps(TestCluster cluster) {
+    return new MonitoringPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
         ? act.steps().stream()
             .map(
                 step -> (step instanceof Step.Delete ? "remove " : "apply ") + step.target().name())
@@ -74,10 +74,10 @@ class MonitoringPolicyTest {
         : List.of();
   }
 
-  private static JsonObject rules(String wish) {
-    PolicyResult verdict =
-        new MonitoringPolicy().examine(world(wish, new ObjectLookup.Absent()).situation());
-    return ((PolicyResult.Apply) verdict)
+  private static JsonObject rules(String desired) {
+    PolicyResult result =
+        new MonitoringPolicy().examine(world(desired, new ObjectLookup.Absent()).situation());
+    return ((PolicyResult.Apply) result)
         .steps().stream()
             .map(step -> ((Step.Apply) step).manifest())
             .filter(manifest -> manifest.ref().equals(NAMES.prometheusRule()))
@@ -96,9 +96,9 @@ class MonitoringPolicyTest {
 
   @Test
   void everythingIsMadeOnceItsKindIsKnown() {
-    TestCluster world = world(ALL, new ObjectLookup.Absent());
-    world.withoutObject(NAMES.metricsService());
-    assertThat(steps(world))
+    TestCluster cluster = world(ALL, new ObjectLookup.Absent());
+    cluster.withoutObject(NAMES.metricsService());
+    assertThat(steps(cluster))
         .containsExactly("apply demo-metrics", "apply demo-monitor", "apply demo-alerts");
   }
 
@@ -106,30 +106,30 @@ class MonitoringPolicyTest {
   void nothingIsWrittenOfAKindThatIsNotKnownOrWhereItIsNotClear() {
     for (ObjectLookup lookup :
         List.of(new ObjectLookup.KindUnknown(), new ObjectLookup.Unclear("forbidden"))) {
-      TestCluster world = world(ALL, lookup);
-      assertThat(steps(world)).isEmpty();
-      assertThat(world.pass().plan().steps()).isEmpty();
+      TestCluster cluster = world(ALL, lookup);
+      assertThat(steps(cluster)).isEmpty();
+      assertThat(cluster.pass().plan().steps()).isEmpty();
     }
   }
 
   @Test
   void aMissingDefinitionIsTold() {
-    TestCluster world = world(ALL, new ObjectLookup.KindUnknown());
-    world.pass();
-    Condition told = world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
+    TestCluster cluster = world(ALL, new ObjectLookup.KindUnknown());
+    cluster.pass();
+    Condition told = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
     assertThat(told.truth()).isEqualTo(Status.FALSE);
     assertThat(told.reason()).isEqualTo("CRDNotInstalled");
     assertThat(told.message()).contains("ServiceMonitor", "CRDs");
-    assertThat(world.status().condition(ConditionType.READY).orElseThrow().truth())
+    assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().truth())
         .as("what only watches is no part of the database")
         .isEqualTo(Status.TRUE);
   }
 
   @Test
   void whatIsInPlaceIsWrittenNoMore() {
-    TestCluster world = world(ALL, new ObjectLookup.Absent());
-    world.pass();
-    TestCluster then = seeing(world, object -> object);
+    TestCluster cluster = world(ALL, new ObjectLookup.Absent());
+    cluster.pass();
+    TestCluster then = seeing(cluster, object -> object);
     assertThat(steps(then)).isEmpty();
     then.pass();
     assertThat(then.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().truth())
@@ -138,24 +138,24 @@ class MonitoringPolicyTest {
 
   /** What the last pass wrote is found by its lookup. */
   private static TestCluster seeing(
-      TestCluster world, Function<ObservedObject, ObservedObject> otherwise) {
+      TestCluster cluster, Function<ObservedObject, ObservedObject> otherwise) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     for (ObjectRef ref : List.of(NAMES.serviceMonitor(), NAMES.prometheusRule())) {
-      world
+      cluster
           .view()
           .object(ref)
           .ifPresent(there -> objects.put(ref, new ObjectLookup.Found(otherwise.apply(there))));
     }
-    return world.surroundings(
+    return cluster.surroundings(
         new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
   }
 
   @Test
   void anObjectOfSomebodyElseIsLeftAloneAndToldOf() {
-    TestCluster world = world(ALL, new ObjectLookup.Absent());
-    world.pass();
+    TestCluster cluster = world(ALL, new ObjectLookup.Absent());
+    cluster.pass();
     seeing(
-        world,
+        cluster,
         object ->
             new ObservedObject(
                 object.ref(),
@@ -164,28 +164,28 @@ class MonitoringPolicyTest {
                 Optional.of(new Uid("somebody")),
                 false,
                 object.body()));
-    assertThat(steps(world)).isEmpty();
-    world.pass();
-    assertThat(world.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
+    assertThat(steps(cluster)).isEmpty();
+    cluster.pass();
+    assertThat(cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
         .isEqualTo("ConflictingOwner");
   }
 
   @Test
   void whatIsNotAskedForAnyMoreGoes() {
-    TestCluster world = world(ALL, new ObjectLookup.Absent());
-    world.pass();
-    seeing(world, object -> object);
-    world.wantingOnly(Clusters.spec(3));
-    assertThat(steps(world))
+    TestCluster cluster = world(ALL, new ObjectLookup.Absent());
+    cluster.pass();
+    seeing(cluster, object -> object);
+    cluster.wantingOnly(Clusters.spec(3));
+    assertThat(steps(cluster))
         .containsExactly("remove demo-metrics", "remove demo-monitor", "remove demo-alerts");
   }
 
   /** Whoever takes the section out of the spec takes away what tells what to look up. */
   @Test
   void whatWasLastBroughtAboutIsLookedUpUntilItHasGone() {
-    TestCluster world = TestCluster.calm(Clusters.spec(3));
-    world.status(Statuses.applied(world.status(), spec(ALL).document()));
-    assertThat(UnwatchedResourceQuery.of(world.view()).objects())
+    TestCluster cluster = TestCluster.calm(Clusters.spec(3));
+    cluster.status(Statuses.applied(cluster.status(), spec(ALL).document()));
+    assertThat(UnwatchedResourceQuery.of(cluster.view()).objects())
         .containsExactly(NAMES.serviceMonitor(), NAMES.prometheusRule());
   }
 
@@ -249,7 +249,7 @@ class MonitoringPolicyTest {
     assertThat(before).isNotEqualTo(PodSpecHash.digest(Clusters.spec(3), Rack.IMPLICIT));
   }
 
-  private static String digest(String wish) {
-    return PodSpecHash.digest(spec(wish), Rack.IMPLICIT);
+  private static String digest(String desired) {
+    return PodSpecHash.digest(spec(desired), Rack.IMPLICIT);
   }
 }

@@ -33,8 +33,8 @@ class NetworkIsolationPolicyTest {
       strings = {"{}", "{networkPolicyConfig: {}}", "{networkPolicyConfig: {type: cilium}}"})
   @Tag("B125")
   @Tag("F124")
-  void isNotThereUnlessAskedFor(String wish) {
-    assertThat(steps(view(wish))).isEmpty();
+  void isNotThereUnlessAskedFor(String desired) {
+    assertThat(steps(view(desired))).isEmpty();
   }
 
   @Test
@@ -90,8 +90,8 @@ class NetworkIsolationPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {KUBERNETES, CILIUM})
-  void costsOneWriteAndGoesWithTheWishForIt(String wish) {
-    ObservedCluster made = made(view(wish));
+  void costsOneWriteAndGoesWithTheWishForIt(String desired) {
+    ObservedCluster made = made(view(desired));
     assertThat(steps(made)).isEmpty();
 
     assertThat(steps(wanting(made, "{}")))

@@ -34,12 +34,12 @@ class PendingPvcDeletionsTest {
 
   @Test
   void theClaimsOfAPodGoRightAfterItWhenTheGateLetsItBeRestarted() {
-    TestCluster world = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
-    world.wanting(
+    TestCluster cluster = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
+    cluster.wanting(
         ClusterSpec.read(
-            world.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
+            cluster.spec().document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))));
 
-    List<Step> steps = Shrinking.next(world, Duration.ofMinutes(2));
+    List<Step> steps = Shrinking.next(cluster, Duration.ofMinutes(2));
 
     assertThat(steps).hasSize(2);
     assertThat(steps.getFirst())
@@ -53,33 +53,33 @@ class PendingPvcDeletionsTest {
   /** As after a crash in between. */
   @Test
   void theClaimsOfAPodThatIsRestartedOnPurposeGoWhileItIsOnItsWay() {
-    TestCluster world = restarting(RESTART, "demo-0-2", "local");
-    assertThat(steps(world)).as("before it is taken").isEmpty();
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
+    assertThat(steps(cluster)).as("before it is taken").isEmpty();
 
-    world.pod("demo-0-2").terminating();
+    cluster.pod("demo-0-2").terminating();
 
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
-    assertThat(steps(world))
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    assertThat(steps(cluster))
         .containsExactly(
             new Step.Delete(
                 CLAIM,
-                new WritePrecondition(claim.uid(), claim.version()),
-                "its pod is restarted and may move, as deleteLocalStorageOnRestart says"));
+                new WritePrecondition(pvc.uid(), pvc.version()),
+                "its pod is restarting and deleteLocalStorageOnRestart is true"));
   }
 
   @Test
   void aClaimOfAClassThatIsNotListedStays() {
-    TestCluster world = restarting(RESTART, "demo-0-2", "another");
-    world.pod("demo-0-2").terminating();
-    assertThat(steps(world)).isEmpty();
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "another");
+    cluster.pod("demo-0-2").terminating();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   void aClaimStaysWhereNobodyAskedForItsDeletion() {
-    TestCluster world =
+    TestCluster cluster =
         restarting(RESTART, "demo-0-2", "local").wantingOnly(StoredClaims.local(3, "local", false));
-    world.pod("demo-0-2").terminating();
-    assertThat(steps(world)).isEmpty();
+    cluster.pod("demo-0-2").terminating();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** A drain, a person, a crash: nobody proved that others have its records. */
@@ -106,20 +106,20 @@ class PendingPvcDeletionsTest {
 
   @Test
   void theClaimStaysWhenAnotherServerHasStoppedServingMeanwhile() {
-    TestCluster world = restarting(RESTART, "demo-0-2", "local");
-    world.pod("demo-0-2").terminating();
-    world.pod("demo-0-0").down("CrashLoopBackOff");
-    assertThat(steps(world)).isEmpty();
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
+    cluster.pod("demo-0-2").terminating();
+    cluster.pod("demo-0-0").down("CrashLoopBackOff");
+    assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   void theClaimOfAnotherClusterStays() {
-    TestCluster world = restarting(RESTART, "demo-0-2", "local");
-    world.pod("demo-0-2").terminating();
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
-    world.withObject(
-        StoredClaims.labelled(claim, Clusters.resource(world.spec()).names().labels()));
-    assertThat(steps(world)).noneMatch(Step.Delete.class::isInstance);
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
+    cluster.pod("demo-0-2").terminating();
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    cluster.withObject(
+        StoredClaims.labelled(pvc, Clusters.resource(cluster.spec()).names().labels()));
+    assertThat(steps(cluster)).noneMatch(Step.Delete.class::isInstance);
   }
 
   private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
@@ -130,13 +130,13 @@ class PendingPvcDeletionsTest {
             true,
             "5EED",
             Clusters.NOON.minus(Duration.ofSeconds(20)));
-    TestCluster world = TestCluster.calm(StoredClaims.local(3, storageClass, true)).claimed();
-    OperatorState calm = world.situation().ledger();
-    return world.ledger(calm.withDisruption(state -> state.withCurrent(told)));
+    TestCluster cluster = TestCluster.calm(StoredClaims.local(3, storageClass, true)).claimed();
+    OperatorState stable = cluster.situation().ledger();
+    return cluster.ledger(stable.withDisruption(state -> state.withCurrent(told)));
   }
 
-  private static List<Step> steps(TestCluster world) {
-    return new PvcPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+  private static List<Step> steps(TestCluster cluster) {
+    return new PvcPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

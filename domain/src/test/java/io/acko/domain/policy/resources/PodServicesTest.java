@@ -60,9 +60,9 @@ class PodServicesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ClusterIP", "NodePort", "LoadBalancer"})
   void opensNothingButThePortForClientsWhateverItsType(String type) {
-    TestCluster world = TestCluster.fresh(spec(1, "{podService: {serviceType: " + type + "}}"));
+    TestCluster cluster = TestCluster.fresh(spec(1, "{podService: {serviceType: " + type + "}}"));
 
-    JsonObject body = body(world, "demo-0-0-pod");
+    JsonObject body = body(cluster, "demo-0-0-pod");
 
     assertThat(body.text("spec", "type")).contains(type);
     assertThat(body.map("spec").list("ports").maps())
@@ -74,11 +74,11 @@ class PodServicesTest {
   @Tag("B103")
   @Tag("F120")
   void namesThePortThatTheServersHave() {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.fresh(
             spec(1, "{podService: {}, aerospikeConfig: {network: {service: {port: 3010}}}}"));
 
-    JsonObject port = body(world, "demo-0-0-pod").map("spec").list("ports").maps().getFirst();
+    JsonObject port = body(cluster, "demo-0-0-pod").map("spec").list("ports").maps().getFirst();
 
     assertThat(port.text("port")).contains("3010");
     assertThat(port.text("targetPort")).contains("3010");
@@ -86,14 +86,14 @@ class PodServicesTest {
 
   @Test
   void bearsTheUsersMetadataBelowItsOwn() {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.fresh(
             spec(
                 1,
                 "{podService: {metadata: {annotations: {a: b}, labels: {team: data,"
                     + " acko.io/pod-service: other}}}}"));
 
-    JsonObject metadata = body(world, "demo-0-0-pod").map("metadata");
+    JsonObject metadata = body(cluster, "demo-0-0-pod").map("metadata");
 
     assertThat(metadata.text("annotations", "a")).contains("b");
     assertThat(metadata.text("labels", "team")).contains("data");
@@ -102,18 +102,18 @@ class PodServicesTest {
 
   @Test
   void areWrittenOnceAndThenCostNothing() {
-    TestCluster world = TestCluster.calm(spec(3, ON));
-    world.pass();
+    TestCluster cluster = TestCluster.calm(spec(3, ON));
+    cluster.pass();
 
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** The API server allots ports of nodes; they are nobody's wish and must stay. */
   @Test
   void aPortOfANodeIsNoDifference() {
-    TestCluster world = TestCluster.calm(spec(1, "{podService: {serviceType: NodePort}}"));
-    world.pass();
-    ObservedObject made = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    TestCluster cluster = TestCluster.calm(spec(1, "{podService: {serviceType: NodePort}}"));
+    cluster.pass();
+    ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
     JsonObject port =
         made.body()
             .map("spec")
@@ -121,7 +121,7 @@ class PodServicesTest {
             .maps()
             .getFirst()
             .with("nodePort", JsonValue.of(31234));
-    world.withObject(
+    cluster.withObject(
         with(
             made,
             made.body()
@@ -132,50 +132,50 @@ class PodServicesTest {
                         .with("ports", JsonArray.of(port))
                         .with("clusterIP", JsonValue.of("10.1.2.3")))));
 
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   @Tag("B125")
   void allGoWithTheWishForThem() {
-    TestCluster world = TestCluster.calm(spec(3, ON));
-    world.pass();
-    world.wanting(spec(3, "{}"));
+    TestCluster cluster = TestCluster.calm(spec(3, ON));
+    cluster.pass();
+    cluster.wanting(spec(3, "{}"));
 
-    assertThat(removed(world)).containsExactly("demo-0-0-pod", "demo-0-1-pod", "demo-0-2-pod");
+    assertThat(removed(cluster)).containsExactly("demo-0-0-pod", "demo-0-1-pod", "demo-0-2-pod");
   }
 
   @Test
   void oneStaysUntilItsPodHasLeftForGood() {
-    TestCluster world = TestCluster.calm(spec(3, ON));
-    world.pass();
-    world.wanting(spec(2, ON));
-    assertThat(removed(world)).as("its set still has the pod").isEmpty();
-    world.replicas("demo-0", 2).pod("demo-0-2").terminating();
-    assertThat(removed(world)).as("the pod is still there").isEmpty();
-    world.without("demo-0-2");
+    TestCluster cluster = TestCluster.calm(spec(3, ON));
+    cluster.pass();
+    cluster.wanting(spec(2, ON));
+    assertThat(removed(cluster)).as("its set still has the pod").isEmpty();
+    cluster.replicas("demo-0", 2).pod("demo-0-2").terminating();
+    assertThat(removed(cluster)).as("the pod is still there").isEmpty();
+    cluster.without("demo-0-2");
 
-    assertThat(removed(world)).containsExactly("demo-0-2-pod");
+    assertThat(removed(cluster)).containsExactly("demo-0-2-pod");
   }
 
   @Test
   void aPodThatIsMadeAnewKeepsIts() {
-    TestCluster world = TestCluster.calm(spec(3, ON));
-    world.pass();
-    world.without("demo-0-2");
+    TestCluster cluster = TestCluster.calm(spec(3, ON));
+    cluster.pass();
+    cluster.without("demo-0-2");
 
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** The mark and the owner tell, and no name does. */
   @Test
   @Tag("F048")
   void anothersServiceIsLeftAloneWhateverItsNameAndMark() {
-    TestCluster world = TestCluster.calm(spec(1, ON));
-    world.pass();
-    ObservedObject ours = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
-    world.wanting(spec(1, "{}"));
-    world.withObject(
+    TestCluster cluster = TestCluster.calm(spec(1, ON));
+    cluster.pass();
+    ObservedObject ours = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    cluster.wanting(spec(1, "{}"));
+    cluster.withObject(
         new ObservedObject(
             new ObjectRef(ObjectKind.SERVICE, "x-demo-0-0-pod"),
             new Uid("another"),
@@ -183,7 +183,7 @@ class PodServicesTest {
             Optional.of(new Uid("another-cluster")),
             false,
             ours.body()));
-    world.withObject(
+    cluster.withObject(
         new ObservedObject(
             new ObjectRef(ObjectKind.SERVICE, "demo-0-7-pod"),
             new Uid("unmarked"),
@@ -192,22 +192,22 @@ class PodServicesTest {
             false,
             JsonObject.EMPTY));
 
-    assertThat(removed(world)).containsExactly("demo-0-0-pod");
+    assertThat(removed(cluster)).containsExactly("demo-0-0-pod");
   }
 
   /** It cannot be changed into one with an address, and a refused change would open the breaker. */
   @Test
   void oneThatCannotBecomeWhatIsWantedIsMadeAnew() {
-    TestCluster world = TestCluster.calm(spec(1, ON));
-    world.pass();
-    ObservedObject made = world.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
-    world.withObject(
+    TestCluster cluster = TestCluster.calm(spec(1, ON));
+    cluster.pass();
+    ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
+    cluster.withObject(
         with(
             made,
             made.body()
                 .with("spec", made.body().map("spec").with("clusterIP", JsonValue.of("None")))));
 
-    assertThat(removed(world)).containsExactly("demo-0-0-pod");
+    assertThat(removed(cluster)).containsExactly("demo-0-0-pod");
   }
 
   private static ObservedObject with(ObservedObject object, JsonObject body) {
@@ -219,12 +219,12 @@ class PodServicesTest {
     return ClusterSpec.read(TestCluster.spec(size).document().overlaidBy(Doc.of(more)));
   }
 
-  private static List<Step> steps(TestCluster world) {
-    return steps(world.situation());
+  private static List<Step> steps(TestCluster cluster) {
+    return steps(cluster.situation());
   }
 
-  private static List<Step> steps(ReconcileContext situation) {
-    return switch (new ServicePolicy().examine(situation)) {
+  private static List<Step> steps(ReconcileContext context) {
+    return switch (new ServicePolicy().examine(context)) {
       case PolicyResult.Apply act -> act.steps();
       case PolicyResult.InSync _ -> List.of();
       case PolicyResult.Wait hold -> throw new AssertionError(hold);
@@ -232,15 +232,15 @@ class PodServicesTest {
     };
   }
 
-  private static List<String> removed(TestCluster world) {
-    return steps(world).stream()
+  private static List<String> removed(TestCluster cluster) {
+    return steps(cluster).stream()
         .filter(Step.Delete.class::isInstance)
         .map(step -> step.target().name())
         .toList();
   }
 
-  private static JsonObject body(TestCluster world, String name) {
-    TestCluster bare = world.withoutObject(new ObjectRef(ObjectKind.SERVICE, name));
+  private static JsonObject body(TestCluster cluster, String name) {
+    TestCluster bare = cluster.withoutObject(new ObjectRef(ObjectKind.SERVICE, name));
     return steps(bare).stream()
         .filter(step -> step.target().name().equals(name))
         .map(step -> ((Step.Apply) step).manifest().body())

@@ -36,12 +36,12 @@ class PvcPolicyTest {
 
   @Test
   void aClaimThatThePeerMadeIsMarkedAsThisClustersOwn() {
-    TestCluster world = world("1Gi", true);
-    ObservedObject claim = claim(world, LAST);
-    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
-    world.withObject(StoredClaims.labelled(claim, peers));
+    TestCluster cluster = world("1Gi", true);
+    ObservedObject pvc = claim(cluster, LAST);
+    Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
+    cluster.withObject(StoredClaims.labelled(pvc, peers));
 
-    List<Step> steps = steps(world);
+    List<Step> steps = steps(cluster);
 
     assertThat(steps).hasSize(1);
     JsonObject body = ((Step.Apply) steps.getFirst()).manifest().body();
@@ -49,38 +49,38 @@ class PvcPolicyTest {
         .contains(Clusters.UID.text());
     assertThat(body.text("metadata", "annotations", ObjectNames.CASCADE_DELETE)).contains("true");
     assertThat(body.text("spec", "resources", "requests", "storage")).contains("1Gi");
-    assertThat(((Step.Apply) steps.getFirst()).expected()).contains(claim.uid());
+    assertThat(((Step.Apply) steps.getFirst()).expected()).contains(pvc.uid());
   }
 
   @Test
   @Tag("B137")
   @Tag("F048")
   void aClaimOfAnotherClusterIsNeverTouchedThoughItsNameIsTheSame() {
-    TestCluster world = world("1Gi", true);
-    ObservedObject claim = claim(world, LAST);
-    world.withObject(
+    TestCluster cluster = world("1Gi", true);
+    ObservedObject pvc = claim(cluster, LAST);
+    cluster.withObject(
         StoredClaims.labelled(
-            claim,
+            pvc,
             Map.of(
                 ObjectNames.CLUSTER_UID_LABEL, "another",
                 ObjectNames.RACK_LABEL, "0",
                 ObjectNames.VOLUME_LABEL, "data")));
-    assertThat(steps(world)).isEmpty();
-    world.without("demo-0-2").replicas("demo-0", 2).wanting(spec(2, "1Gi", true));
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
+    cluster.without("demo-0-2").replicas("demo-0", 2).wanting(spec(2, "1Gi", true));
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** Of a former cluster of this name: its pod has it now, and before that nobody takes it away. */
   @Test
   void aClaimThatAFormerClusterLeftIsMarkedAnewWithItsPodAndNotDeletedWithoutOne() {
-    TestCluster world = world("1Gi", true);
+    TestCluster cluster = world("1Gi", true);
     TreeMap<String, String> formers =
-        new TreeMap<>(Clusters.resource(world.spec()).names().rackLabels(0));
+        new TreeMap<>(Clusters.resource(cluster.spec()).names().rackLabels(0));
     formers.put(ObjectNames.CLUSTER_UID_LABEL, "former");
     formers.put(ObjectNames.VOLUME_LABEL, "data");
-    ObservedObject former = StoredClaims.labelled(claim(world, LAST), formers);
+    ObservedObject former = StoredClaims.labelled(claim(cluster, LAST), formers);
 
-    assertThat(steps(world.withObject(former)))
+    assertThat(steps(cluster.withObject(former)))
         .hasSize(1)
         .allMatch(step -> step.target().equals(LAST) && step instanceof Step.Apply);
     assertThat(steps(left(true).withObject(former))).isEmpty();
@@ -91,27 +91,27 @@ class PvcPolicyTest {
   @Test
   @Tag("F048")
   void aClaimWithoutAMarkIsNotTakenForOursBecauseOfHowItsNameEnds() {
-    TestCluster world = world("1Gi", true);
-    ObservedObject claim = claim(world, LAST);
+    TestCluster cluster = world("1Gi", true);
+    ObservedObject pvc = claim(cluster, LAST);
     ObjectRef other = new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, "data-x-demo-0-7");
-    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
-    world.withObject(
+    Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
+    cluster.withObject(
         new ObservedObject(
             other,
-            claim.uid(),
-            claim.version(),
-            claim.owner(),
+            pvc.uid(),
+            pvc.version(),
+            pvc.owner(),
             false,
-            StoredClaims.labelled(claim, peers).body()));
-    assertThat(steps(world)).isEmpty();
+            StoredClaims.labelled(pvc, peers).body()));
+    assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
   @Tag("B031")
   @Tag("B036")
   void aLargerVolumeIsAskedForAtEveryClaimAndNeverASmallerOne() {
-    TestCluster world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
-    assertThat(steps(world))
+    TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
+    assertThat(steps(cluster))
         .hasSize(3)
         .allSatisfy(
             step ->
@@ -132,8 +132,8 @@ class PvcPolicyTest {
   @Test
   @Tag("B174")
   void theStatefulSetKeepsTheSizeThatItWasMadeWith() {
-    TestCluster world = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
-    assertThat(world.pass().plan().steps())
+    TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
+    assertThat(cluster.pass().plan().steps())
         .extracting(step -> step.target().kind())
         .containsOnly(ObjectKind.PERSISTENT_VOLUME_CLAIM);
   }
@@ -142,28 +142,28 @@ class PvcPolicyTest {
   @Tag("B025")
   @Tag("F046")
   void theClaimOfAPodThatLeftGoesOnceTheOthersAreAtRestWithoutIt() {
-    TestCluster world = world("1Gi", true).wanting(spec(2, "1Gi", true));
-    Step.Scale step = rescale(world);
-    leaves(world, step, "A2");
-    assertThat(next(world, Duration.ofMinutes(1)).getFirst())
+    TestCluster cluster = world("1Gi", true).wanting(spec(2, "1Gi", true));
+    Step.Scale step = rescale(cluster);
+    leaves(cluster, step, "A2");
+    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
         .isInstanceOf(Step.SendInfoCommands.class);
-    ObservedObject claim = claim(world, LAST);
+    ObservedObject pvc = claim(cluster, LAST);
 
-    assertThat(next(world, Duration.ofMinutes(1)))
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .containsExactly(
             new Step.Delete(
                 LAST,
-                new WritePrecondition(claim.uid(), claim.version()),
-                "its pod has left for good, and cascadeDelete says so"));
+                new WritePrecondition(pvc.uid(), pvc.version()),
+                "its pod was scaled down and cascadeDelete is true"));
   }
 
   @Test
   void aClaimThatIsToStayStays() {
-    TestCluster world = world("1Gi", false).wanting(spec(2, "1Gi", false));
-    leaves(world, rescale(world), "A2");
-    assertThat(next(world, Duration.ofMinutes(1)).getFirst())
+    TestCluster cluster = world("1Gi", false).wanting(spec(2, "1Gi", false));
+    leaves(cluster, rescale(cluster), "A2");
+    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
         .isInstanceOf(Step.SendInfoCommands.class);
-    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
+    assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
   }
 
   @Test
@@ -185,11 +185,11 @@ class PvcPolicyTest {
       ObservedObject former = claim(world("1Gi", cascade), LAST);
       JsonObject rack = JsonObject.build().put("id", 7).build();
       JsonObject racks = JsonObject.build().put("racks", JsonArray.of(rack)).build();
-      TestCluster world =
+      TestCluster cluster =
           TestCluster.calm(
                   ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
               .withObject(former);
-      assertThat(steps(world)).hasSize(cascade ? 1 : 0).allMatch(Step.Delete.class::isInstance);
+      assertThat(steps(cluster)).hasSize(cascade ? 1 : 0).allMatch(Step.Delete.class::isInstance);
     }
   }
 
@@ -199,34 +199,35 @@ class PvcPolicyTest {
   @Tag("F068")
   @Tag("F069")
   void aDeletedClusterLosesItsSetsThenItsClaimsThenItsFinalizer() {
-    TestCluster world = world("1Gi", true).deleting();
-    Map<String, String> peers = Clusters.resource(world.spec()).names().labels();
-    world.withObject(StoredClaims.labelled(claim(world, LAST), peers));
+    TestCluster cluster = world("1Gi", true).deleting();
+    Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
+    cluster.withObject(StoredClaims.labelled(claim(cluster, LAST), peers));
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    Step mark = world.copy().pass().plan().steps().getFirst();
+    Step mark = cluster.copy().pass().plan().steps().getFirst();
     assertThat(mark).isInstanceOf(Step.Apply.class);
     assertThat(mark.target()).isEqualTo(LAST);
-    world.claimed();
-    assertThat(world.copy().pass().plan().steps())
+    cluster.claimed();
+    assertThat(cluster.copy().pass().plan().steps())
         .hasSize(1)
         .allMatch(Step.Delete.class::isInstance)
         .allMatch(step -> step.target().equals(set));
-    world.withoutObject(set);
-    world.podNames().forEach(world::without);
-    List<Step> claims = world.copy().pass().plan().steps();
-    assertThat(claims).hasSize(3).allMatch(Step.Delete.class::isInstance);
-    claims.forEach(step -> world.withObject(StoredClaims.terminating(claim(world, step.target()))));
-    assertThat(world.copy().pass().plan().steps()).isEmpty();
-    claims.forEach(step -> world.withoutObject(step.target()));
-    assertThat(world.copy().pass().plan().steps().getFirst())
+    cluster.withoutObject(set);
+    cluster.podNames().forEach(cluster::without);
+    List<Step> pvcs = cluster.copy().pass().plan().steps();
+    assertThat(pvcs).hasSize(3).allMatch(Step.Delete.class::isInstance);
+    pvcs.forEach(
+        step -> cluster.withObject(StoredClaims.terminating(claim(cluster, step.target()))));
+    assertThat(cluster.copy().pass().plan().steps()).isEmpty();
+    pvcs.forEach(step -> cluster.withoutObject(step.target()));
+    assertThat(cluster.copy().pass().plan().steps().getFirst())
         .isInstanceOf(Step.PatchMetadata.class);
   }
 
   @Test
   void aDeletedClusterWhoseClaimsAreToStayGoesAtOnce() {
-    TestCluster world = world("1Gi", false).deleting();
-    assertThat(world.pass().plan().steps())
+    TestCluster cluster = world("1Gi", false).deleting();
+    assertThat(cluster.pass().plan().steps())
         .hasSize(1)
         .allMatch(Step.PatchMetadata.class::isInstance);
   }
@@ -247,12 +248,12 @@ class PvcPolicyTest {
         TestCluster.spec(size).document().with("storage", StoredClaims.storage(volume, cascade)));
   }
 
-  private static ObservedObject claim(TestCluster world, ObjectRef ref) {
-    return world.view().object(ref).orElseThrow();
+  private static ObservedObject claim(TestCluster cluster, ObjectRef ref) {
+    return cluster.view().object(ref).orElseThrow();
   }
 
-  private static List<Step> steps(TestCluster world) {
-    return new PvcPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+  private static List<Step> steps(TestCluster cluster) {
+    return new PvcPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

@@ -54,11 +54,11 @@ class ServicePolicyTest {
   }
 
   private static JsonObject service(JsonObject document) {
-    PolicyResult verdict =
+    PolicyResult result =
         new ServicePolicy()
             .examine(
                 new ReconcileContext(
                     Clusters.bare(Clusters.resource(ClusterSpec.read(document))), Clusters.NOON));
-    return ((Step.Apply) ((PolicyResult.Apply) verdict).steps().getFirst()).manifest().body();
+    return ((Step.Apply) ((PolicyResult.Apply) result).steps().getFirst()).manifest().body();
   }
 }

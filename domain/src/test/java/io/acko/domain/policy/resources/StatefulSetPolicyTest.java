@@ -61,11 +61,11 @@ class StatefulSetPolicyTest {
 
   @Test
   void attachesABlockVolumeAsADevice() {
-    JsonObject claim = JsonObject.build().put("volumeMode", "Block").put("size", "10Gi").build();
+    JsonObject pvc = JsonObject.build().put("volumeMode", "Block").put("size", "10Gi").build();
     JsonObject volume =
         JsonObject.build()
             .put("name", "raw")
-            .put("source", JsonObject.build().put("persistentVolume", claim).build())
+            .put("source", JsonObject.build().put("persistentVolume", pvc).build())
             .put("aerospike", JsonObject.build().put("path", "/dev/raw").build())
             .build();
     JsonObject document =
@@ -160,9 +160,9 @@ class StatefulSetPolicyTest {
 
   @Test
   void podsWaitForTheOperatorsWordOnlyWhereTheSpecAsksForIt() {
-    JsonObject wish = Doc.of("{podSpec: {readinessGateEnabled: true}}");
+    JsonObject desired = Doc.of("{podSpec: {readinessGateEnabled: true}}");
 
-    assertThat(gates(Clusters.specDocument(3).overlaidBy(wish)))
+    assertThat(gates(Clusters.specDocument(3).overlaidBy(desired)))
         .isEqualTo(Doc.of("{it: [{conditionType: acko.io/aerospike-ready}]}").list("it"));
     assertThat(gates(Clusters.specDocument(3)).isEmpty()).isTrue();
   }
@@ -186,8 +186,8 @@ class StatefulSetPolicyTest {
   /** Else a view from before a growth takes all the new pods away again, past the gate. */
   @Test
   void changesAStatefulSetOnlyInTheVersionWhoseNumberOfPodsItRepeats() {
-    TestCluster world = TestCluster.calm(3);
-    ObservedCluster view = world.wantingOnly(TestCluster.changed(world.spec())).view();
+    TestCluster cluster = TestCluster.calm(3);
+    ObservedCluster view = cluster.wantingOnly(TestCluster.changed(cluster.spec())).view();
 
     Step.Apply step = (Step.Apply) ((PolicyResult.Apply) examine(view)).steps().getFirst();
 

@@ -110,13 +110,13 @@ class VolumeLayoutTest {
   }
 
   private static JsonObject podOf(String volume) {
-    JsonObject wish =
+    JsonObject desired =
         Doc.of("{podSpec: {" + CONTAINERS + "}, storage: {volumes: [" + volume + "]}}");
-    ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(wish));
-    PolicyResult verdict =
+    ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(desired));
+    PolicyResult result =
         new StatefulSetPolicy()
             .examine(new ReconcileContext(Clusters.bare(Clusters.resource(spec)), Clusters.NOON));
-    return ((PolicyResult.Apply) verdict)
+    return ((PolicyResult.Apply) result)
         .steps().stream()
             .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
             .map(step -> ((Step.Apply) step).manifest().body())

@@ -23,22 +23,22 @@ class InterruptedOperationTest {
   @ValueSource(ints = {2, 3})
   void takesEveryPodExactlyOnceWhicheverStatusesAreLost(int size) {
     for (int lost = 0; lost < 1 << PASSES; lost++) {
-      TestCluster world = asked(size);
+      TestCluster cluster = asked(size);
       List<String> order = new ArrayList<>();
       for (int pass = 0; pass < PASSES + 4 * size; pass++) {
-        ClusterStatus before = world.status();
-        List<String> now = taken(world.later(Duration.ofSeconds(6)).pass());
+        ClusterStatus before = cluster.status();
+        List<String> now = taken(cluster.later(Duration.ofSeconds(6)).pass());
         if ((lost >> pass & 1) == 1) {
-          world.status(before);
+          cluster.status(before);
         }
         order.addAll(now);
         int turn = order.size();
-        now.forEach(pod -> comesBack(world, pod, "A" + turn));
+        now.forEach(pod -> comesBack(cluster, pod, "A" + turn));
       }
       assertThat(order)
           .as("statuses lost: %s", Integer.toBinaryString(lost))
-          .containsExactlyInAnyOrderElementsOf(world.podNames());
-      assertThat(run(world).stage()).isEqualTo(Stage.COMPLETED);
+          .containsExactlyInAnyOrderElementsOf(cluster.podNames());
+      assertThat(run(cluster).stage()).isEqualTo(Stage.COMPLETED);
     }
   }
 }

@@ -34,75 +34,75 @@ class LostVolumeTest {
 
   @Test
   void itsClaimAndThenThePodGoOnceTheOthersHoldAllRecords() {
-    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
 
-    List<Step> steps = Shrinking.next(world, WHILE);
+    List<Step> steps = Shrinking.next(cluster, WHILE);
 
     assertThat(steps)
         .extracting(Step::target)
         .extracting(ObjectRef::name)
         .containsExactly(CLAIM.name(), POD);
-    assertThat(world.ledger().disruption().current().orElseThrow().type())
+    assertThat(cluster.ledger().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Repair(RestartReason.NODE_GONE));
   }
 
   @Test
   void bothStayWhileAnotherServerIsAwayThatMayHoldTheLastCopy() {
-    TestCluster world = lost(true).machines(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
-    world.pod("demo-0-1").down("CrashLoopBackOff");
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    TestCluster cluster = lost(true).machines(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
   void bothStayWhileRecordsAreStillCopied() {
-    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
-    world.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "17");
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "17");
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   /** It may come back with its disk: a node that is shut or silent is still one of them. */
   @Test
   void bothStayWhileTheNodeIsKnownToKubernetes() {
-    TestCluster world = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
   void bothStayWhereNobodyCanTellWhichNodesReachTheVolume() {
-    TestCluster world =
+    TestCluster cluster =
         lost(true)
             .surroundings(
                 new UnwatchedResources(
                     new TreeMap<>(),
                     new Reading.Known<>(new TreeSet<>(Set.of("a", "b"))),
                     new TreeMap<>(Map.of(VOLUME, new Reading.Unknown<>("forbidden")))));
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
   void bothStayWhereTheUserLetsNoClaimGo() {
-    TestCluster world = lost(false).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
-    assertThat(Shrinking.next(world, WHILE)).isEmpty();
+    TestCluster cluster = lost(false).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
+    assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
   void itIsAskedFromWhereAVolumeIsReachedOnlyForAPodWithoutANode() {
-    TestCluster world = lost(true);
-    assertThat(UnwatchedResourceQuery.of(world.view()).volumes()).containsExactly(VOLUME);
+    TestCluster cluster = lost(true);
+    assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes()).containsExactly(VOLUME);
     assertThat(UnwatchedResourceQuery.of(lost(false).view()).volumes()).isEmpty();
-    world.pod(POD).on("d");
-    assertThat(UnwatchedResourceQuery.of(world.view()).volumes()).isEmpty();
+    cluster.pod(POD).on("d");
+    assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes()).isEmpty();
   }
 
   /** The node c is gone: its pod was made anew and finds no place, and the others go on. */
   private static TestCluster lost(boolean releases) {
-    TestCluster world = TestCluster.calm(StoredClaims.local(3, "local", releases)).claimed();
-    world.pod("demo-0-0").on("a");
-    world.pod("demo-0-1").on("b");
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
-    JsonObject spec = claim.body().map("spec").with("volumeName", JsonValue.of(VOLUME));
-    world.withObject(StoredClaims.saying(claim, claim.body().with("spec", spec)));
-    world.born(POD, 0, TestCluster.KEY).server(ServerContainerState.ABSENT);
-    return world.joined("AB1");
+    TestCluster cluster = TestCluster.calm(StoredClaims.local(3, "local", releases)).claimed();
+    cluster.pod("demo-0-0").on("a");
+    cluster.pod("demo-0-1").on("b");
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
+    JsonObject spec = pvc.body().map("spec").with("volumeName", JsonValue.of(VOLUME));
+    cluster.withObject(StoredClaims.saying(pvc, pvc.body().with("spec", spec)));
+    cluster.born(POD, 0, TestCluster.KEY).server(ServerContainerState.ABSENT);
+    return cluster.joined("AB1");
   }
 }

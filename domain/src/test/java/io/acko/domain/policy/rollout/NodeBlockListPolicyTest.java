@@ -37,12 +37,12 @@ class NodeBlockListPolicyTest {
   }
 
   private static TestCluster blocking(ClusterSpec spec, String... nodes) {
-    TestCluster world = TestCluster.calm(spec);
-    List<String> names = world.podNames();
+    TestCluster cluster = TestCluster.calm(spec);
+    List<String> names = cluster.podNames();
     for (int i = 0; i < names.size(); i++) {
-      world.pod(names.get(i)).on(String.valueOf((char) ('a' + i)));
+      cluster.pod(names.get(i)).on(String.valueOf((char) ('a' + i)));
     }
-    return world.wanting(listing(spec, nodes)).machines(NODES, Map.of());
+    return cluster.wanting(listing(spec, nodes)).machines(NODES, Map.of());
   }
 
   private static ClusterSpec listing(ClusterSpec spec, String... nodes) {
@@ -59,19 +59,19 @@ class NodeBlockListPolicyTest {
   }
 
   /** Whom the next passes take, some seconds apart. */
-  private static List<String> takenSoon(TestCluster world) {
+  private static List<String> takenSoon(TestCluster cluster) {
     for (int i = 0; i < 8; i++) {
-      List<String> taken = taken(world.pass());
+      List<String> taken = taken(cluster.pass());
       if (!taken.isEmpty()) {
         return taken;
       }
-      world.later(SOON);
+      cluster.later(SOON);
     }
     return List.of();
   }
 
-  private static PolicyResult.Wait held(TestCluster world) {
-    return (PolicyResult.Wait) new NodeBlockListPolicy().examine(world.situation());
+  private static PolicyResult.Wait held(TestCluster cluster) {
+    return (PolicyResult.Wait) new NodeBlockListPolicy().examine(cluster.situation());
   }
 
   @Test
@@ -90,47 +90,47 @@ class NodeBlockListPolicyTest {
 
   @Test
   void aMoveIsAnnouncedAndBegunOnlyAtASecondLook() {
-    TestCluster world = blocking("b");
-    assertThat(taken(world.pass())).isEmpty();
-    assertThat(world.ledger().disruption().current().orElseThrow().type())
+    TestCluster cluster = blocking("b");
+    assertThat(taken(cluster.pass())).isEmpty();
+    assertThat(cluster.ledger().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
-    world.later(SOON);
-    assertThat(taken(world.pass())).as("others are kept off first").isEmpty();
-    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+    cluster.later(SOON);
+    assertThat(taken(cluster.pass())).as("others are kept off first").isEmpty();
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 
   @Test
   @Tag("F131")
   void podsLeaveOneAfterTheOther() {
-    TestCluster world = blocking("a", "b", "c");
-    assertThat(takenSoon(world)).containsExactly("demo-0-2");
+    TestCluster cluster = blocking("a", "b", "c");
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-2");
 
-    world.born("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);
-    world.later(SOON);
+    cluster.born("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);
+    cluster.later(SOON);
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(world.pass())).isEmpty();
-      world.later(SOON);
+      assertThat(taken(cluster.pass())).isEmpty();
+      cluster.later(SOON);
     }
-    world.pod("demo-0-2").server(ServerContainerState.READY);
-    world.joined("AB1");
-    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+    cluster.pod("demo-0-2").server(ServerContainerState.READY);
+    cluster.joined("AB1");
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 
   @Test
   void nobodyMovesWhileAnyServerLeavesAnythingOpen() {
-    TestCluster world = blocking("b");
-    world.pod("demo-0-0").silent();
+    TestCluster cluster = blocking("b");
+    cluster.pod("demo-0-0").silent();
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(world.pass())).isEmpty();
-      world.later(SOON);
+      assertThat(taken(cluster.pass())).isEmpty();
+      cluster.later(SOON);
     }
   }
 
   @Test
   void nobodyMovesWhereNoOtherNodeTakesPods() {
-    TestCluster world = blocking("b").machines(Set.of("b"), Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
-    assertThat(held(world).awaited().message()).contains("demo-0-1", "no other node");
+    TestCluster cluster = blocking("b").machines(Set.of("b"), Map.of());
+    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
+    assertThat(held(cluster).awaited().message()).contains("demo-0-1", "no other Kubernetes node");
   }
 
   @Test
@@ -138,39 +138,39 @@ class NodeBlockListPolicyTest {
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
-    TestCluster world = blocking(spec, "b").machines(Set.of("a", "b", "c"), Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
-    world.machines(NODES, Map.of());
-    assertThat(held(world).awaited().reason()).isEqualTo("ConfirmingStability");
+    TestCluster cluster = blocking(spec, "b").machines(Set.of("a", "b", "c"), Map.of());
+    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
+    cluster.machines(NODES, Map.of());
+    assertThat(held(cluster).awaited().reason()).isEqualTo("ConfirmingStability");
   }
 
   @Test
   void nobodyMovesWhileItIsNotKnownWhatOtherNodesThereAre() {
-    TestCluster world = blocking("b").surroundings(UnwatchedResources.UNASKED);
-    assertThat(held(world).awaited().reason()).isEqualTo("NoEligibleNode");
+    TestCluster cluster = blocking("b").surroundings(UnwatchedResources.UNASKED);
+    assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
   }
 
   /** A pod on a local volume would come back to nowhere, or be deleted for ever. */
   @Test
   @Tag("B033")
   void aPodWhoseClaimIsReachedFromItsNodeAloneStaysThere() {
-    TestCluster world = withClaims("b");
-    assertThat(UnwatchedResourceQuery.of(world.view()).volumes())
+    TestCluster cluster = withClaims("b");
+    assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes())
         .containsExactly("pv-data-demo-0-1");
-    world.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
-    assertThat(held(world).awaited().message())
-        .contains("demo-0-1", "data-demo-0-1", "reached from no other node");
+    cluster.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
+    assertThat(held(cluster).awaited().message())
+        .contains("demo-0-1", "data-demo-0-1", "not accessible from any other Kubernetes node");
     for (int i = 0; i < 5; i++) {
-      assertThat(taken(world.pass())).isEmpty();
-      world.later(SOON);
+      assertThat(taken(cluster.pass())).isEmpty();
+      cluster.later(SOON);
     }
   }
 
   @Test
   void aPodWhoseClaimIsReachedFromAnotherNodeMoves() {
-    TestCluster world = withClaims("b");
-    world.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
-    assertThat(takenSoon(world)).containsExactly("demo-0-1");
+    TestCluster cluster = withClaims("b");
+    cluster.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 
   private static TestCluster withClaims(String... nodes) {
@@ -178,43 +178,43 @@ class NodeBlockListPolicyTest {
         Doc.of(
             "{storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}},"
                 + " aerospike: {path: /opt/aerospike/data}}]}}");
-    TestCluster world =
+    TestCluster cluster =
         blocking(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(volume)), nodes).claimed();
-    world.view().objects().values().stream()
+    cluster.view().objects().values().stream()
         .filter(object -> object.ref().name().startsWith("data-"))
-        .forEach(claim -> world.withObject(bound(claim)));
-    return world;
+        .forEach(pvc -> cluster.withObject(bound(pvc)));
+    return cluster;
   }
 
-  private static ObservedObject bound(ObservedObject claim) {
+  private static ObservedObject bound(ObservedObject pvc) {
     JsonObject spec =
-        claim.body().map("spec").with("volumeName", JsonValue.of("pv-" + claim.ref().name()));
+        pvc.body().map("spec").with("volumeName", JsonValue.of("pv-" + pvc.ref().name()));
     return new ObservedObject(
-        claim.ref(),
-        claim.uid(),
-        claim.version(),
-        claim.owner(),
-        claim.terminating(),
-        claim.body().with("spec", spec));
+        pvc.ref(),
+        pvc.uid(),
+        pvc.version(),
+        pvc.owner(),
+        pvc.terminating(),
+        pvc.body().with("spec", spec));
   }
 
   /** The next would not be where this one is, so that it is no use to wait for its health. */
   @Test
   void aPodWhoseServerIsDownOnAListedNodeIsMadeAnewElsewhere() {
-    TestCluster world = blocking("b");
-    world.pod("demo-0-1").down("Error: disk is gone");
-    world
+    TestCluster cluster = blocking("b");
+    cluster.pod("demo-0-1").down("Error: disk is gone");
+    cluster
         .pod("demo-0-0")
         .answers()
         .set("statistics/cluster_size", "2")
         .set("cluster-stable", "AB2");
-    world.joined("AB2");
+    cluster.joined("AB2");
     boolean gone = false;
     for (int i = 0; i < 10 && !gone; i++) {
       gone =
-          world.pass().plan().steps().stream()
+          cluster.pass().plan().steps().stream()
               .anyMatch(step -> step.target().name().equals("demo-0-1"));
-      world.later(SOON);
+      cluster.later(SOON);
     }
     assertThat(gone).isTrue();
   }

@@ -37,12 +37,12 @@ final class Operations {
 
   /** A cluster at rest whose user has just asked for a restart. */
   static TestCluster asked(int size, String... pods) {
-    TestCluster world = TestCluster.calm(size);
-    return world.wanting(restart(world.spec(), "one", pods));
+    TestCluster cluster = TestCluster.calm(size);
+    return cluster.wanting(restart(cluster.spec(), "one", pods));
   }
 
-  static OperationState run(TestCluster world) {
-    return world.ledger().operation().orElseThrow();
+  static OperationState run(TestCluster cluster) {
+    return cluster.ledger().operation().orElseThrow();
   }
 
   static List<String> taken(ReconcileDecision decision) {
@@ -53,21 +53,21 @@ final class Operations {
   }
 
   /** Passes until pods are taken, or the longest time has gone by. */
-  static List<String> takenWithin(TestCluster world, Duration longest) {
+  static List<String> takenWithin(TestCluster cluster, Duration longest) {
     Duration step = longest.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
-      List<String> taken = taken(world.pass());
+      List<String> taken = taken(cluster.pass());
       if (!taken.isEmpty()) {
         return taken;
       }
-      world.later(step);
+      cluster.later(step);
     }
     return List.of();
   }
 
   /** Another pod is in the place of one, and the cluster is whole again. */
-  static void comesBack(TestCluster world, String pod, String key) {
-    world.born(pod, 0, key);
-    world.joined(key);
+  static void comesBack(TestCluster cluster, String pod, String key) {
+    cluster.born(pod, 0, key);
+    cluster.joined(key);
   }
 }

@@ -33,12 +33,12 @@ class ScaleDownPolicyTest {
 
   @Test
   void growsAtOnceHoweverSickTheClusterIs() {
-    TestCluster world = TestCluster.calm(3);
-    world.podNames().forEach(pod -> world.pod(pod).down("CrashLoopBackOff"));
-    world.wantingOnly(TestCluster.spec(5));
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
+    cluster.wantingOnly(TestCluster.spec(5));
     Step.Apply apply =
         (Step.Apply)
-            world.pass().plan().steps().stream()
+            cluster.pass().plan().steps().stream()
                 .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
                 .findFirst()
                 .orElseThrow();
@@ -48,30 +48,30 @@ class ScaleDownPolicyTest {
 
   @Test
   void takesOnePodAtATimeAndLooksForRecordsBeforeTheNext() {
-    TestCluster world = shrinking(5, 3);
+    TestCluster cluster = shrinking(5, 3);
     for (int left = 4; left >= 3; left--) {
-      Step.Scale step = rescale(world);
+      Step.Scale step = rescale(cluster);
       assertThat(step.from()).isEqualTo(left + 1);
       assertThat(step.replicas()).isEqualTo(left);
-      leaves(world, step, "A" + left);
-      Step forget = next(world, Duration.ofMinutes(1)).getFirst();
+      leaves(cluster, step, "A" + left);
+      Step forget = next(cluster, Duration.ofMinutes(1)).getFirst();
       assertThat(forget).isInstanceOf(Step.SendInfoCommands.class);
       assertThat(((Step.SendInfoCommands) forget).nodes()).hasSize(left);
     }
-    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(world.ledger().disruption().current()).isEmpty();
+    assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.ledger().disruption().current()).isEmpty();
   }
 
   @Test
   void aSmallerSizeHasToBeWantedForAWhile() {
-    TestCluster world = shrinking(4, 3);
-    assertThat(world.pass().plan().steps()).isEmpty();
-    world.later(Duration.ofSeconds(1)).pass();
-    world.later(Duration.ofSeconds(13));
-    assertThat(world.pass().plan().steps()).isEmpty();
-    world.later(Duration.ofSeconds(2));
-    assertThat(world.pass().plan().steps()).hasSize(1);
+    TestCluster cluster = shrinking(4, 3);
+    assertThat(cluster.pass().plan().steps()).isEmpty();
+    cluster.later(Duration.ofSeconds(1)).pass();
+    cluster.later(Duration.ofSeconds(13));
+    assertThat(cluster.pass().plan().steps()).isEmpty();
+    cluster.later(Duration.ofSeconds(2));
+    assertThat(cluster.pass().plan().steps()).hasSize(1);
   }
 
   @Test
@@ -93,27 +93,27 @@ class ScaleDownPolicyTest {
 
     JsonObject config = Clusters.config();
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
-    JsonObject wanted =
+    JsonObject desired =
         Clusters.specDocument(3).with("aerospikeConfig", config.with("service", service));
-    TestCluster least = TestCluster.calm(ClusterSpec.read(wanted));
-    least.wanting(ClusterSpec.read(wanted.with("size", JsonValue.of(2))));
+    TestCluster least = TestCluster.calm(ClusterSpec.read(desired));
+    least.wanting(ClusterSpec.read(desired.with("size", JsonValue.of(2))));
     assertThat(next(least, Duration.ofMinutes(5))).isEmpty();
     assertThat(least.status().phaseReason()).contains("min-cluster-size: is 3");
   }
 
   @Test
   void waitsUntilTheOthersHaveRoom() {
-    TestCluster world = shrinking(3, 2);
-    world
+    TestCluster cluster = shrinking(3, 2);
+    cluster
         .podNames()
-        .forEach(pod -> world.pod(pod).answers().set("namespace/test/data_used_bytes", "450000"));
-    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
+        .forEach(pod -> cluster.pod(pod).answers().set("namespace/test/data_used_bytes", "450000"));
+    assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
         .isEqualTo("InsufficientCapacity");
-    world
+    cluster
         .podNames()
-        .forEach(pod -> world.pod(pod).answers().set("namespace/test/data_used_bytes", "400000"));
-    assertThat(rescale(world).replicas()).isEqualTo(2);
+        .forEach(pod -> cluster.pod(pod).answers().set("namespace/test/data_used_bytes", "400000"));
+    assertThat(rescale(cluster).replicas()).isEqualTo(2);
   }
 
   /** Whatever batch is asked for, one pod of the whole cluster goes at a time. */
@@ -123,8 +123,8 @@ class ScaleDownPolicyTest {
   @Tag("F040")
   void aBatchIsAnUpperBoundThatSafetyNeverReaches(String batch) {
     JsonObject racks = TestCluster.oneRack().with("scaleDownBatchSize", JsonValue.of(batch));
-    TestCluster world = TestCluster.calm(inOneRack(6, racks)).wanting(inOneRack(3, racks));
-    assertThat(rescale(world).replicas()).isEqualTo(5);
+    TestCluster cluster = TestCluster.calm(inOneRack(6, racks)).wanting(inOneRack(3, racks));
+    assertThat(rescale(cluster).replicas()).isEqualTo(5);
   }
 
   private static ClusterSpec inOneRack(int size, JsonObject rackConfig) {
@@ -145,34 +145,34 @@ class ScaleDownPolicyTest {
   @Tag("F041")
   @Tag("F042")
   void aRackThatIsNoLongerListedGoesPodByPodAndItsObjectsLast() {
-    TestCluster world = TestCluster.calm(racks(4, 1, 2)).wanting(racks(4, 1));
+    TestCluster cluster = TestCluster.calm(racks(4, 1, 2)).wanting(racks(4, 1));
     // Growing first: rack 1 gets the two that rack 2 is to lose.
-    assertThat(world.replicasOf("demo-1")).isEqualTo(4);
-    assertThat(next(world, Duration.ofMinutes(2))).as("before the new ones serve").isEmpty();
-    world.born("demo-1-2", 1, "0");
-    world.born("demo-1-3", 1, "0");
-    world.joined("A0");
+    assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
+    assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new ones serve").isEmpty();
+    cluster.born("demo-1-2", 1, "0");
+    cluster.born("demo-1-3", 1, "0");
+    cluster.joined("A0");
     for (int left = 1; left >= 0; left--) {
-      Step.Scale step = rescale(world);
+      Step.Scale step = rescale(cluster);
       assertThat(step.target().name()).isEqualTo("demo-2");
-      leaves(world, step, "A" + (2 - left));
-      assertThat(next(world, Duration.ofMinutes(1)))
+      leaves(cluster, step, "A" + (2 - left));
+      assertThat(next(cluster, Duration.ofMinutes(1)))
           .allMatch(Step.SendInfoCommands.class::isInstance);
     }
-    assertThat(world.status().phase())
+    assertThat(cluster.status().phase())
         .as("a rack whose objects are still there")
         .contains(ClusterPhase.SCALING_DOWN);
-    List<Step> last = next(world, Duration.ofMinutes(1));
+    List<Step> last = next(cluster, Duration.ofMinutes(1));
     assertThat(last).extracting(step -> step.target().name()).containsExactly("demo-2");
     assertThat(last).allMatch(Step.Delete.class::isInstance);
-    world.withoutObject(last.getFirst().target());
-    assertThat(next(world, Duration.ofMinutes(1)))
+    cluster.withoutObject(last.getFirst().target());
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .extracting(step -> step.target().name())
         .containsExactly("demo-2-config");
-    assertThat(world.status().phase()).contains(ClusterPhase.SCALING_DOWN);
-    world.withoutObject(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-2-config"));
-    assertThat(next(world, Duration.ofMinutes(1))).isEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_DOWN);
+    cluster.withoutObject(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-2-config"));
+    assertThat(next(cluster, Duration.ofMinutes(1))).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
   /** Switching racks on keeps the old pods until the new ones hold the records. */
@@ -180,25 +180,25 @@ class ScaleDownPolicyTest {
   @Tag("B018")
   @Tag("F043")
   void switchingRacksOnGrowsTheNewBeforeItShrinksTheOld() {
-    TestCluster world = TestCluster.calm(3).wanting(racks(3, 1, 2, 3));
-    assertThat(world.replicasOf("demo-0")).isEqualTo(3);
-    assertThat(next(world, Duration.ofMinutes(2))).isEmpty();
+    TestCluster cluster = TestCluster.calm(3).wanting(racks(3, 1, 2, 3));
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
+    assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
     for (int rack = 1; rack <= 3; rack++) {
-      world.born("demo-" + rack + "-0", rack, "0");
+      cluster.born("demo-" + rack + "-0", rack, "0");
     }
-    world.joined("A0");
-    assertThat(rescale(world).target().name()).isEqualTo("demo-0");
+    cluster.joined("A0");
+    assertThat(rescale(cluster).target().name()).isEqualTo("demo-0");
   }
 
   @Test
   void noMoreThanEightNodesAreEverToldToBe() {
-    TestCluster world = TestCluster.calm(5).wanting(racks(5, 1));
-    assertThat(world.replicasOf("demo-0")).isEqualTo(5);
-    assertThat(world.replicasOf("demo-1")).isEqualTo(3);
-    world.replicas("demo-0", 4).without("demo-0-4").wantingOnly(world.spec());
+    TestCluster cluster = TestCluster.calm(5).wanting(racks(5, 1));
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
+    assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
+    cluster.replicas("demo-0", 4).without("demo-0-4").wantingOnly(cluster.spec());
     Step.Apply grown =
         (Step.Apply)
-            world.pass().plan().steps().stream()
+            cluster.pass().plan().steps().stream()
                 .filter(step -> step.target().name().equals("demo-1"))
                 .findFirst()
                 .orElseThrow();
@@ -211,58 +211,58 @@ class ScaleDownPolicyTest {
   @Tag("B021")
   @Tag("F044")
   void nothingFollowsWhileTheClusterStillLooksAsBefore() {
-    TestCluster world = shrinking(5, 3);
-    Step.Scale step = rescale(world);
-    world.replicas("demo-0", step.replicas());
-    assertThat(next(world, Duration.ofMinutes(10))).isEmpty();
+    TestCluster cluster = shrinking(5, 3);
+    Step.Scale step = rescale(cluster);
+    cluster.replicas("demo-0", step.replicas());
+    assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
   /** A size that is put back stops the plan. */
   @Test
   @Tag("B016")
   void aSizeThatIsPutBackStopsThePlan() {
-    TestCluster world = shrinking(5, 3);
-    world.pass();
-    assertThat(world.ledger().disruption().current().map(one -> one.type()))
+    TestCluster cluster = shrinking(5, 3);
+    cluster.pass();
+    assertThat(cluster.ledger().disruption().current().map(one -> one.type()))
         .containsInstanceOf(DisruptionType.ScaleDown.class);
-    world.wanting(TestCluster.spec(5));
-    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.ledger().disruption().current()).isEmpty();
+    cluster.wanting(TestCluster.spec(5));
+    assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
+    assertThat(cluster.ledger().disruption().current()).isEmpty();
   }
 
   /** A pod that broke may hold the last copy, so its leaving needs the user's word. */
   @Test
   @Tag("B020")
   void aBrokenPodLeavesOnlyWithTheUsersWord() {
-    TestCluster world = TestCluster.calm(inOneRack(4, TestCluster.oneRack()));
-    world.pod("demo-1-3").down("CrashLoopBackOff");
-    world.joined("5EEE").wanting(inOneRack(3, TestCluster.oneRack()));
-    assertThat(next(world, Duration.ofMinutes(10))).isEmpty();
-    assertThat(world.status().phaseReason()).contains("maxIgnorablePods");
+    TestCluster cluster = TestCluster.calm(inOneRack(4, TestCluster.oneRack()));
+    cluster.pod("demo-1-3").down("CrashLoopBackOff");
+    cluster.joined("5EEE").wanting(inOneRack(3, TestCluster.oneRack()));
+    assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
+    assertThat(cluster.status().phaseReason()).contains("maxIgnorablePods");
 
-    world.wanting(inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
-    assertThat(rescale(world).replicas()).isEqualTo(3);
+    cluster.wanting(inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
+    assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
   /** Pods that never started are in nobody's way. */
   @Test
   @Tag("B023")
   void podsThatNeverJoinedLeaveWithoutDataChecks() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.spec(5));
-    world.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
-    world.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
-    assertThat(next(world, Duration.ofMinutes(2))).isEmpty();
-    world.wanting(TestCluster.spec(3));
-    assertThat(rescale(world).replicas()).isEqualTo(4);
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(5));
+    cluster.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
+    cluster.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
+    assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
+    cluster.wanting(TestCluster.spec(3));
+    assertThat(rescale(cluster).replicas()).isEqualTo(4);
   }
 
   /** What was missed meanwhile does not matter, only what is there and what is wanted. */
   @Test
   @Tag("B142")
   void aShrinkAndGrowthThatNobodySawLeavesNothingToDo() {
-    TestCluster world =
+    TestCluster cluster =
         TestCluster.calm(3).wanting(TestCluster.spec(2)).wanting(TestCluster.spec(3));
-    assertThat(next(world, Duration.ofMinutes(5))).isEmpty();
-    assertThat(world.status().phase()).isEqualTo(Optional.of(ClusterPhase.COMPLETED));
+    assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
+    assertThat(cluster.status().phase()).isEqualTo(Optional.of(ClusterPhase.COMPLETED));
   }
 }

@@ -26,10 +26,10 @@ class ScaleDownVerificationPolicyTest {
   @Test
   @Tag("B102")
   void theOthersForgetWhereTheNodeWas() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
     Step.SendInfoCommands step =
-        (Step.SendInfoCommands) next(world, Duration.ofMinutes(1)).getFirst();
+        (Step.SendInfoCommands) next(cluster, Duration.ofMinutes(1)).getFirst();
     assertThat(step.orders())
         .containsExactly(
             new AdminCommand.TipClear(
@@ -41,112 +41,112 @@ class ScaleDownVerificationPolicyTest {
 
   @Test
   void whoDidNotAnswerIsToldAgainBeforeTheNextPodGoes() {
-    TestCluster world = shrinking(5, 3);
-    leaves(world, rescale(world), "A1");
+    TestCluster cluster = shrinking(5, 3);
+    leaves(cluster, rescale(cluster), "A1");
     StepOutcome silence = new StepOutcome.Deferred("no answer", Duration.ofSeconds(5));
     for (int i = 0; i < 3; i++) {
-      assertThat(world.pass(silence).plan().steps())
+      assertThat(cluster.pass(silence).plan().steps())
           .hasSize(1)
           .allMatch(Step.SendInfoCommands.class::isInstance);
     }
-    assertThat(next(world, Duration.ofMinutes(1)))
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
-    assertThat(rescale(world).replicas()).isEqualTo(3);
+    assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
   @Test
   void aPodWhoseLeavingCostRecordsComesBackAndStays() {
-    TestCluster world = shrinking(5, 3);
-    leaves(world, rescale(world), "A1");
-    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "100");
+    TestCluster cluster = shrinking(5, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "100");
     List<ClusterEvent> told = new ArrayList<>();
     Step.Scale back = null;
     for (int i = 0; i < 10 && back == null; i++) {
-      List<Step> steps = world.pass().plan().steps();
-      told.addAll(world.settled().notices());
+      List<Step> steps = cluster.pass().plan().steps();
+      told.addAll(cluster.settled().notices());
       back = steps.isEmpty() ? null : (Step.Scale) steps.getFirst();
-      world.later(Duration.ofSeconds(1));
+      cluster.later(Duration.ofSeconds(1));
     }
     assertThat(back).isNotNull();
     assertThat(back.replicas()).isEqualTo(5);
     assertThat(back.disrupts()).isFalse();
     assertThat(told).extracting(ClusterEvent::reason).contains("ScaleDownRolledBack");
-    assertThat(world.ledger().disruption().scaleDownRollback().orElseThrow().missing())
+    assertThat(cluster.ledger().disruption().scaleDownRollback().orElseThrow().missing())
         .contains("namespace test");
 
-    world.replicas("demo-0", 5);
-    world.born("demo-0-4", 0, "0");
-    world.joined("A2");
-    assertThat(next(world, Duration.ofHours(2))).as("not tried again").isEmpty();
-    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
+    cluster.replicas("demo-0", 5);
+    cluster.born("demo-0-4", 0, "0");
+    cluster.joined("A2");
+    assertThat(next(cluster, Duration.ofHours(2))).as("not tried again").isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().reason())
         .isEqualTo("ScaleDownRolledBack");
 
-    world.wanting(TestCluster.spec(4));
-    assertThat(rescale(world).replicas()).as("another wish is another try").isEqualTo(4);
+    cluster.wanting(TestCluster.spec(4));
+    assertThat(rescale(cluster).replicas()).as("another wish is another try").isEqualTo(4);
   }
 
   @Test
   void recordsThatClientsDeleteMeanwhileAreNoLoss() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "325");
-    assertThat(next(world, Duration.ofMinutes(1)))
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "325");
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
   }
 
   @Test
   void whatTheUserGaveUpByNameIsNotMissed() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.annotate("acko.io/allow-data-loss", "test");
-    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
-    assertThat(next(world, Duration.ofMinutes(1)))
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.annotate("acko.io/allow-data-loss", "test");
+    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
   }
 
   @Test
   void aRemovalThatIsTakenBackIsFollowedNoMore() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.pod("demo-0-0").silent();
-    world.pass();
-    assertThat(world.ledger().disruption().scaleDown()).isPresent();
-    world.wanting(TestCluster.spec(4)).replicas("demo-0", 4).pass();
-    assertThat(world.ledger().disruption().scaleDown()).isEmpty();
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-0").silent();
+    cluster.pass();
+    assertThat(cluster.ledger().disruption().scaleDown()).isPresent();
+    cluster.wanting(TestCluster.spec(4)).replicas("demo-0", 4).pass();
+    assertThat(cluster.ledger().disruption().scaleDown()).isEmpty();
   }
 
   /** The restart waits for the removal to be over, and not the removal for the restart. */
   @Test
   void aChangeInTheMiddleOfARemovalHoldsNeither() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.wanting(TestCluster.changed(TestCluster.spec(3)));
-    assertThat(next(world, Duration.ofMinutes(1)))
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.wanting(TestCluster.changed(TestCluster.spec(3)));
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(Step.SendInfoCommands.class::isInstance);
-    assertThat(next(world, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
+    assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
   }
 
   /** A pod that breaks meanwhile is mended, and the records are counted all the same. */
   @Test
   void aPodThatBreaksInTheMiddleOfARemovalIsMendedAndTheRecordsAreCountedAfter() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.pod("demo-0-1").down("CrashLoopBackOff");
-    world.joined("A2").wanting(TestCluster.changed(TestCluster.spec(3)));
-    List<Step> repair = next(world, Duration.ofMinutes(1));
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    cluster.joined("A2").wanting(TestCluster.changed(TestCluster.spec(3)));
+    List<Step> repair = next(cluster, Duration.ofMinutes(1));
     assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
-    world.born("demo-0-1", 0, "0");
-    world.joined("A3");
-    world.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
-    assertThat(next(world, Duration.ofMinutes(1)))
+    cluster.born("demo-0-1", 0, "0");
+    cluster.joined("A3");
+    cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "0");
+    assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(step -> step instanceof Step.Scale back && back.replicas() == 4);
   }
 
   @Test
   void aClusterIsNotCompletedBeforeTheOthersHaveForgotten() {
-    TestCluster world = shrinking(4, 3);
-    leaves(world, rescale(world), "A1");
-    world.pass(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));
-    assertThat(world.status().phase()).contains(ClusterPhase.SCALING_DOWN);
+    TestCluster cluster = shrinking(4, 3);
+    leaves(cluster, rescale(cluster), "A1");
+    cluster.pass(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));
+    assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_DOWN);
   }
 }

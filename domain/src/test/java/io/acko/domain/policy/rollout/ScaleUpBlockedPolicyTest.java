@@ -23,36 +23,36 @@ class ScaleUpBlockedPolicyTest {
   @Tag("B026")
   @Tag("B028")
   void aPodDoesNotComeBackWithWhatItsPredecessorLeftUnlessAllowed() {
-    TestCluster world = left(false).wantingOnly(spec(3, "1Gi", false));
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
-    PolicyResult verdict = new ScaleUpBlockedPolicy().examine(world.situation());
-    assertThat(verdict).isInstanceOf(PolicyResult.Wait.class);
-    assertThat(((PolicyResult.Wait) verdict).awaited().message())
+    TestCluster cluster = left(false).wantingOnly(spec(3, "1Gi", false));
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
+    PolicyResult result = new ScaleUpBlockedPolicy().examine(cluster.situation());
+    assertThat(result).isInstanceOf(PolicyResult.Wait.class);
+    assertThat(((PolicyResult.Wait) result).awaited().message())
         .contains("data-demo-0-2", "demo-0-2", StalePvcCheck.ANNOTATION);
 
-    world.annotate(StalePvcCheck.ANNOTATION, "demo-0-9, demo-0-2");
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
-    assertThat(new ScaleUpBlockedPolicy().examine(world.situation()))
+    cluster.annotate(StalePvcCheck.ANNOTATION, "demo-0-9, demo-0-2");
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
+    assertThat(new ScaleUpBlockedPolicy().examine(cluster.situation()))
         .isInstanceOf(PolicyResult.InSync.class);
   }
 
   @Test
   @Tag("B026")
   void growingWaitsForAClaimThatIsBeingDeleted() {
-    TestCluster world = left(true);
-    world.withObject(StoredClaims.terminating(claim(world, LAST)));
-    world.wantingOnly(spec(4, "1Gi", true));
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(2);
-    world.withoutObject(LAST);
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(4);
+    TestCluster cluster = left(true);
+    cluster.withObject(StoredClaims.terminating(claim(cluster, LAST)));
+    cluster.wantingOnly(spec(4, "1Gi", true));
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
+    cluster.withoutObject(LAST);
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(4);
   }
 
   @Test
   void aStatefulSetThatSomebodyDeletedGetsItsOwnClaimsBack() {
-    TestCluster world = world("1Gi", false);
-    world.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
-    world.podNames().forEach(world::without);
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(3);
+    TestCluster cluster = world("1Gi", false);
+    cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
+    cluster.podNames().forEach(cluster::without);
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
   }
 
   /** A cluster at rest without the last of its pods, whose claim is still there. */
@@ -71,7 +71,7 @@ class ScaleUpBlockedPolicyTest {
         TestCluster.spec(size).document().with("storage", StoredClaims.storage(volume, cascade)));
   }
 
-  private static ObservedObject claim(TestCluster world, ObjectRef ref) {
-    return world.view().object(ref).orElseThrow();
+  private static ObservedObject claim(TestCluster cluster, ObjectRef ref) {
+    return cluster.view().object(ref).orElseThrow();
   }
 }

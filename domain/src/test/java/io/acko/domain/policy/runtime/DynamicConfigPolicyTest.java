@@ -53,52 +53,52 @@ class DynamicConfigPolicyTest {
   /** A cluster of three that has come to rest, with 15,000 files on every server. */
   private static TestCluster world(boolean live) {
     ClusterSpec spec = live ? live(TestCluster.spec(3)) : TestCluster.spec(3);
-    TestCluster world = TestCluster.calm(spec);
-    world.status(Statuses.applied(world.status(), spec.document()));
-    world.podNames().forEach(pod -> world.pod(pod).has(FILES, "15000").has(COPIES, "2"));
-    return world;
+    TestCluster cluster = TestCluster.calm(spec);
+    cluster.status(Statuses.applied(cluster.status(), spec.document()));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
+    return cluster;
   }
 
   /** Plays passes for a while; servers do as they are told unless they refuse. */
-  private void play(TestCluster world, int passes) {
+  private void play(TestCluster cluster, int passes) {
     for (int i = 0; i < passes; i++) {
-      ReconcileDecision decision = world.pass();
-      decision.plan().steps().forEach(step -> happens(world, step));
+      ReconcileDecision decision = cluster.pass();
+      decision.plan().steps().forEach(step -> happens(cluster, step));
       all.addAll(decision.plan().steps());
-      world.later(SOON);
+      cluster.later(SOON);
     }
   }
 
-  private void happens(TestCluster world, Step step) {
+  private void happens(TestCluster cluster, Step step) {
     if (step instanceof Step.RecordConfigHash(String pod, String hash, String process, var _)) {
-      world.pod(pod).marked(hash, process);
+      cluster.pod(pod).marked(hash, process);
     }
     if (step instanceof Step.SendInfoCommands(var _, var nodes, var orders)) {
-      nodes.forEach(node -> orders.forEach(order -> told(world, node.pod(), order)));
+      nodes.forEach(node -> orders.forEach(order -> told(cluster, node.pod(), order)));
     }
   }
 
-  private void told(TestCluster world, String pod, AdminCommand order) {
+  private void told(TestCluster cluster, String pod, AdminCommand order) {
     if (order instanceof AdminCommand.SetConfig(var change)) {
       int end = change.text().lastIndexOf('=') + 1;
       String value = change.text().substring(end);
       boolean back = value.equals("15000") && stuck.contains(pod);
       if (!refusing.contains(pod) && !back) {
-        world.pod(pod).has(change.text().substring(0, end), value);
+        cluster.pod(pod).has(change.text().substring(0, end), value);
       }
     }
   }
 
-  private static TestCluster wanting(TestCluster world) {
-    return world.wanting(TestCluster.changed(world.spec()));
+  private static TestCluster wanting(TestCluster cluster) {
+    return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
-  private static Condition degraded(TestCluster world) {
-    return world.status().condition(ConditionType.CONFIG_DEGRADED).orElseThrow();
+  private static Condition degraded(TestCluster cluster) {
+    return cluster.status().condition(ConditionType.CONFIG_DEGRADED).orElseThrow();
   }
 
-  private static List<Optional<DynamicConfigStatus>> told(TestCluster world) {
-    return world.status().pods().values().stream().map(PodStatus::liveChange).toList();
+  private static List<Optional<DynamicConfigStatus>> told(TestCluster cluster) {
+    return cluster.status().pods().values().stream().map(PodStatus::liveChange).toList();
   }
 
   private List<Step> ofKind(Class<? extends Step> kind) {
@@ -107,28 +107,28 @@ class DynamicConfigPolicyTest {
 
   @Test
   void whatServersCanTakeIsToldToThemAndNoPodIsRestarted() {
-    TestCluster world = wanting(world(true));
-    play(world, 8);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    TestCluster cluster = wanting(world(true));
+    play(cluster, 8);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(world.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
-    assertThat(told(world)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
-    world.pod("demo-0-1").startedAgain();
-    world.pass();
-    assertThat(told(world).get(1)).as("it has its file's settings again").isEmpty();
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
+    assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
+    cluster.pod("demo-0-1").startedAgain();
+    cluster.pass();
+    assertThat(told(cluster).get(1)).as("it has its file's settings again").isEmpty();
   }
 
   @Test
   void nothingIsToldBeforeWhatServersHadIsWrittenDown() {
-    TestCluster world = wanting(world(true));
-    assertThat(world.pass().plan().steps()).isEmpty();
-    assertThat(world.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
+    TestCluster cluster = wanting(world(true));
+    assertThat(cluster.pass().plan().steps()).isEmpty();
+    assertThat(cluster.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
         .containsEntry(FILES, "15000");
-    assertThat(told(world)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
-    assertThat(world.later(SOON).pass().plan().steps())
+    assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.PENDING));
+    assertThat(cluster.later(SOON).pass().plan().steps())
         .hasOnlyElementsOfType(Step.SendInfoCommands.class);
   }
 
@@ -138,30 +138,31 @@ class DynamicConfigPolicyTest {
         List.of(
             new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "the last look")),
             new StepOutcome.Conflict("no lease"))) {
-      TestCluster world = wanting(world(true));
+      TestCluster cluster = wanting(world(true));
       for (int pass = 0; pass < 6; pass++) {
-        world.later(Duration.ofMinutes(1)).pass(hindrance);
+        cluster.later(Duration.ofMinutes(1)).pass(hindrance);
       }
 
-      play(world, 12);
+      play(cluster, 12);
 
-      assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+      assertThat(cluster.podNames())
+          .allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     }
   }
 
   @Test
   @Tag("B047")
   void noPodIsRecordedBeforeItsServerWasReadToHaveIt() {
-    TestCluster world = wanting(world(true));
+    TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-2");
-    play(world, 12);
+    play(cluster, 12);
     assertThat(ofKind(Step.RecordConfigHash.class)).isEmpty();
   }
 
   @Test
   void withoutBeingAskedForItIsBroughtAboutByRestarts() {
-    TestCluster world = wanting(world(false));
-    play(world, 4);
+    TestCluster cluster = wanting(world(false));
+    play(cluster, 4);
     assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
@@ -172,12 +173,12 @@ class DynamicConfigPolicyTest {
   @Tag("F021")
   @Tag("F022")
   void whatIsRefusedHalfWayIsTakenBackEverywhere() {
-    TestCluster world = wanting(world(true));
+    TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
-    play(world, 14);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
-    assertThat(world.ledger().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
-    assertThat(degraded(world))
+    play(cluster, 14);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
+    assertThat(cluster.ledger().dynamicConfig().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+    assertThat(degraded(cluster))
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
@@ -186,23 +187,23 @@ class DynamicConfigPolicyTest {
                   .contains("demo-0-1 did not apply proto-fd-max 20000")
                   .doesNotContain("demo-0-0", "demo-0-2");
             });
-    assertThat(world.status().phaseReason()).contains("enableDynamicConfigUpdate");
-    assertThat(told(world))
+    assertThat(cluster.status().phaseReason()).contains("enableDynamicConfigUpdate");
+    assertThat(told(cluster))
         .containsExactly(
             Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
     int said = ofKind(Step.SendInfoCommands.class).size();
-    play(world, 10);
+    play(cluster, 10);
     assertThat(ofKind(Step.SendInfoCommands.class)).as("not tried again").hasSize(said);
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
   }
 
   @Test
   void whatCannotBeTakenBackIsToldForEachServer() {
-    TestCluster world = wanting(world(true));
+    TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     stuck.add("demo-0-2");
-    play(world, 14);
-    assertThat(degraded(world))
+    play(cluster, 14);
+    assertThat(degraded(cluster))
         .satisfies(
             condition -> {
               assertThat(condition.truth()).isEqualTo(Status.TRUE);
@@ -212,70 +213,70 @@ class DynamicConfigPolicyTest {
                   .doesNotContain("demo-0-0", "demo-0-1");
             });
     stuck.clear();
-    play(world, 3);
-    assertThat(world.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
-    assertThat(degraded(world).reason()).isEqualTo("DynamicConfigRejected");
+    play(cluster, 3);
+    assertThat(cluster.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
+    assertThat(degraded(cluster).reason()).isEqualTo("DynamicConfigRejected");
   }
 
   @Test
   void takingARefusedChangeBackLeavesNothingBehind() {
-    TestCluster world = world(true);
-    ClusterSpec before = world.spec();
+    TestCluster cluster = world(true);
+    ClusterSpec before = cluster.spec();
     refusing.add("demo-0-1");
-    play(wanting(world), 14);
-    play(world.wanting(before), 4);
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
-    assertThat(world.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+    play(wanting(cluster), 14);
+    play(cluster.wanting(before), 4);
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.CONFIG_DEGRADED)).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
   @Test
   void aRefusedChangeIsBroughtAboutByRestartsOnceItsUserSaysSo() {
-    TestCluster world = world(true);
+    TestCluster cluster = world(true);
     refusing.add("demo-0-1");
-    play(wanting(world), 14);
-    world.wanting(
+    play(wanting(cluster), 14);
+    cluster.wanting(
         ClusterSpec.read(
-            world.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
-    play(world, 6);
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
+            cluster.spec().document().with("enableDynamicConfigUpdate", JsonValue.of(false))));
+    play(cluster, 6);
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
 
   @Test
   void anotherWishTakesBackWhatWasBegunForTheFirst() {
-    TestCluster world = world(true);
-    ClusterSpec before = world.spec();
-    wanting(world);
-    play(world, 2);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
-    play(world.wanting(before), 4);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"));
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    TestCluster cluster = world(true);
+    ClusterSpec before = cluster.spec();
+    wanting(cluster);
+    play(cluster, 2);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
+    play(cluster.wanting(before), 4);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
   }
 
   /** Promise 476: one concern told the wanted factor and this one the former, in turn, for good. */
   @Test
   void takingATrialBackLeavesTheReplicationFactorAsItIsWanted() {
-    TestCluster world = world(true);
-    ClusterSpec before = world.spec();
-    world.wanting(TestCluster.withCopies(TestCluster.changed(before), 3));
-    haveCopies(world, "3");
-    play(world, 2);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
+    TestCluster cluster = world(true);
+    ClusterSpec before = cluster.spec();
+    cluster.wanting(TestCluster.withCopies(TestCluster.changed(before), 3));
+    haveCopies(cluster, "3");
+    play(cluster, 2);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
 
-    haveCopies(world.wanting(before), "2");
-    play(world, 4);
+    haveCopies(cluster.wanting(before), "2");
+    play(cluster, 4);
 
-    assertThat(world.podNames())
-        .allMatch(pod -> world.pod(pod).setting(FILES).equals("15000"))
-        .allMatch(pod -> world.pod(pod).setting(COPIES).equals("2"));
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.podNames())
+        .allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"))
+        .allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("2"));
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
   }
 
-  private static void haveCopies(TestCluster world, String copies) {
-    for (String pod : world.podNames()) {
-      world
+  private static void haveCopies(TestCluster cluster, String copies) {
+    for (String pod : cluster.podNames()) {
+      cluster
           .pod(pod)
           .has(COPIES, copies)
           .answers()
@@ -286,36 +287,36 @@ class DynamicConfigPolicyTest {
   /** Found by a seed: the operator died after the pods were recorded and before the status was. */
   @Test
   void whatIsRecordedAtThePodsIsNotTakenBackAlthoughTheStatusWasNotWritten() {
-    TestCluster world = wanting(world(true));
-    play(world, 2);
-    ClusterStatus before = world.status();
-    play(world, 1);
+    TestCluster cluster = wanting(world(true));
+    play(cluster, 2);
+    ClusterStatus before = cluster.status();
+    play(cluster, 1);
     assertThat(ofKind(Step.RecordConfigHash.class)).hasSize(3);
-    play(world.status(before), 3);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(FILES).equals("20000"));
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    play(cluster.status(before), 3);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
   }
 
   @Test
   void aServerThatLeavesOpenWhatItHasIsNeitherChangedNorRecorded() {
-    TestCluster world = world(true);
-    world.pod("demo-0-1").has("other", "");
-    TestCluster silent = wanting(world);
+    TestCluster cluster = world(true);
+    cluster.pod("demo-0-1").has("other", "");
+    TestCluster silent = wanting(cluster);
     silent.pod("demo-0-1").forgets(FILES);
     play(silent, 5);
     assertThat(all)
         .noneMatch(
             step -> step instanceof Step.SendInfoCommands || step instanceof Step.RecordConfigHash);
-    assertThat(silent.status().phaseReason()).contains("demo-0-1 leaves open its proto-fd-max");
+    assertThat(silent.status().phaseReason()).contains("demo-0-1 did not report proto-fd-max");
   }
 
   /** The file of a server that is started again in its pod is as old as the pod. */
   @Test
   void aServerThatLostItsChangedSettingsIsRestartedWithTheFile() {
-    TestCluster world = wanting(world(true));
-    play(world, 8);
-    world.pod("demo-0-1").startedAgain().has(FILES, "15000");
-    play(world, 4);
+    TestCluster cluster = wanting(world(true));
+    play(cluster, 8);
+    cluster.pod("demo-0-1").startedAgain().has(FILES, "15000");
+    play(cluster, 4);
     assertThat(ofKind(Step.RestartPod.class))
         .extracting(step -> step.target().name())
         .containsOnly("demo-0-1");
@@ -326,15 +327,15 @@ class DynamicConfigPolicyTest {
   @Tag("F017")
   void aChangeOfOneRackIsToldToThatRack() {
     ClusterSpec spec = live(racks(15_000));
-    TestCluster world = TestCluster.calm(spec);
-    world.status(Statuses.applied(world.status(), spec.document()));
-    world.podNames().forEach(pod -> world.pod(pod).has(FILES, "15000").has(COPIES, "2"));
-    play(world.wanting(live(racks(20_000))), 8);
+    TestCluster cluster = TestCluster.calm(spec);
+    cluster.status(Statuses.applied(cluster.status(), spec.document()));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
+    play(cluster.wanting(live(racks(20_000))), 8);
     assertThat(ofKind(Step.RecordConfigHash.class))
         .extracting(step -> step.target().name())
         .allMatch(pod -> pod.startsWith("demo-2-"))
         .isNotEmpty();
-    assertThat(world.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
   private static ClusterSpec racks(int files) {
@@ -353,23 +354,23 @@ class DynamicConfigPolicyTest {
   @Test
   @Tag("F018")
   void aLargeNumberIsWrittenOut() {
-    TestCluster world = world(true);
-    JsonObject config = world.spec().aerospikeConfig().orElseThrow();
+    TestCluster cluster = world(true);
+    JsonObject config = cluster.spec().aerospikeConfig().orElseThrow();
     JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(2_000_000));
-    world.wanting(
+    cluster.wanting(
         ClusterSpec.read(
-            world.spec().document().with("aerospikeConfig", config.with("service", service))));
-    play(world, 3);
-    assertThat(world.pod("demo-0-0").setting(FILES)).isEqualTo("2000000");
+            cluster.spec().document().with("aerospikeConfig", config.with("service", service))));
+    play(cluster, 3);
+    assertThat(cluster.pod("demo-0-0").setting(FILES)).isEqualTo("2000000");
   }
 
   /** Whether asked for or not: a server that starts with another factor freezes the cluster. */
   @Test
   void aChangedReplicationFactorIsToldToAllBeforeAnyIsRestarted() {
-    TestCluster world = world(false);
-    world.wanting(TestCluster.withCopies(world.spec(), 3));
-    play(world, 3);
-    assertThat(world.podNames()).allMatch(pod -> world.pod(pod).setting(COPIES).equals("3"));
+    TestCluster cluster = world(false);
+    cluster.wanting(TestCluster.withCopies(cluster.spec(), 3));
+    play(cluster, 3);
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(COPIES).equals("3"));
     assertThat(ofKind(Step.RestartPod.class)).isEmpty();
     assertThat(ofKind(Step.SendInfoCommands.class))
         .last()
@@ -377,29 +378,29 @@ class DynamicConfigPolicyTest {
             step ->
                 assertThat(((Step.SendInfoCommands) step).orders())
                     .containsExactly(new AdminCommand.Recluster()));
-    assertThat(world.ledger().dynamicConfig()).isEmpty();
+    assertThat(cluster.ledger().dynamicConfig()).isEmpty();
   }
 
   @Test
   void anImageThatChangesTooIsRestartedWithoutTellingAnything() {
-    TestCluster world = world(true);
-    world.wanting(
+    TestCluster cluster = world(true);
+    cluster.wanting(
         ClusterSpec.read(
-            TestCluster.changed(world.spec())
+            TestCluster.changed(cluster.spec())
                 .document()
                 .with("image", JsonValue.of("aerospike:ce-8.1.2.1"))));
-    play(world, 3);
+    play(cluster, 3);
     assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
 
   @Test
   void aBrokenPodIsMendedWhateverWasRefused() {
-    TestCluster world = wanting(world(true));
+    TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
-    play(world, 14);
-    world.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
-    play(world, 4);
+    play(cluster, 14);
+    cluster.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
+    play(cluster, 4);
     assertThat(all).anyMatch(step -> step instanceof Step.Delete);
   }
 }

@@ -25,36 +25,36 @@ class ReplicationFactorPolicyTest {
     return TestCluster.calm(3).wantingOnly(THREE_COPIES);
   }
 
-  private static TestCluster told(TestCluster world) {
-    world.podNames().forEach(pod -> world.pod(pod).has(COPIES, "3"));
-    return world;
+  private static TestCluster told(TestCluster cluster) {
+    cluster.podNames().forEach(pod -> cluster.pod(pod).has(COPIES, "3"));
+    return cluster;
   }
 
   /** All is as wanted, and a server that started again in its pod has the former factor. */
   private static TestCluster oneStartedAgain() {
-    TestCluster world = told(TestCluster.calm(3).wanting(THREE_COPIES));
-    world.pod("demo-0-1").startedAgain().has(COPIES, "2");
-    return world;
+    TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
+    cluster.pod("demo-0-1").startedAgain().has(COPIES, "2");
+    return cluster;
   }
 
-  private static TestCluster shutOut(TestCluster world, String pod) {
-    world
+  private static TestCluster shutOut(TestCluster cluster, String pod) {
+    cluster
         .pod(pod)
         .answers()
         .set("statistics/cluster_size", "0")
         .set("statistics/cluster_key", "0")
         .set("statistics/migrate_allowed", "false");
-    return world;
+    return cluster;
   }
 
-  private static List<Step> steps(TestCluster world) {
-    List<Step> all = world.pass().plan().steps();
+  private static List<Step> steps(TestCluster cluster) {
+    List<Step> all = cluster.pass().plan().steps();
     // The budget of evictions, where it is written, has that pass for itself.
     boolean alone =
         !all.isEmpty()
             && all.stream()
                 .allMatch(step -> step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET);
-    return (alone ? world.pass().plan().steps() : all)
+    return (alone ? cluster.pass().plan().steps() : all)
         .stream().filter(step -> step.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET).toList();
   }
 
@@ -74,11 +74,11 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void runningServersAreToldBeforeAnyFileChanges() {
-    TestCluster world = changing();
-    List<Step> steps = steps(world);
+    TestCluster cluster = changing();
+    List<Step> steps = steps(cluster);
     assertThat(steps).hasOnlyElementsOfType(Step.SendInfoCommands.class);
     assertThat(toldTo(steps)).containsExactly("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(applied(steps(told(world))))
+    assertThat(applied(steps(told(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP, ObjectKind.STATEFUL_SET);
   }
@@ -86,54 +86,55 @@ class ReplicationFactorPolicyTest {
   /** Found by seeds: the second node froze the first. */
   @Test
   void aClusterOfOneGrowsOnlyAfterItsServerHasTheSecondCopyToo() {
-    TestCluster world = TestCluster.calm(1).wantingOnly(TestCluster.spec(2));
-    assertThat(toldTo(steps(world))).containsExactly("demo-0-0");
-    assertThat(world.replicasOf("demo-0")).isEqualTo(1);
-    world.pod("demo-0-0").has(COPIES, "2");
-    assertThat(applied(steps(world))).isNotEmpty();
-    assertThat(world.replicasOf("demo-0")).isEqualTo(2);
+    TestCluster cluster = TestCluster.calm(1).wantingOnly(TestCluster.spec(2));
+    assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0");
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(1);
+    cluster.pod("demo-0-0").has(COPIES, "2");
+    assertThat(applied(steps(cluster))).isNotEmpty();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(2);
   }
 
   @Test
   void nothingIsToldOrStartedWhileOneServerLeavesItsFactorOpen() {
-    TestCluster world = changing();
-    world.pod("demo-0-1").silent();
-    assertThat(steps(world)).isEmpty();
-    assertThat(world.status().phaseReason()).contains("demo-0-1 leaves it open");
+    TestCluster cluster = changing();
+    cluster.pod("demo-0-1").silent();
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(cluster.status().phaseReason())
+        .contains("demo-0-1 did not report its replication factor");
   }
 
   @Test
   void aServerThatStartsIsWaitedForAndOneThatIsDownIsNot() {
-    TestCluster world = told(changing());
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
-    assertThat(applied(steps(world))).isEmpty();
-    world.pod("demo-0-1").down("CrashLoopBackOff");
-    assertThat(applied(steps(world))).isNotEmpty();
+    TestCluster cluster = told(changing());
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    assertThat(applied(steps(cluster))).isEmpty();
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(applied(steps(cluster))).isNotEmpty();
   }
 
   /** What the message promises is what comes of it. */
   @Test
   void aServerThatHangsIsNamedWithTheWayOutAndTheWayOutIsOne() {
-    TestCluster world = changing();
-    world.pod("demo-0-1").server(ServerContainerState.RUNNING);
-    assertThat(steps(world)).isEmpty();
-    assertThat(world.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
-        .contains("demo-0-1 runs and is not ready", "kubectl delete pod demo-0-1")
+    TestCluster cluster = changing();
+    cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
+    assertThat(steps(cluster)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
+        .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1")
         .doesNotContain("demo-0-0", "demo-0-2");
-    world.without("demo-0-1");
-    assertThat(toldTo(steps(world))).containsExactly("demo-0-0", "demo-0-2");
-    assertThat(applied(steps(told(world))))
+    cluster.without("demo-0-1");
+    assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0", "demo-0-2");
+    assertThat(applied(steps(told(cluster))))
         .extracting(step -> step.target().kind())
         .contains(ObjectKind.CONFIG_MAP);
   }
 
   @Test
   void withTheFactorUnchangedGrowthWaitsForNobody() {
-    TestCluster world = TestCluster.calm(3).wantingOnly(TestCluster.spec(4));
-    world.pod("demo-0-1").silent();
-    world.pod("demo-0-2").server(ServerContainerState.RUNNING);
-    assertThat(applied(steps(world))).isNotEmpty();
-    assertThat(world.replicasOf("demo-0")).isEqualTo(4);
+    TestCluster cluster = TestCluster.calm(3).wantingOnly(TestCluster.spec(4));
+    cluster.pod("demo-0-1").silent();
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    assertThat(applied(steps(cluster))).isNotEmpty();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(4);
   }
 
   @Test
@@ -155,18 +156,19 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void nobodyIsMadeAnewWhileOneServerLeavesItsFactorOpen() {
-    TestCluster world = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
-    world.pod("demo-0-2").silent();
-    steps(world);
-    assertThat(steps(world.later(Duration.ofSeconds(6)))).noneMatch(Step.Delete.class::isInstance);
+    TestCluster cluster = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
+    cluster.pod("demo-0-2").silent();
+    steps(cluster);
+    assertThat(steps(cluster.later(Duration.ofSeconds(6))))
+        .noneMatch(Step.Delete.class::isInstance);
   }
 
   /** Else a member that was not seen to run yet, and has another factor, freezes them all. */
   @Test
   void nobodyAgreesAnewWhileServersKnowOfAMemberThatWasNotAsked() {
-    TestCluster world = told(TestCluster.calm(4).wanting(THREE_COPIES));
-    world.pod("demo-0-3").down("ContainerCreating");
-    assertThat(steps(world))
+    TestCluster cluster = told(TestCluster.calm(4).wanting(THREE_COPIES));
+    cluster.pod("demo-0-3").down("ContainerCreating");
+    assertThat(steps(cluster))
         .filteredOn(Step.SendInfoCommands.class::isInstance)
         .extracting(step -> ((Step.SendInfoCommands) step).orders())
         .doesNotContain(List.<AdminCommand>of(new AdminCommand.Recluster()));
@@ -174,17 +176,17 @@ class ReplicationFactorPolicyTest {
 
   @Test
   void theClusterGoesByTheNewFactorOnceAllHaveIt() {
-    TestCluster world = told(TestCluster.calm(3).wanting(THREE_COPIES));
-    assertThat(steps(world))
+    TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
+    assertThat(steps(cluster))
         .filteredOn(Step.SendInfoCommands.class::isInstance)
         .extracting(step -> ((Step.SendInfoCommands) step).orders())
         .contains(List.<AdminCommand>of(new AdminCommand.Recluster()));
-    world
+    cluster
         .podNames()
         .forEach(
             pod ->
-                world.pod(pod).answers().set("namespace/test/effective_replication_factor", "3"));
-    assertThat(steps(world.later(Duration.ofSeconds(6))))
+                cluster.pod(pod).answers().set("namespace/test/effective_replication_factor", "3"));
+    assertThat(steps(cluster.later(Duration.ofSeconds(6))))
         .noneMatch(Step.SendInfoCommands.class::isInstance);
   }
 }

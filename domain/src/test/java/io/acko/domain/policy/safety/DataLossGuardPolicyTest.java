@@ -20,15 +20,15 @@ class DataLossGuardPolicyTest {
 
   @Test
   void aNamespaceWithRecordsLeavesNoFileUntilTheyAreGivenUp() {
-    TestCluster world = running(MEMORY).wantingOnly(spec("tset", MEMORY, false));
-    assertThat(world.pass().plan().steps()).isEmpty();
-    assertThat(world.status().phaseReason())
+    TestCluster cluster = running(MEMORY).wantingOnly(spec("tset", MEMORY, false));
+    assertThat(cluster.pass().plan().steps()).isEmpty();
+    assertThat(cluster.status().phaseReason())
         .contains("namespace test", DataLossOverride.ANNOTATION);
 
-    world.podNames().forEach(pod -> world.pod(pod).silent());
-    assertThat(isHeld(world)).as("unknown is not empty").isTrue();
+    cluster.podNames().forEach(pod -> cluster.pod(pod).silent());
+    assertThat(isHeld(cluster)).as("unknown is not empty").isTrue();
 
-    assertThat(isHeld(world.annotate(DataLossOverride.ANNOTATION, "test"))).isFalse();
+    assertThat(isHeld(cluster.annotate(DataLossOverride.ANNOTATION, "test"))).isFalse();
   }
 
   @ParameterizedTest
@@ -46,19 +46,19 @@ class DataLossGuardPolicyTest {
 
   @Test
   void nobodySleepsWhileAServerRunsWithAChangeThatWasTakenBack() {
-    TestCluster world = running(FILE).wanting(spec("test", OTHER, false));
-    world.born("demo-0-2", 0, "A1");
+    TestCluster cluster = running(FILE).wanting(spec("test", OTHER, false));
+    cluster.born("demo-0-2", 0, "A1");
 
-    assertThat(isHeld(world.joined("A1").wantingOnly(spec("test", FILE, true)))).isTrue();
+    assertThat(isHeld(cluster.joined("A1").wantingOnly(spec("test", FILE, true)))).isTrue();
   }
 
   private static TestCluster running(String engine) {
-    TestCluster world = TestCluster.calm(spec("test", engine, false));
-    return world.status(Statuses.applied(world.status(), world.spec().document()));
+    TestCluster cluster = TestCluster.calm(spec("test", engine, false));
+    return cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
   }
 
-  private static boolean isHeld(TestCluster world) {
-    return new DataLossGuardPolicy().examine(world.situation()) instanceof PolicyResult.Wait;
+  private static boolean isHeld(TestCluster cluster) {
+    return new DataLossGuardPolicy().examine(cluster.situation()) instanceof PolicyResult.Wait;
   }
 
   private static ClusterSpec spec(String namespace, String engine, boolean hibernated) {

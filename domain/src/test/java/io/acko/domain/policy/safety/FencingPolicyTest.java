@@ -24,12 +24,12 @@ class FencingPolicyTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
   private static final ClusterSpec CHANGED = TestCluster.changed(TestCluster.spec(3));
 
-  private static TestCluster announcing(ClusterSpec wish) {
-    TestCluster world = TestCluster.calm(3).wanting(wish);
-    world.pass();
-    world.pass();
-    assertThat(world.ledger().disruption().current()).isPresent();
-    return world;
+  private static TestCluster announcing(ClusterSpec desired) {
+    TestCluster cluster = TestCluster.calm(3).wanting(desired);
+    cluster.pass();
+    cluster.pass();
+    assertThat(cluster.ledger().disruption().current()).isPresent();
+    return cluster;
   }
 
   private static ClusterSpec with(ClusterSpec spec, String flag) {
@@ -37,9 +37,9 @@ class FencingPolicyTest {
   }
 
   /** What a few passes revoke and take, in their order. */
-  private static List<String> deeds(TestCluster world) {
+  private static List<String> deeds(TestCluster cluster) {
     return IntStream.range(0, 6)
-        .mapToObj(_ -> world.later(LONG).pass().plan().steps())
+        .mapToObj(_ -> cluster.later(LONG).pass().plan().steps())
         .flatMap(List::stream)
         .filter(step -> step.disrupts() || step instanceof Step.Annotate)
         .map(step -> (step.disrupts() ? "take " : "revoke ") + step.target())
@@ -49,10 +49,10 @@ class FencingPolicyTest {
 
   @Test
   void aRestartThatGivesWayToARemovalIsRevokedFirst() {
-    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(2));
+    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
 
-    assertThat(deeds(world)).containsExactly("revoke " + POD, "take " + SET);
-    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+    assertThat(deeds(cluster)).containsExactly("revoke " + POD, "take " + SET);
+    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
   }
 
   @Test
@@ -63,21 +63,21 @@ class FencingPolicyTest {
 
   @Test
   void whatAPauseGaveUpIsRevokedAfterIt() {
-    TestCluster world = announcing(CHANGED).wantingOnly(with(CHANGED, "paused"));
+    TestCluster cluster = announcing(CHANGED).wantingOnly(with(CHANGED, "paused"));
 
-    assertThat(deeds(world)).isEmpty();
-    assertThat(deeds(world.wanting(TestCluster.spec(3)))).containsExactly("revoke " + POD);
+    assertThat(deeds(cluster)).isEmpty();
+    assertThat(deeds(cluster.wanting(TestCluster.spec(3)))).containsExactly("revoke " + POD);
   }
 
   @Test
   void nothingIsTakenWhileTheRevocationDoesNotComeThrough() {
-    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(2));
+    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
 
     for (int pass = 0; pass < 6; pass++) {
-      assertThat(world.later(LONG).pass(new StepOutcome.Conflict("changed")).plan().steps())
+      assertThat(cluster.later(LONG).pass(new StepOutcome.Conflict("changed")).plan().steps())
           .noneMatch(Step::disrupts);
     }
-    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
+    assertThat(cluster.ledger().disruption().cancelled()).isNotEmpty();
   }
 
   @Test
@@ -87,32 +87,32 @@ class FencingPolicyTest {
 
   @Test
   void whatHasGoneByItselfIsForgotten() {
-    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(3));
-    world.pass();
-    assertThat(world.ledger().disruption().cancelled()).isNotEmpty();
+    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
+    cluster.pass();
+    assertThat(cluster.ledger().disruption().cancelled()).isNotEmpty();
 
-    assertThat(deeds(world.without(POD.name()))).isEmpty();
-    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+    assertThat(deeds(cluster.without(POD.name()))).isEmpty();
+    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
   }
 
   @Test
   void untilThenNobodyEvictsAndNothingIsCalledCompleted() {
-    TestCluster world = announcing(CHANGED).wanting(TestCluster.spec(3));
-    world.pass();
+    TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
+    cluster.pass();
 
-    assertThat(PdbMode.of(world.view(), world.ledger(), world.now(), ReconcileDelays.DEFAULT))
+    assertThat(PdbMode.of(cluster.view(), cluster.ledger(), cluster.now(), ReconcileDelays.DEFAULT))
         .isEqualTo(PdbMode.HELD);
-    assertThat(world.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }
 
   @Test
   void aShrinkThatArrivesBeforeItsRevocationIsFollowedLikeAnyOther() {
-    TestCluster world = announcing(TestCluster.spec(2));
-    world.wantingOnly(with(world.spec(), "paused")).pass();
+    TestCluster cluster = announcing(TestCluster.spec(2));
+    cluster.wantingOnly(with(cluster.spec(), "paused")).pass();
 
-    world.replicas(SET.name(), 2).pass();
+    cluster.replicas(SET.name(), 2).pass();
 
-    assertThat(world.ledger().disruption().scaleDown()).isPresent();
-    assertThat(world.ledger().disruption().cancelled()).isEmpty();
+    assertThat(cluster.ledger().disruption().scaleDown()).isPresent();
+    assertThat(cluster.ledger().disruption().cancelled()).isEmpty();
   }
 }

@@ -32,8 +32,8 @@ class PdbPolicyTest {
   void aClusterAtRestLetsAsManyBeEvictedAsItsSpecSaysAndThatCostsNoWrite() {
     assertThat(allowed(TestCluster.calm(3))).contains("1");
     assertThat(allowed(TestCluster.calm(TestCluster.withCopies(wanting(3, 2), 3)))).contains("2");
-    TestCluster world = TestCluster.calm(3);
-    assertThat(budgets(world, Duration.ofMinutes(10))).isEmpty();
+    TestCluster cluster = TestCluster.calm(3);
+    assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
   @ParameterizedTest
@@ -65,67 +65,67 @@ class PdbPolicyTest {
     return Arguments.of(what, change);
   }
 
-  private static void tell(TestCluster world, String statistic, String value) {
-    world.pod("demo-0-1").answers().set("statistics/" + statistic, value);
+  private static void tell(TestCluster cluster, String statistic, String value) {
+    cluster.pod("demo-0-1").answers().set("statistics/" + statistic, value);
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unrest")
   void nobodyIsEvictedWhile(String what, Consumer<TestCluster> change) {
-    TestCluster world = TestCluster.calm(3);
-    change.accept(world);
+    TestCluster cluster = TestCluster.calm(3);
+    change.accept(cluster);
 
-    world.pass();
+    cluster.pass();
 
-    assertThat(allowed(world)).as(what).contains("0");
-    world.later(Duration.ofHours(3));
-    assertThat(budgets(world, Duration.ofMinutes(10))).as("nothing is said twice").isEmpty();
-    assertThat(allowed(world)).contains("0");
+    assertThat(allowed(cluster)).as(what).contains("0");
+    cluster.later(Duration.ofHours(3));
+    assertThat(budgets(cluster, Duration.ofMinutes(10))).as("nothing is said twice").isEmpty();
+    assertThat(allowed(cluster)).contains("0");
   }
 
   /** The peer's budget counts ready pods, and the second drain takes the last copy. */
   @Test
   @Tag("B001")
   void aSecondDrainWaitsUntilWhatTheFirstTookIsWholeAgain() {
-    TestCluster world = TestCluster.calm(5);
-    world.pod("demo-0-4").terminating();
-    world.pass();
-    assertThat(allowed(world)).as("one is leaving").contains("0");
-    world.born("demo-0-4", 0, NEW_KEY);
-    world.joined(NEW_KEY);
-    world.pod("demo-0-4").answers().set("statistics/migrate_partitions_remaining", "90");
-    assertThat(budgets(world, Duration.ofMinutes(1))).isEmpty();
-    assertThat(allowed(world)).as("all are ready, and one fills").contains("0");
+    TestCluster cluster = TestCluster.calm(5);
+    cluster.pod("demo-0-4").terminating();
+    cluster.pass();
+    assertThat(allowed(cluster)).as("one is leaving").contains("0");
+    cluster.born("demo-0-4", 0, NEW_KEY);
+    cluster.joined(NEW_KEY);
+    cluster.pod("demo-0-4").answers().set("statistics/migrate_partitions_remaining", "90");
+    assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
+    assertThat(allowed(cluster)).as("all are ready, and one fills").contains("0");
 
-    world.joined(NEW_KEY);
-    world.pass();
-    assertThat(allowed(world)).as("seen at rest once").contains("0");
-    assertThat(world.settled().requeue().at().orElseThrow())
-        .isBeforeOrEqualTo(world.now().plusSeconds(5));
-    world.later(Duration.ofSeconds(5));
-    world.pass();
-    assertThat(allowed(world)).as("seen at rest twice").contains("1");
-    assertThat(budgets(world, Duration.ofMinutes(10))).isEmpty();
+    cluster.joined(NEW_KEY);
+    cluster.pass();
+    assertThat(allowed(cluster)).as("seen at rest once").contains("0");
+    assertThat(cluster.settled().requeue().at().orElseThrow())
+        .isBeforeOrEqualTo(cluster.now().plusSeconds(5));
+    cluster.later(Duration.ofSeconds(5));
+    cluster.pass();
+    assertThat(allowed(cluster)).as("seen at rest twice").contains("1");
+    assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
   @Test
   void othersAreKeptOffBeforeAPodIsTakenAndOnceForAWholeRoll() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
     List<String> told = new ArrayList<>();
     int taken = 0;
     for (int second = 0; second < 80; second++) {
-      List<Step> steps = world.pass().plan().steps();
+      List<Step> steps = cluster.pass().plan().steps();
       steps.forEach(step -> told.add(word(step)));
       for (Step step : steps) {
         if (step instanceof Step.RestartPod one) {
-          assertThat(allowed(world)).contains("0");
+          assertThat(allowed(cluster)).contains("0");
           taken++;
           String key = "A" + taken;
-          world.born(one.pod(), 0, key);
-          world.joined(key);
+          cluster.born(one.pod(), 0, key);
+          cluster.joined(key);
         }
       }
-      world.later(Duration.ofSeconds(1));
+      cluster.later(Duration.ofSeconds(1));
     }
     assertThat(told)
         .containsExactly(
@@ -143,50 +143,51 @@ class PdbPolicyTest {
 
   @Test
   void anAnnouncementThatIsTakenBackOpensTheBudgetAgain() {
-    TestCluster world = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
-    world.pass();
-    world.later(Duration.ofSeconds(1)).pass();
-    assertThat(allowed(world)).contains("0");
+    TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
+    cluster.pass();
+    cluster.later(Duration.ofSeconds(1)).pass();
+    assertThat(allowed(cluster)).contains("0");
 
-    world.wanting(TestCluster.spec(3));
-    budgets(world, Duration.ofMinutes(1));
+    cluster.wanting(TestCluster.spec(3));
+    budgets(cluster, Duration.ofMinutes(1));
 
-    assertThat(allowed(world)).contains("1");
+    assertThat(allowed(cluster)).contains("1");
   }
 
   /** No record can be in a cluster that never was, and its first hour costs no write for that. */
   @Test
   void aNewClusterIsMadeWithItsBudgetOpen() {
-    TestCluster world = TestCluster.fresh(TestCluster.spec(3)).ledger(OperatorState.EMPTY);
-    world.podNames().forEach(name -> world.pod(name).server(ServerContainerState.ABSENT));
-    assertThat(budgets(world, Duration.ofMinutes(1))).isEmpty();
-    assertThat(allowed(world)).contains("1");
+    TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).ledger(OperatorState.EMPTY);
+    cluster.podNames().forEach(name -> cluster.pod(name).server(ServerContainerState.ABSENT));
+    assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
+    assertThat(allowed(cluster)).contains("1");
   }
 
   @Test
   void aBudgetThatSomebodyChangedBackIsMendedWhileDataMove() {
-    TestCluster world = TestCluster.calm(3);
-    tell(world, "migrate_partitions_remaining", "7");
-    world.withoutObject(budget());
-    world.pass();
-    assertThat(allowed(world)).contains("0");
+    TestCluster cluster = TestCluster.calm(3);
+    tell(cluster, "migrate_partitions_remaining", "7");
+    cluster.withoutObject(budget());
+    cluster.pass();
+    assertThat(allowed(cluster)).contains("0");
   }
 
   @Test
   void withoutABudgetOfItsOwnNoneIsMade() {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
-    TestCluster world = TestCluster.calm(spec);
-    tell(world, "migrate_partitions_remaining", "7");
-    world.pass();
-    assertThat(allowed(world)).isEmpty();
+    TestCluster cluster = TestCluster.calm(spec);
+    tell(cluster, "migrate_partitions_remaining", "7");
+    cluster.pass();
+    assertThat(allowed(cluster)).isEmpty();
   }
 
   @Test
   void theBudgetIsRemovedOnlyWhenToldTo() {
-    TestCluster world = TestCluster.calm(3);
-    world.wanting(ClusterSpec.read(world.spec().document().with("disablePDB", JsonValue.of(true))));
-    assertThat(world.pass().plan().steps())
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.wanting(
+        ClusterSpec.read(cluster.spec().document().with("disablePDB", JsonValue.of(true))));
+    assertThat(cluster.pass().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(budget()));
@@ -202,19 +203,19 @@ class PdbPolicyTest {
   @Test
   void higherReplicationFactorAllowsNoMoreEvictionsUntilApplied() {
     ClusterSpec applied = TestCluster.withCopies(TestCluster.spec(4), 2);
-    TestCluster world = TestCluster.calm(TestCluster.withCopies(applied, 3));
-    world.status(world.status().applied(applied.document())).pass();
-    assertThat(allowed(world)).contains("1");
+    TestCluster cluster = TestCluster.calm(TestCluster.withCopies(applied, 3));
+    cluster.status(cluster.status().applied(applied.document())).pass();
+    assertThat(allowed(cluster)).contains("1");
   }
 
   @Test
   @Tag("B193")
   void deletesOwnedRackPdbsAfterTheClusterPdbExists() {
-    TestCluster world = TestCluster.calm(3);
-    ObservedObject ours = world.view().object(budget()).orElseThrow();
+    TestCluster cluster = TestCluster.calm(3);
+    ObservedObject ours = cluster.view().object(budget()).orElseThrow();
     ObjectRef owned = new ObjectRef(budget().kind(), "demo-1-pdb");
     ObjectRef foreign = new ObjectRef(budget().kind(), "demo-2-pdb");
-    world
+    cluster
         .withoutObject(budget())
         .withObject(
             new ObservedObject(owned, ours.uid(), ours.version(), ours.owner(), false, ours.body()))
@@ -222,8 +223,8 @@ class PdbPolicyTest {
             new ObservedObject(
                 foreign, ours.uid(), ours.version(), Optional.empty(), false, ours.body()));
 
-    assertThat(world.pass().plan().steps()).extracting(Step::target).containsExactly(budget());
-    assertThat(world.pass().plan().steps())
+    assertThat(cluster.pass().plan().steps()).extracting(Step::target).containsExactly(budget());
+    assertThat(cluster.pass().plan().steps())
         .singleElement()
         .isInstanceOfSatisfying(
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(owned));
@@ -238,21 +239,21 @@ class PdbPolicyTest {
     return Clusters.resource(TestCluster.spec(3)).names().disruptionBudget();
   }
 
-  private static Optional<String> allowed(TestCluster world) {
-    return world
+  private static Optional<String> allowed(TestCluster cluster) {
+    return cluster
         .view()
         .object(budget())
         .map(ObservedObject::body)
         .flatMap(body -> body.map("spec").text("maxUnavailable"));
   }
 
-  private static List<Step> budgets(TestCluster world, Duration within) {
+  private static List<Step> budgets(TestCluster cluster, Duration within) {
     List<Step> written = new ArrayList<>();
     for (long time = 0; time < within.toSeconds(); time += 5) {
-      world.pass().plan().steps().stream()
+      cluster.pass().plan().steps().stream()
           .filter(step -> step.target().equals(budget()))
           .forEach(written::add);
-      world.later(Duration.ofSeconds(5));
+      cluster.later(Duration.ofSeconds(5));
     }
     return written;
   }

@@ -112,8 +112,8 @@ class SpecValidationPolicyTest {
   @Test
   void refusesANameWithWhichNoPodCouldBeCreated() {
     assertThat(examine(named("a".repeat(50)))).isInstanceOf(PolicyResult.InSync.class);
-    PolicyResult verdict = examine(named("a".repeat(51)));
-    assertThat(((PolicyResult.Fail) verdict).failure().message())
+    PolicyResult result = examine(named("a".repeat(51)));
+    assertThat(((PolicyResult.Fail) result).failure().message())
         .contains("metadata.name")
         .contains("by at least 1 character");
   }

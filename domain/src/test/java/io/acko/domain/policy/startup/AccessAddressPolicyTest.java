@@ -94,8 +94,8 @@ class AccessAddressPolicyTest {
         "{aerospikeNetworkPolicy: {accessType: hostInternal}}",
         "{podService: {serviceType: NodePort}}"
       })
-  void podsThatKnowTheirAddressesAreMadeAsBefore(String wish) {
-    JsonObject template = template(spec(wish));
+  void podsThatKnowTheirAddressesAreMadeAsBefore(String desired) {
+    JsonObject template = template(spec(desired));
 
     assertThat(template.list("volumes").maps())
         .noneMatch(one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
@@ -116,21 +116,22 @@ class AccessAddressPolicyTest {
   @Test
   @Tag("B100")
   void aWaitingPodIsToldTheAddressOfItsHostForTheOutside() {
-    TestCluster world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
+    TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
 
-    assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
+    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
   }
 
   @Test
   void anEarlierWaitDoesNotKeepAPodFromItsAddress() {
-    TestCluster world = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
-    world.status(Statuses.applied(world.status(), world.spec().document()));
+    TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
+    cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
     JsonObject renamed =
         Clusters.config().list("namespaces").maps().getFirst().with("name", JsonValue.of("other"));
     JsonObject config = Clusters.config().with("namespaces", JsonArray.of(renamed));
-    world.wantingOnly(ClusterSpec.read(world.spec().document().with("aerospikeConfig", config)));
+    cluster.wantingOnly(
+        ClusterSpec.read(cluster.spec().document().with("aerospikeConfig", config)));
 
-    ReconcileDecision decision = world.pass();
+    ReconcileDecision decision = cluster.pass();
 
     assertThat(((ReconcileMode.Active) decision.course()).awaited().getFirst().reason())
         .isEqualTo("SpecWouldLoseData");
@@ -142,42 +143,42 @@ class AccessAddressPolicyTest {
 
   @Test
   void anAdministratorsWordStandsInForAHostWithoutOne() {
-    TestCluster world =
+    TestCluster cluster =
         waiting(EXTERNAL)
             .hosted(POD, host(Optional.empty(), Map.of("acko.io/access-address", "db.example")));
 
-    assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
+    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
   }
 
   /** Never silently the internal one. */
   @Test
   @Tag("B100")
   void aHostWithoutAnAddressForTheOutsideIsWaitedForAndNamed() {
-    TestCluster world = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
+    TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
-    assertThat(told(world)).isEmpty();
-    assertThat(known(world).truth()).isEqualTo(Status.FALSE);
-    assertThat(known(world).reason()).isEqualTo("AddressUnknown");
-    assertThat(known(world).message()).contains(POD, "host n1 has no ExternalIP");
+    assertThat(told(cluster)).isEmpty();
+    assertThat(known(cluster).truth()).isEqualTo(Status.FALSE);
+    assertThat(known(cluster).reason()).isEqualTo("AddressUnknown");
+    assertThat(known(cluster).message()).contains(POD, "Kubernetes node n1 has no ExternalIP");
   }
 
   @Test
   void aHostThatDoesNotAnswerIsWaitedFor() {
-    TestCluster world = waiting(EXTERNAL).hosted(POD, new Reading.Unknown<>("forbidden"));
+    TestCluster cluster = waiting(EXTERNAL).hosted(POD, new Reading.Unknown<>("forbidden"));
 
-    assertThat(told(world)).isEmpty();
-    assertThat(known(world).message()).contains("forbidden");
+    assertThat(told(cluster)).isEmpty();
+    assertThat(known(cluster).message()).contains("forbidden");
   }
 
   @Test
   void bothChannelsAreToldTogetherOrNotAtAll() {
-    String wish =
+    String desired =
         "{aerospikeNetworkPolicy: {accessType: configuredIP, alternateAccessType: hostExternal}}";
-    TestCluster half = waiting(wish).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
+    TestCluster half = waiting(desired).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
     assertThat(told(half)).isEmpty();
 
     TestCluster whole =
-        waiting(wish)
+        waiting(desired)
             .hosted(POD, host(Optional.of(OUTSIDE), Map.of("acko.io/access-address", "10.9.9.9")));
     assertThat(told(whole))
         .containsExactly(
@@ -186,24 +187,24 @@ class AccessAddressPolicyTest {
 
   @Test
   void aPortOfTheHostsIsWhatThePodsServiceWasGiven() {
-    TestCluster world = waiting(wish("hostInternal", "NodePort"));
-    assertThat(told(world)).as("nobody has allotted one").isEmpty();
+    TestCluster cluster = waiting(wish("hostInternal", "NodePort"));
+    assertThat(told(cluster)).as("nobody has allotted one").isEmpty();
 
-    world.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
+    cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
-    assertThat(told(world)).containsExactly(POD + " MY_ACCESS_PORT=31234");
+    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_PORT=31234");
   }
 
   @ParameterizedTest
   @CsvSource({"ip, 198.51.100.4", "hostname, lb.example"})
   void aBalancerIsWaitedForUntilItHasAnAddress(String form, String address) {
-    TestCluster world = waiting(wish("hostExternal", "LoadBalancer"));
-    assertThat(told(world)).isEmpty();
+    TestCluster cluster = waiting(wish("hostExternal", "LoadBalancer"));
+    assertThat(told(cluster)).isEmpty();
 
-    world.withObject(
+    cluster.withObject(
         service("{status: {loadBalancer: {ingress: [{" + form + ": " + address + "}]}}}"));
 
-    assertThat(told(world)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + address);
+    assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + address);
   }
 
   /** It goes into a file and through a shell. */
@@ -211,46 +212,46 @@ class AccessAddressPolicyTest {
   @ValueSource(strings = {"", "a b", "1.2.3.4\n}", "$(id)", "x;y", "*"})
   @Tag("B168")
   void whatIsNoAddressIsUnknown(String address) {
-    TestCluster world = waiting(EXTERNAL).hosted(POD, host(Optional.of(address), Map.of()));
+    TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(address), Map.of()));
 
-    assertThat(told(world)).isEmpty();
+    assertThat(told(cluster)).isEmpty();
   }
 
   @Test
   void aPodThatWasToldIsLeftAloneAndAChangeIsTold() {
-    TestCluster world = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
-    world.podNames().forEach(name -> world.pod(name).told("MY_ACCESS_PORT=31000"));
-    world.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
+    TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
+    cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31000"));
+    cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
-    assertThat(told(world)).isEmpty();
-    Condition condition = known(world);
+    assertThat(told(cluster)).isEmpty();
+    Condition condition = known(cluster);
     assertThat(condition.reason()).isEqualTo("AddressChanged");
     assertThat(condition.message()).contains("31000", "31234");
   }
 
   @Test
   void theConditionIsGoneWithTheWish() {
-    TestCluster world = TestCluster.calm(3);
-    world.pass();
-    assertThat(world.status().condition(ConditionType.ADDRESSES_KNOWN)).isEmpty();
+    TestCluster cluster = TestCluster.calm(3);
+    cluster.pass();
+    assertThat(cluster.status().condition(ConditionType.ADDRESSES_KNOWN)).isEmpty();
   }
 
   @Test
   void theStatusTellsThePortAtWhichAPodIsReached() {
-    TestCluster world = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
-    world.podNames().forEach(name -> world.pod(name).told("MY_ACCESS_PORT=31234"));
-    world.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
-    world.pass();
+    TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
+    cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31234"));
+    cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
+    cluster.pass();
 
-    assertThat(world.status().pods().get(POD).servicePort()).isEqualTo(31234);
-    assertThat(world.status().pods().get(POD).podPort()).isEqualTo(3000);
+    assertThat(cluster.status().pods().get(POD).servicePort()).isEqualTo(31234);
+    assertThat(cluster.status().pods().get(POD).podPort()).isEqualTo(3000);
   }
 
-  private static TestCluster waiting(String wish) {
-    TestCluster world = TestCluster.calm(spec(wish));
-    world.withoutObject(ObjectNames.podService(POD));
-    world.pod(POD).server(ServerContainerState.ABSENT).told("");
-    return world;
+  private static TestCluster waiting(String desired) {
+    TestCluster cluster = TestCluster.calm(spec(desired));
+    cluster.withoutObject(ObjectNames.podService(POD));
+    cluster.pod(POD).server(ServerContainerState.ABSENT).told("");
+    return cluster;
   }
 
   private static Reading<KubernetesNodeAddresses> host(
@@ -269,9 +270,9 @@ class AccessAddressPolicyTest {
         Doc.of(body));
   }
 
-  private static List<String> told(TestCluster world) {
+  private static List<String> told(TestCluster cluster) {
     List<Step> steps =
-        new AccessAddressPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+        new AccessAddressPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
             ? act.steps()
             : List.of();
     return steps.stream()
@@ -280,9 +281,9 @@ class AccessAddressPolicyTest {
         .toList();
   }
 
-  private static Condition known(TestCluster world) {
-    world.pass();
-    return world.status().condition(ConditionType.ADDRESSES_KNOWN).orElseThrow();
+  private static Condition known(TestCluster cluster) {
+    cluster.pass();
+    return cluster.status().condition(ConditionType.ADDRESSES_KNOWN).orElseThrow();
   }
 
   private static String wish(String type, String via) {

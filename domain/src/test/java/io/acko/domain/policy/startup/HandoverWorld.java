@@ -117,7 +117,7 @@ record HandoverWorld(
       next.add(discarding(views.get(i)));
     }
     next.addAll(surroundings());
-    return next.stream().filter(world -> !world.equals(this)).distinct().toList();
+    return next.stream().filter(cluster -> !cluster.equals(this)).distinct().toList();
   }
 
   /** What the kubelet, the controller of the StatefulSet and people do. */
@@ -244,12 +244,12 @@ record HandoverWorld(
 
   /** The world a while later, if everybody sees and does what there is to do. */
   HandoverWorld settled(VolumeInitMethod method) {
-    HandoverWorld world =
+    HandoverWorld cluster =
         pod.told().exists() ? this : with(Pod.made(pod.told().number() + 1, mark()));
     for (int i = 0; i < 12; i++) {
-      world = world.settling(method);
+      cluster = cluster.settling(method);
     }
-    return world;
+    return cluster;
   }
 
   private HandoverWorld settling(VolumeInitMethod method) {

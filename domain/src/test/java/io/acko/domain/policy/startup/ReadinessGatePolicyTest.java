@@ -29,9 +29,9 @@ class ReadinessGatePolicyTest {
 
   /** A cluster at rest whose pods all wait for the operator's word, and have it or not. */
   private static TestCluster gated(int size, boolean opened) {
-    TestCluster world = TestCluster.calm(gatedSpec(size));
-    world.podNames().forEach(name -> world.pod(name).gated(opened));
-    return world;
+    TestCluster cluster = TestCluster.calm(gatedSpec(size));
+    cluster.podNames().forEach(name -> cluster.pod(name).gated(opened));
+    return cluster;
   }
 
   private static ClusterSpec gatedSpec(int size) {
@@ -50,12 +50,12 @@ class ReadinessGatePolicyTest {
 
   @Test
   void whoIsOneOfTheClusterMayBeCalledReadyAndIsToldSoOnce() {
-    TestCluster world = gated(3, false);
-    assertThat(words(world.pass()))
+    TestCluster cluster = gated(3, false);
+    assertThat(words(cluster.pass()))
         .containsExactly("demo-0-0=true", "demo-0-1=true", "demo-0-2=true");
 
-    world.podNames().forEach(name -> world.pod(name).gated(true));
-    assertThat(words(world.pass())).isEmpty();
+    cluster.podNames().forEach(name -> cluster.pod(name).gated(true));
+    assertThat(words(cluster.pass())).isEmpty();
   }
 
   @Test
@@ -74,10 +74,10 @@ class ReadinessGatePolicyTest {
         "partition-generation=-1"
       })
   void whoHasNotJoinedOrHasNotItsRecordsYetWaits(String fact) {
-    TestCluster world = gated(3, false);
+    TestCluster cluster = gated(3, false);
     String[] parts = fact.split("=", 2);
-    world.pod(FIRST).answers().set(parts[0], parts[1]);
-    assertThat(words(world.pass())).containsExactly("demo-0-1=true", "demo-0-2=true");
+    cluster.pod(FIRST).answers().set(parts[0], parts[1]);
+    assertThat(words(cluster.pass())).containsExactly("demo-0-1=true", "demo-0-2=true");
   }
 
   @ParameterizedTest
@@ -92,18 +92,18 @@ class ReadinessGatePolicyTest {
   @Tag("F115")
   void whatAServerLeavesOpenChangesNothing(String fact) {
     for (boolean before : List.of(true, false)) {
-      TestCluster world = gated(3, before);
-      world.pod(FIRST).answers().forget(fact);
-      assertThat(words(world.pass())).noneMatch(word -> word.startsWith(FIRST));
+      TestCluster cluster = gated(3, before);
+      cluster.pod(FIRST).answers().forget(fact);
+      assertThat(words(cluster.pass())).noneMatch(word -> word.startsWith(FIRST));
     }
   }
 
   @Test
   void whoDoesNotAnswerKeepsWhatItHad() {
     for (boolean before : List.of(true, false)) {
-      TestCluster world = gated(3, before);
-      world.pod(FIRST).silent();
-      assertThat(words(world.pass())).noneMatch(word -> word.startsWith(FIRST));
+      TestCluster cluster = gated(3, before);
+      cluster.pod(FIRST).silent();
+      assertThat(words(cluster.pass())).noneMatch(word -> word.startsWith(FIRST));
     }
   }
 
@@ -111,56 +111,56 @@ class ReadinessGatePolicyTest {
   @Test
   @Tag("F118")
   void noMigrationTakesTheWordBack() {
-    TestCluster world = gated(3, true);
-    world
+    TestCluster cluster = gated(3, true);
+    cluster
         .podNames()
         .forEach(
             name ->
-                world
+                cluster
                     .pod(name)
                     .answers()
                     .set("statistics/migrate_partitions_remaining", "4096")
                     .set("statistics/migrate_allowed", "false"));
-    assertThat(words(world.pass())).isEmpty();
+    assertThat(words(cluster.pass())).isEmpty();
   }
 
   @Test
   void whoIsAloneWhileMostAreTogetherIsNotCalledReadyAnyMore() {
-    TestCluster world = gated(3, true);
-    apart(world);
-    assertThat(words(world.pass())).containsExactly("demo-0-0=false");
+    TestCluster cluster = gated(3, true);
+    apart(cluster);
+    assertThat(words(cluster.pass())).containsExactly("demo-0-0=false");
   }
 
   @Test
   void whoIsInNoClusterWhileMostAreTogetherIsNotCalledReadyAnyMore() {
-    TestCluster world = gated(3, true);
-    apart(world);
-    world
+    TestCluster cluster = gated(3, true);
+    apart(cluster);
+    cluster
         .pod(FIRST)
         .answers()
         .set("statistics/cluster_is_member", "false")
         .set("statistics/cluster_key", "0")
         .set("statistics/cluster_size", "0");
-    assertThat(words(world.pass())).containsExactly("demo-0-0=false");
+    assertThat(words(cluster.pass())).containsExactly("demo-0-0=false");
   }
 
-  private static void apart(TestCluster world) {
-    world
+  private static void apart(TestCluster cluster) {
+    cluster
         .pod(FIRST)
         .answers()
         .set("statistics/cluster_key", OTHER)
         .set("statistics/cluster_size", "1");
     for (String name : List.of("demo-0-1", "demo-0-2")) {
-      world.pod(name).answers().set("statistics/cluster_size", "2");
+      cluster.pod(name).answers().set("statistics/cluster_size", "2");
     }
   }
 
   /** Servers tell of a new cluster at different moments. */
   @Test
   void whoStillTellsOfTheClusterFromBeforeKeepsTheWord() {
-    TestCluster world = gated(3, true);
-    world.pod(FIRST).answers().set("statistics/cluster_key", OTHER);
-    assertThat(words(world.pass())).isEmpty();
+    TestCluster cluster = gated(3, true);
+    cluster.pod(FIRST).answers().set("statistics/cluster_key", OTHER);
+    assertThat(words(cluster.pass())).isEmpty();
   }
 
   /**
@@ -174,14 +174,14 @@ class ReadinessGatePolicyTest {
     List<String> sizes = List.of("0", "1", "2", "3", "4");
     int ways = keys.size() * sizes.size() + 1;
     for (int code = 0; code < ways * ways * ways * ways; code += 81) {
-      TestCluster world = gated(4, true);
+      TestCluster cluster = gated(4, true);
       int rest = code;
-      for (String name : world.podNames()) {
-        say(world, name, rest % ways, keys, sizes);
+      for (String name : cluster.podNames()) {
+        say(cluster, name, rest % ways, keys, sizes);
         rest /= ways;
       }
       long shut =
-          new ReadinessGatePolicy().examine(world.situation())
+          new ReadinessGatePolicy().examine(cluster.situation())
                   instanceof io.acko.domain.policy.PolicyResult.Apply act
               ? act.steps().size()
               : 0;
@@ -190,12 +190,12 @@ class ReadinessGatePolicyTest {
   }
 
   private static void say(
-      TestCluster world, String name, int way, List<String> keys, List<String> sizes) {
+      TestCluster cluster, String name, int way, List<String> keys, List<String> sizes) {
     if (way == keys.size() * sizes.size()) {
-      world.pod(name).silent();
+      cluster.pod(name).silent();
     } else {
       String key = keys.get(way / sizes.size());
-      world
+      cluster
           .pod(name)
           .answers()
           .set("statistics/cluster_key", key)
@@ -207,31 +207,31 @@ class ReadinessGatePolicyTest {
   /** A set that makes one pod after the other waits for the first before there is a second. */
   @Test
   void theFirstOfASetThatMakesOnePodAfterTheOtherIsReadyAlone() {
-    TestCluster world = gated(3, false);
-    world.without("demo-0-1").without("demo-0-2").joined(TestCluster.KEY);
-    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
+    TestCluster cluster = gated(3, false);
+    cluster.without("demo-0-1").without("demo-0-2").joined(TestCluster.KEY);
+    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
   }
 
   @Test
   void whoseServerDoesNotServeOrIsToGoGetsNoWord() {
-    TestCluster world = gated(3, false);
-    world.pod(FIRST).server(ServerContainerState.RUNNING);
-    world.pod("demo-0-1").terminating();
-    assertThat(words(world.pass())).noneMatch(word -> !word.startsWith("demo-0-2"));
+    TestCluster cluster = gated(3, false);
+    cluster.pod(FIRST).server(ServerContainerState.RUNNING);
+    cluster.pod("demo-0-1").terminating();
+    assertThat(words(cluster.pass())).noneMatch(word -> !word.startsWith("demo-0-2"));
   }
 
   /** Otherwise nobody would ask the servers again: no watch tells that they came together. */
   @Test
   void serversBehindShutGatesAreAskedAgainSoon() {
-    TestCluster world = gated(3, false);
-    world.podNames().forEach(name -> apartFromAll(world, name));
-    world.pass();
-    assertThat(world.settled().requeue().at().orElseThrow())
-        .isBefore(world.now().plus(Duration.ofSeconds(30)));
+    TestCluster cluster = gated(3, false);
+    cluster.podNames().forEach(name -> apartFromAll(cluster, name));
+    cluster.pass();
+    assertThat(cluster.settled().requeue().at().orElseThrow())
+        .isBefore(cluster.now().plus(Duration.ofSeconds(30)));
   }
 
-  private static void apartFromAll(TestCluster world, String name) {
-    world
+  private static void apartFromAll(TestCluster cluster, String name) {
+    cluster
         .pod(name)
         .answers()
         .set("statistics/cluster_key", "AB" + name.hashCode())
@@ -240,65 +240,66 @@ class ReadinessGatePolicyTest {
 
   @Test
   void aPodThatCameBackIsCalledReadyWhileTheClusterIsPaused() {
-    TestCluster world = gated(3, true);
-    world.wanting(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
-    world.pod(FIRST).gated(false);
-    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
-    assertThat(world.settled().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
+    TestCluster cluster = gated(3, true);
+    cluster.wanting(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
+    cluster.pod(FIRST).gated(false);
+    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
+    assertThat(cluster.settled().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
   }
 
   /** Whatever is wrong with the spec is not wrong with the pod. */
   @Test
   void aPodThatCameBackIsCalledReadyWhileTheBreakerIsOpen() {
-    TestCluster world = gated(3, true);
-    world.wantingOnly(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
-    world.pass();
+    TestCluster cluster = gated(3, true);
+    cluster.wantingOnly(
+        ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
+    cluster.pass();
     Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
-    assertThat(operator.inquiry(world.view(), world.now())).isEmpty();
+    assertThat(operator.inquiry(cluster.view(), cluster.now())).isEmpty();
 
-    world.pod(FIRST).gated(false);
-    assertThat(operator.inquiry(world.view(), world.now()))
+    cluster.pod(FIRST).gated(false);
+    assertThat(operator.inquiry(cluster.view(), cluster.now()))
         .extracting(AerospikeEndpoint::pod)
-        .containsExactlyElementsOf(new TreeSet<>(world.podNames()));
-    assertThat(words(world.pass())).containsExactly("demo-0-0=true");
-    assertThat(world.settled().requeue().at().orElseThrow())
-        .isBefore(world.now().plus(Duration.ofMinutes(2)));
+        .containsExactlyElementsOf(new TreeSet<>(cluster.podNames()));
+    assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
+    assertThat(cluster.settled().requeue().at().orElseThrow())
+        .isBefore(cluster.now().plus(Duration.ofMinutes(2)));
   }
 
   /** Optional parts never block core parts: where the role lacks pods/status a roll goes on. */
   @Test
   void aWordThatNeverComesThroughKeepsNobodyElseWaiting() {
-    TestCluster world = gated(3, false);
-    world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = gated(3, false);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
     boolean taken = false;
     for (int i = 0; i < 8 && !taken; i++) {
-      ReconcileDecision decision = world.pass();
+      ReconcileDecision decision = cluster.pass();
       assertThat(words(decision)).hasSize(3);
       taken = decision.plan().steps().stream().anyMatch(Step::disrupts);
-      world.later(Duration.ofSeconds(6));
+      cluster.later(Duration.ofSeconds(6));
     }
     assertThat(taken).isTrue();
   }
 
   @Test
   void aRollWithGatesIsNotHeldByThemAndEachPodComesToBeCalledReady() {
-    TestCluster world = gated(3, true);
-    world.wanting(TestCluster.changed(world.spec()));
+    TestCluster cluster = gated(3, true);
+    cluster.wanting(TestCluster.changed(cluster.spec()));
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < 60 && taken.size() < 3; i++) {
-      ReconcileDecision decision = world.pass();
+      ReconcileDecision decision = cluster.pass();
       for (Step step : decision.plan().steps()) {
         if (step instanceof Step.SetReadinessGate vouch) {
-          world.pod(vouch.pod()).gated(vouch.holds());
+          cluster.pod(vouch.pod()).gated(vouch.holds());
         } else if (step.disrupts()) {
           taken.add(step.target().name());
-          world.born(step.target().name(), 0, "AB" + taken.size()).gated(false);
-          world.joined("AB" + taken.size());
+          cluster.born(step.target().name(), 0, "AB" + taken.size()).gated(false);
+          cluster.joined("AB" + taken.size());
         }
       }
-      world.later(Duration.ofSeconds(6));
+      cluster.later(Duration.ofSeconds(6));
     }
     assertThat(taken).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
-    world.pass();
+    cluster.pass();
   }
 }

@@ -36,50 +36,50 @@ class VolumeInitPolicyTest {
 
   @Test
   void aClusterThatNeverEmptiesVolumesHasNothingOfIt() {
-    TestCluster world = TestCluster.calm(spec("none", "none")).claimed();
-    assertThat(steps(world)).isEmpty();
-    JsonObject template = template(world);
+    TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
+    assertThat(steps(cluster)).isEmpty();
+    JsonObject template = template(cluster);
     assertThat(template.map("spec").list("initContainers").items()).hasSize(1);
     assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.CLAIM_MARK);
-    assertThat(world.view().object(CLAIM).orElseThrow().body().toString())
+    assertThat(cluster.view().object(CLAIM).orElseThrow().body().toString())
         .doesNotContain(ObjectNames.VOLUME_STATE);
   }
 
   @Test
   void aNewClaimIsWrittenDownForItsPodBeforeThePodIsToldAnything() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(world)));
-    world.pod("demo-0-2").server(ServerContainerState.ABSENT).waiting(mark(world), "", false);
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
+    cluster.pod("demo-0-2").server(ServerContainerState.ABSENT).waiting(mark(cluster), "", false);
 
-    assertThat(steps(world))
+    assertThat(steps(cluster))
         .containsExactly(
             state(
-                world,
-                new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(world), UID)));
+                cluster,
+                new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID)));
   }
 
   @Test
   void thePodIsToldToEmptyItsVolumeThenToStartAndNothingAfterThat() {
-    TestCluster world = world("deleteFiles", "none");
-    String mark = mark(world);
+    TestCluster cluster = world("deleteFiles", "none");
+    String mark = mark(cluster);
     VolumeInitState underWay = new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark, UID);
     VolumeInitState used = new VolumeInitState.InUse(UID);
 
-    bearing(world, underWay);
-    world.pod("demo-0-2").waiting(mark, "", false);
-    assertThat(steps(world)).containsExactly(order("prepare 1 data=deleteFiles"));
+    bearing(cluster, underWay);
+    cluster.pod("demo-0-2").waiting(mark, "", false);
+    assertThat(steps(cluster)).containsExactly(order("prepare 1 data=deleteFiles"));
 
-    world.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", false);
-    assertThat(steps(world)).as("it is at work").isEmpty();
+    cluster.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", false);
+    assertThat(steps(cluster)).as("it is at work").isEmpty();
 
-    world.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", true);
-    assertThat(steps(world)).as("written down first").containsExactly(state(world, used));
+    cluster.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", true);
+    assertThat(steps(cluster)).as("written down first").containsExactly(state(cluster, used));
 
-    bearing(world, used);
-    assertThat(steps(world)).containsExactly(order("start"));
+    bearing(cluster, used);
+    assertThat(steps(cluster)).containsExactly(order("start"));
 
-    world.pod("demo-0-2").waiting(mark, "start", true);
-    assertThat(steps(world)).isEmpty();
+    cluster.pod("demo-0-2").waiting(mark, "start", true);
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** The peer does it at every start. */
@@ -87,102 +87,103 @@ class VolumeInitPolicyTest {
   @Tag("B029")
   @Tag("F060")
   void aPodThatIsMadeAnewGetsItsVolumeAsItIs() {
-    TestCluster world = world("deleteFiles", "deleteFiles");
-    bearing(world, new VolumeInitState.InUse(new Uid("an earlier one")));
-    world.pod("demo-0-2").waiting(mark(world), "", false);
+    TestCluster cluster = world("deleteFiles", "deleteFiles");
+    bearing(cluster, new VolumeInitState.InUse(new Uid("an earlier one")));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
-    assertThat(steps(world)).containsExactly(state(world, new VolumeInitState.InUse(UID)));
+    assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "garbage", "new", "new a b c", "initialising", "wiping x", "NEW x"})
   void aClaimThatSaysNothingThatCanBeUnderstoodIsNotEmptied(String text) {
-    TestCluster world = world("deleteFiles", "deleteFiles");
-    bearing(world, text);
-    world.pod("demo-0-2").waiting(mark(world), "", false);
+    TestCluster cluster = world("deleteFiles", "deleteFiles");
+    bearing(cluster, text);
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
-    assertThat(steps(world)).containsExactly(state(world, new VolumeInitState.InUse(UID)));
+    assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   @Test
   void aClaimOfAnotherStatefulSetsMarkIsNotEmptied() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another"));
-    world.pod("demo-0-2").waiting(mark(world), "", false);
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another"));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
-    assertThat(steps(world)).containsExactly(state(world, new VolumeInitState.InUse(UID)));
+    assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   /** As after a takeover from the peer, or where the wish came later. */
   @Test
   void aStatefulSetThatWasMadeWithoutAMarkStaysWithoutOneAndRollsNothing() {
-    TestCluster world = TestCluster.calm(spec("none", "none")).claimed();
-    JsonObject before = template(world);
-    world.wanting(spec("deleteFiles", "deleteFiles"));
+    TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
+    JsonObject before = template(cluster);
+    cluster.wanting(spec("deleteFiles", "deleteFiles"));
 
-    assertThat(template(world)).isEqualTo(before);
-    assertThat(world.copy().pass().plan().steps()).isEmpty();
+    assertThat(template(cluster)).isEqualTo(before);
+    assertThat(cluster.copy().pass().plan().steps()).isEmpty();
   }
 
   @Test
   void aStatefulSetThatWasMadeWithAMarkKeepsItWhenNothingIsToBeEmptiedAnyMore() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(world)));
-    JsonObject before = template(world);
-    world.wanting(spec("none", "none"));
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
+    JsonObject before = template(cluster);
+    cluster.wanting(spec("none", "none"));
 
-    assertThat(template(world)).isEqualTo(before);
-    world.pod("demo-0-2").waiting(mark(world), "", false);
-    assertThat(steps(world)).containsExactly(state(world, new VolumeInitState.InUse(UID)));
+    assertThat(template(cluster)).isEqualTo(before);
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
+    assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   @Test
   void aServerThatStartedWithoutAWordIsWrittenDownAtOnce() {
-    TestCluster world = world("deleteFiles", "none");
+    TestCluster cluster = world("deleteFiles", "none");
 
-    assertThat(steps(world)).contains(state(world, new VolumeInitState.InUse(UID)));
+    assertThat(steps(cluster)).contains(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   @Test
   void anotherWayToEmptyItIsToldAsLongAsItIsNotDone() {
-    TestCluster world = TestCluster.calm(block("dd")).claimed();
-    bearing(world, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(world), UID));
-    world.pod("demo-0-2").waiting(mark(world), "prepare 1 data=blkdiscard", false);
+    TestCluster cluster = TestCluster.calm(block("dd")).claimed();
+    bearing(cluster, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "prepare 1 data=blkdiscard", false);
 
-    assertThat(steps(world)).containsExactly(order("prepare 1 data=dd"));
+    assertThat(steps(cluster)).containsExactly(order("prepare 1 data=dd"));
   }
 
   @Test
   void aPodIsToldNothingWhileOneOfItsClaimsIsMissing() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.InUse(UID));
-    world.withoutObject(CLAIM);
-    world.pod("demo-0-2").waiting(mark(world), "", false);
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.InUse(UID));
+    cluster.withoutObject(CLAIM);
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
 
-    assertThat(steps(world)).isEmpty();
+    assertThat(steps(cluster)).isEmpty();
   }
 
   /** Kubernetes makes pods anew whatever the operator does, and they must come up. */
   @Test
   void podsAreToldAlsoWhileTheClusterIsPaused() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.InUse(UID));
-    world.pod("demo-0-2").waiting(mark(world), "", false);
-    world.wantingOnly(ClusterSpec.read(world.spec().document().with("paused", JsonValue.of(true))));
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.InUse(UID));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
+    cluster.wantingOnly(
+        ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
 
-    assertThat(world.pass().plan().steps()).containsExactly(order("start"));
+    assertThat(cluster.pass().plan().steps()).containsExactly(order("start"));
   }
 
   @Test
   void podsAreToldAlsoWhileTheBreakerIsOpen() {
-    TestCluster world = world("deleteFiles", "none");
-    bearing(world, new VolumeInitState.InUse(UID));
-    world.pod("demo-0-2").waiting(mark(world), "", false);
-    world.wantingOnly(
-        ClusterSpec.read(world.spec().document().with("image", JsonValue.of("not an image"))));
-    assertThat(world.pass().course()).isInstanceOf(ReconcileMode.Invalid.class);
+    TestCluster cluster = world("deleteFiles", "none");
+    bearing(cluster, new VolumeInitState.InUse(UID));
+    cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
+    cluster.wantingOnly(
+        ClusterSpec.read(cluster.spec().document().with("image", JsonValue.of("not an image"))));
+    assertThat(cluster.pass().course()).isInstanceOf(ReconcileMode.Invalid.class);
 
-    ReconcileDecision open = world.pass();
+    ReconcileDecision open = cluster.pass();
 
     assertThat(open.course()).isInstanceOf(ReconcileMode.BreakerBlocked.class);
     assertThat(open.plan().steps()).containsExactly(order("start"));
@@ -196,10 +197,10 @@ class VolumeInitPolicyTest {
             "aerospikeContainer",
             JsonObject.EMPTY.with(
                 "securityContext", JsonObject.build().put("runAsUser", 1000).build()));
-    for (ClusterSpec wish : List.of(spec("deleteFiles", "none"), block("dd"))) {
-      TestCluster world =
-          TestCluster.calm(ClusterSpec.read(wish.document().with("podSpec", secured)));
-      List<JsonObject> containers = template(world).map("spec").list("initContainers").maps();
+    for (ClusterSpec desired : List.of(spec("deleteFiles", "none"), block("dd"))) {
+      TestCluster cluster =
+          TestCluster.calm(ClusterSpec.read(desired.document().with("podSpec", secured)));
+      List<JsonObject> containers = template(cluster).map("spec").list("initContainers").maps();
       assertThat(containers)
           .extracting(one -> one.text("name").orElse(""))
           .containsExactly("aerospike-init", "aerospike-volumes", "aerospike-wait-volumes");
@@ -207,8 +208,8 @@ class VolumeInitPolicyTest {
       assertThat(preparing.text("securityContext", "runAsUser")).contains("1000");
       assertThat(preparing.toString()).contains("/volumes/data");
       assertThat(preparing.list("volumeDevices").items())
-          .hasSize(wish.storage().claims().getFirst().isBlock() ? 1 : 0);
-      assertThat(world.view().object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config")))
+          .hasSize(desired.storage().claims().getFirst().isBlock() ? 1 : 0);
+      assertThat(cluster.view().object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config")))
           .hasValueSatisfying(
               map -> assertThat(map.body().map("data").text("aerospike-volumes.sh")).isPresent());
     }
@@ -233,38 +234,38 @@ class VolumeInitPolicyTest {
         TestCluster.spec(3).document().with("storage", StoredClaims.device("1Gi", init)));
   }
 
-  private static String mark(TestCluster world) {
-    return VolumeInitMarker.on(world.view().object(SET).orElseThrow()).orElseThrow().text();
+  private static String mark(TestCluster cluster) {
+    return VolumeInitMarker.on(cluster.view().object(SET).orElseThrow()).orElseThrow().text();
   }
 
-  private static JsonObject template(TestCluster world) {
-    return world.view().object(SET).orElseThrow().body().map("spec").map("template");
+  private static JsonObject template(TestCluster cluster) {
+    return cluster.view().object(SET).orElseThrow().body().map("spec").map("template");
   }
 
-  private static void bearing(TestCluster world, VolumeInitState state) {
-    bearing(world, state.text());
+  private static void bearing(TestCluster cluster, VolumeInitState state) {
+    bearing(cluster, state.text());
   }
 
   /** All pods but the last have what they are to have. */
-  private static void bearing(TestCluster world, String state) {
+  private static void bearing(TestCluster cluster, String state) {
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
-      put(world, ObjectNames.claim("data", pod), "used uid-" + pod);
+      put(cluster, ObjectNames.claim("data", pod), "used uid-" + pod);
     }
-    put(world, CLAIM, state);
+    put(cluster, CLAIM, state);
   }
 
-  private static void put(TestCluster world, ObjectRef claim, String state) {
-    ObservedObject seen = world.view().object(claim).orElseThrow();
-    world.withObject(StoredClaims.annotated(seen, ObjectNames.VOLUME_STATE, state));
+  private static void put(TestCluster cluster, ObjectRef pvc, String state) {
+    ObservedObject seen = cluster.view().object(pvc).orElseThrow();
+    cluster.withObject(StoredClaims.annotated(seen, ObjectNames.VOLUME_STATE, state));
   }
 
-  private static Step state(TestCluster world, VolumeInitState state) {
-    ObservedObject claim = world.view().object(CLAIM).orElseThrow();
+  private static Step state(TestCluster cluster, VolumeInitState state) {
+    ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();
     return new Step.Annotate(
         CLAIM,
         ObjectNames.VOLUME_STATE,
         state.text(),
-        new WritePrecondition(claim.uid(), claim.version()));
+        new WritePrecondition(pvc.uid(), pvc.version()));
   }
 
   private static Step order(String text) {
@@ -275,8 +276,8 @@ class VolumeInitPolicyTest {
         new WritePrecondition(UID, Clusters.pod("demo-0-2", true, Clusters.spec(1)).version()));
   }
 
-  private static List<Step> steps(TestCluster world) {
-    return new VolumeInitPolicy().examine(world.situation()) instanceof PolicyResult.Apply act
+  private static List<Step> steps(TestCluster cluster) {
+    return new VolumeInitPolicy().examine(cluster.situation()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
   }

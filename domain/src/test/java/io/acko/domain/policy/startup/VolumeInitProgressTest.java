@@ -29,13 +29,13 @@ class VolumeInitProgressTest {
     Deque<HandoverWorld> open = new ArrayDeque<>();
     open.add(HandoverWorld.start(takenOver, operators));
     while (!open.isEmpty()) {
-      HandoverWorld world = open.poll();
-      assertThat(world.harmed()).as("%s", world).isEmpty();
-      HandoverWorld later = world.settled(method);
+      HandoverWorld cluster = open.poll();
+      assertThat(cluster.harmed()).as("%s", cluster).isEmpty();
+      HandoverWorld later = cluster.settled(method);
       assertThat(later.pod().phase())
-          .as("%s comes to %s", world, later)
+          .as("%s comes to %s", cluster, later)
           .isEqualTo(HandoverWorld.Phase.RUNNING);
-      world.next(method, true).stream().filter(known::add).forEach(open::add);
+      cluster.next(method, true).stream().filter(known::add).forEach(open::add);
     }
     assertThat(known).hasSizeGreaterThan(1_000);
   }
@@ -50,11 +50,11 @@ class VolumeInitProgressTest {
     Deque<HandoverWorld> open = new ArrayDeque<>();
     open.add(start);
     while (!open.isEmpty()) {
-      HandoverWorld world = open.poll();
-      if (!world.harmed().isEmpty()) {
-        return Optional.of(world.harmed());
+      HandoverWorld cluster = open.poll();
+      if (!cluster.harmed().isEmpty()) {
+        return Optional.of(cluster.harmed());
       }
-      world.next(VolumeInitMethod.DD, false).stream().filter(known::add).forEach(open::add);
+      cluster.next(VolumeInitMethod.DD, false).stream().filter(known::add).forEach(open::add);
     }
     return Optional.empty();
   }

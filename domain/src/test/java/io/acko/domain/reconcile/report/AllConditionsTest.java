@@ -137,7 +137,7 @@ class AllConditionsTest {
         whenTrue(
             ConditionType.DISRUPTION_HELD,
             "PartitionsMigrating",
-            "still migrates",
+            "still migrating",
             cluster -> migrating(changed(cluster))),
         whenTrue(
             ConditionType.NETWORK_POLICY_APPLIED,

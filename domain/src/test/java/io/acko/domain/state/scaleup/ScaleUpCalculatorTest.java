@@ -21,8 +21,8 @@ class ScaleUpCalculatorTest {
     for (int from = 2; from <= 8; from++) {
       for (int racks = 1; racks <= 3; racks++) {
         for (int to = Math.max(2, racks); to <= 8; to++) {
-          TestCluster world = TestCluster.calm(from).wantingOnly(racks(to, racks));
-          List<Integer> replicas = ScaleUpCalculator.replicas(world.view());
+          TestCluster cluster = TestCluster.calm(from).wantingOnly(racks(to, racks));
+          List<Integer> replicas = ScaleUpCalculator.replicas(cluster.view());
           int sum = replicas.stream().mapToInt(Integer::intValue).sum();
           assertThat(from + sum)
               .as("%d in rack 0 and %s in %d racks of %d", from, replicas, racks, to)
@@ -34,10 +34,10 @@ class ScaleUpCalculatorTest {
 
   @Test
   void aPodThatIsStillGoingTakesARoom() {
-    TestCluster world = TestCluster.calm(8).replicas("demo-0", 7).wantingOnly(racks(8, 1));
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(0);
-    world.without("demo-0-7");
-    assertThat(ScaleUpCalculator.replicas(world.view())).containsExactly(1);
+    TestCluster cluster = TestCluster.calm(8).replicas("demo-0", 7).wantingOnly(racks(8, 1));
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(0);
+    cluster.without("demo-0-7");
+    assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(1);
   }
 
   @Test
@@ -54,29 +54,29 @@ class ScaleUpCalculatorTest {
   @Test
   void aSetThatSomebodyDeletedComesBackForAllThatItHad() {
     JsonObject asleep = JsonObject.build().put("hibernated", true).build();
-    for (ClusterSpec wanted :
+    for (ClusterSpec desired :
         List.of(
             TestCluster.spec(3),
             TestCluster.spec(5),
             ClusterSpec.read(TestCluster.spec(5).document().with("lifecycle", asleep)))) {
-      TestCluster world = TestCluster.calm(5).wantingOnly(wanted);
-      world.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
-      world.podNames().forEach(world::without);
+      TestCluster cluster = TestCluster.calm(5).wantingOnly(desired);
+      cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
+      cluster.podNames().forEach(cluster::without);
 
-      world.pass();
+      cluster.pass();
 
-      assertThat(world.replicasOf("demo-0")).as("wanted are %d", wanted.size()).isEqualTo(5);
+      assertThat(cluster.replicasOf("demo-0")).as("wanted are %d", desired.size()).isEqualTo(5);
     }
   }
 
   /** Another may have been made by a write that timed out. */
   @Test
   void theOnlyRackThatIsSeenMayShareItsRoomWithOneThatIsNot() {
-    TestCluster world = TestCluster.calm(3);
+    TestCluster cluster = TestCluster.calm(3);
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 
-    assertThat(ScaleUpCalculator.takesSharedRoom(world.view(), set, setOf(4))).isTrue();
-    assertThat(ScaleUpCalculator.takesSharedRoom(world.view(), set, setOf(3))).isFalse();
+    assertThat(ScaleUpCalculator.takesSharedRoom(cluster.view(), set, setOf(4))).isTrue();
+    assertThat(ScaleUpCalculator.takesSharedRoom(cluster.view(), set, setOf(3))).isFalse();
   }
 
   private static JsonObject setOf(int replicas) {

@@ -43,8 +43,8 @@ class PodRevisionsTest {
   private static final String PEERS = "9f86d081884c7d65";
 
   private static Map<String, RestartReason> superseded(JsonObject changed) {
-    TestCluster world = TestCluster.calm(1).wanting(ClusterSpec.read(changed));
-    return PodRevisions.of(world.view()).superseded();
+    TestCluster cluster = TestCluster.calm(1).wanting(ClusterSpec.read(changed));
+    return PodRevisions.of(cluster.view()).superseded();
   }
 
   private static JsonObject document() {
@@ -121,8 +121,8 @@ class PodRevisionsTest {
 
   @Test
   void aTemplateMadeByANewerRecipeOfTheSameWishIsPendingAndNoReasonToRestart() {
-    TestCluster world = TestCluster.calm(2);
-    PodRevisions revisions = PodRevisions.of(world.view());
+    TestCluster cluster = TestCluster.calm(2);
+    PodRevisions revisions = PodRevisions.of(cluster.view());
     assertThat(revisions.superseded()).isEmpty();
     // The pods bear another revision than the set's controller names now.
     assertThat(revisions.pending()).containsExactly("demo-0-0", "demo-0-1");

@@ -33,7 +33,7 @@ class HangingServerTest {
     stage.world().run(Duration.ofMinutes(5));
 
     assertThat(status(stage).phaseReason())
-        .contains("demo-0-1 runs and is not ready", "kubectl delete pod demo-0-1");
+        .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1");
     assertThat(factors(stage)).doesNotContain("3");
 
     stage.user().delete(Kinds.POD, HANGING.name());

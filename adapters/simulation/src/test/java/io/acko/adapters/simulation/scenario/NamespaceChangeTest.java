@@ -85,7 +85,7 @@ class NamespaceChangeTest {
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason())
-        .contains("namespace more may have records and is not in the spec");
+        .contains("namespace more may hold data but was removed from the spec");
     for (StoredObject pod : stage.user().pods()) {
       stage.user().delete(Kinds.POD, pod.key().name());
       stage.world().run(LONG_ENOUGH);
@@ -111,7 +111,7 @@ class NamespaceChangeTest {
     stage.world().run(LONG_ENOUGH);
 
     assertThat(pods()).isEqualTo(before);
-    assertThat(status().phaseReason()).contains("namespace more has nobody knows how many copies");
+    assertThat(status().phaseReason()).contains("namespace more has an unknown replication factor");
     answers.set(true);
     assertWhole();
   }
@@ -127,7 +127,7 @@ class NamespaceChangeTest {
     stage.user().delete(Kinds.POD, "demo-0-1");
     stage.world().run(LONG_ENOUGH);
 
-    assertThat(status().phaseReason()).contains("one copy while pods leave");
+    assertThat(status().phaseReason()).contains("replication factor 1 during a scale-down");
     stage.user().sheet().size(4);
     stage.user().applySheet();
     assertWhole();

@@ -102,7 +102,7 @@ class StrangeServerTest {
   void whileOneFromOutsideIsInTheClusterItIsNamedAndNoPodIsTaken() {
     Server stranger = outside("demo-0-9");
 
-    changeWaits("ClusterSizeMismatch", "count 4 members, and the cluster has 3 pods");
+    changeWaits("ClusterSizeMismatch", "cluster size 4, but the cluster has 3 pods");
 
     stage.fabric().mesh().stop(stranger, true, stage.world().now().toEpochMilli());
     SortedSet<String> before = pods();
@@ -115,7 +115,7 @@ class StrangeServerTest {
   void whileOneFromOutsideHasTheIdOfAPodItIsNamedAndNoPodIsTaken() {
     Server twin = outside(FIRST.name());
 
-    changeWaits("DuplicateNodeId", "demo-0-0 hears two servers with one node-id");
+    changeWaits("DuplicateNodeId", "demo-0-0 detects two Aerospike nodes with the same node-id");
 
     stage.fabric().mesh().stop(twin, true, stage.world().now().toEpochMilli());
     stage.world().run(Duration.ofMinutes(1));

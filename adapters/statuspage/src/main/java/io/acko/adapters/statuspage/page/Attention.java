@@ -33,11 +33,11 @@ enum Attention {
   /** Reasons for a blocked disruption that only the user can resolve. */
   private static final Set<String> REASONS_NEEDING_USER =
       Set.of(
-          SafetyCheck.CANARY_RELEASED.reason(),
-          SafetyCheck.COPIES_REMAIN.reason(),
-          SafetyCheck.LOSSES_BEARABLE.reason(),
-          SafetyCheck.BROKEN_LEAVES_BY_CONSENT.reason(),
-          SafetyCheck.STRAY_HAS_NOTHING.reason(),
+          SafetyCheck.CANARY_APPROVED.reason(),
+          SafetyCheck.REPLICA_AVAILABLE.reason(),
+          SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR.reason(),
+          SafetyCheck.UNREADY_POD_IGNORABLE.reason(),
+          SafetyCheck.ISOLATED_NODE_EMPTY.reason(),
           "RestartFailed",
           "RecordsMayBeLost");
 
