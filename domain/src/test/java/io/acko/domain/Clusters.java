@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Clusters for tests, in the shapes that users have. */
+/** Builds typical clusters for tests. */
 public final class Clusters {
   public static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   public static final ClusterKey KEY = new ClusterKey("data", "demo");
@@ -74,7 +74,7 @@ public final class Clusters {
     return ClusterSpec.read(specDocument(size));
   }
 
-  /** A spec whose records are in files that claims keep, and whose claims go with their pods. */
+  /** Returns a spec with data files on PVCs that have cascadeDelete. */
   public static ClusterSpec kept(int size) {
     JsonObject engine =
         JsonObject.build()
@@ -112,7 +112,7 @@ public final class Clusters {
         status);
   }
 
-  /** A view with nothing but the resource. */
+  /** Returns an observation that contains only the AerospikeCluster. */
   public static ObservedCluster bare(ClusterResource resource) {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.followed()) {
@@ -121,7 +121,7 @@ public final class Clusters {
     return ObservedCluster.of(resource, new TreeMap<>(), List.of(), seen);
   }
 
-  /** The view after the API server took every apply of a plan. */
+  /** Returns the observation after all apply steps have succeeded. */
   public static ObservedCluster after(ObservedCluster before, List<Step> steps) {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(before.objects());
     int version = 200;
@@ -150,7 +150,7 @@ public final class Clusters {
         : body;
   }
 
-  /** The view with pods of rack 0, so many of them ready, each with a server that answers. */
+  /** Adds pods of rack 0, of which {@code ready} are ready and respond. */
   public static ObservedCluster withPods(ObservedCluster before, int count, int ready) {
     List<ObservedPod> pods = new ArrayList<>();
     TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
@@ -167,7 +167,7 @@ public final class Clusters {
         .withNodes(nodes);
   }
 
-  /** A pod of the first rack, made as a spec wants it. */
+  /** Returns an up-to-date pod of the first rack. */
   public static ObservedPod pod(String name, boolean ready, ClusterSpec spec) {
     Rack rack = spec.racks().getFirst();
     return TestPod.named(name)
@@ -181,7 +181,7 @@ public final class Clusters {
         .build();
   }
 
-  /** A member of a cluster of so many that is at rest but for its migrations. */
+  /** Returns a healthy cluster member with the given pending migrations. */
   public static AerospikeNodeInfo node(String id, int size, String key, long migrations) {
     return Nodes.node(id, size, key, migrations);
   }

@@ -5,7 +5,7 @@ import io.acko.domain.observation.NodeInfoQuery;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Observed servers for tests, made of answers as a server gives them. */
+/** Builds observed Aerospike nodes from realistic info responses. */
 public final class Nodes {
   private static final String NAMESPACE =
       "ns_cluster_size=3;effective_replication_factor=2;objects=40;master_objects=20;"
@@ -17,12 +17,12 @@ public final class Nodes {
 
   private Nodes() {}
 
-  /** A member of a cluster of so many that is at rest but for its migrations. */
+  /** Returns a healthy cluster member with the given pending migrations. */
   public static AerospikeNodeInfo node(String id, int size, String key, long migrations) {
     return new NodeInfoQuery(size).of(answers(id, size, key, migrations)::get);
   }
 
-  /** What such a server answers, by command, to be changed by a test. */
+  /** Returns that node's responses by command, as a mutable map. */
   public static Map<String, String> answers(String id, int size, String key, long migrations) {
     Map<String, String> answers = new HashMap<>();
     answers.put("node", id);

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * What one server would answer, fact by fact, so that a test can change or leave out any of them.
- */
+/** The info responses of one node. A test can change or omit any value. */
 public final class ServerFacts {
   private final int copies;
   private final Map<String, String> facts = new TreeMap<>();
@@ -19,7 +17,7 @@ public final class ServerFacts {
     this.copies = copies;
   }
 
-  /** A member of a cluster of so many that is at rest, set to keep so many copies. */
+  /** Returns a member of a stable cluster with the given size and replication factor. */
   public static ServerFacts atRest(String id, int size, String key, int copies) {
     ServerFacts server = new ServerFacts(copies);
     server.set("node", id);
@@ -86,7 +84,7 @@ public final class ServerFacts {
     return this;
   }
 
-  /** What is observed of it when it is one of so many that are asked, and up for a while. */
+  /** Parses the responses for the given number of queried nodes and uptime. */
   AerospikeNodeInfo observed(int asked, Duration up) {
     if (!facts.containsKey("statistics/uptime")) {
       return copy().set("statistics/uptime", String.valueOf(up.toSeconds())).observed(asked, up);

@@ -8,7 +8,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperatorState;
 import java.util.Optional;
 
-/** Statuses that differ from another in a field or two. */
+/** Copies a status with one or two fields changed. */
 public final class Statuses {
   private Statuses() {}
 

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Claims as StatefulSets make them. */
+/** Builds PVCs as the StatefulSet controller creates them. */
 public final class StoredClaims {
   private StoredClaims() {}
 
-  /** Those of one pod of a set. */
+  /** Returns the PVCs of one pod. */
   public static List<ObservedObject> of(ObservedObject set, String pod) {
     return set.body().map("spec").list("volumeClaimTemplates").maps().stream()
         .map(template -> made(template, pod))
@@ -36,7 +36,7 @@ public final class StoredClaims {
         ref, "uid-" + ref.name(), template.with("metadata", metadata).with("status", bound), false);
   }
 
-  /** One that bears only these labels. */
+  /** Returns a copy with only these labels. */
   public static ObservedObject labelled(ObservedObject claim, Map<String, String> labels) {
     JsonObject metadata = claim.body().map("metadata");
     return stored(
@@ -50,7 +50,7 @@ public final class StoredClaims {
         false);
   }
 
-  /** One that bears an annotation besides. */
+  /** Returns a copy with an additional annotation. */
   public static ObservedObject annotated(ObservedObject claim, String name, String value) {
     JsonObject metadata = claim.body().map("metadata");
     JsonObject more = metadata.map("annotations").with(name, JsonValue.of(value));
@@ -61,7 +61,7 @@ public final class StoredClaims {
         claim.terminating());
   }
 
-  /** A spec with data on a raw device of so much, emptied when it is new. */
+  /** Returns a spec with a block volume and an init method. */
   public static JsonObject device(String size, String init) {
     JsonObject volume = storage(size, false).list("volumes").maps().getFirst();
     JsonObject claim = volume.map("source").map("persistentVolume");
@@ -72,7 +72,7 @@ public final class StoredClaims {
         JsonArray.of(volume.with("source", source).with("initMethod", JsonValue.of(init))));
   }
 
-  /** A spec with data in a claim of the class {@code local}, which a restart may let go. */
+  /** Returns a spec with local storage, optionally deleted on restart. */
   public static ClusterSpec local(int size, String storageClass, boolean releases) {
     JsonObject volume = storage("1Gi", false).list("volumes").maps().getFirst();
     JsonObject claim =
@@ -92,17 +92,17 @@ public final class StoredClaims {
     return ClusterSpec.read(TestCluster.spec(size).document().with("storage", storage));
   }
 
-  /** One with another body. */
+  /** Returns a copy with a different body. */
   public static ObservedObject saying(ObservedObject claim, JsonObject body) {
     return stored(claim.ref(), claim.uid().text(), body, claim.terminating());
   }
 
-  /** One that has no volume yet. */
+  /** Returns an unbound copy. */
   public static ObservedObject unbound(ObservedObject claim) {
     return stored(claim.ref(), claim.uid().text(), claim.body().without("status"), false);
   }
 
-  /** One that was deleted and is still in use. */
+  /** Returns a terminating copy. */
   public static ObservedObject terminating(ObservedObject claim) {
     return stored(claim.ref(), claim.uid().text(), claim.body(), true);
   }
@@ -113,7 +113,7 @@ public final class StoredClaims {
         ref, new Uid(uid), new ResourceVersion("180"), Optional.empty(), terminating, body);
   }
 
-  /** A spec with data in a claim of so much. */
+  /** Returns a spec with one PVC. */
   public static JsonObject storage(String size, boolean cascade) {
     JsonObject source =
         JsonObject.build()

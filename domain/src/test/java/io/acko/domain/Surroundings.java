@@ -4,11 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Material beside the checkout that is at hand on some machines only. */
+/** Locates optional test files outside the repository. */
 public final class Surroundings {
   private Surroundings() {}
 
-  /** A file or directory of the material, searched from here upwards. */
+  /** Searches the working directory and its parents. */
   public static Optional<Path> find(String name) {
     for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
       Path found = at.resolve("shared").resolve(name);

@@ -48,11 +48,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A cluster of few nodes of which a test sets every fact by itself. */
+/** A small mutable cluster in which a test controls every observed value. */
 public final class TestCluster {
   public static final String KEY = "5EED";
 
-  /** Where a pod stands. */
+  /** The state of one pod. */
   public static final class Pod {
     private final String name;
     private final Making made;
@@ -106,7 +106,7 @@ public final class TestCluster {
       return server(ServerContainerState.ENDED);
     }
 
-    /** Its server has this value, by what a command for it begins with. */
+    /** Sets a runtime configuration value, identified by its set-config prefix. */
     public Pod has(String command, String value) {
       settings.put(command, value);
       if (command.endsWith(";namespace=test;replication-factor=")) {
@@ -124,7 +124,7 @@ public final class TestCluster {
       return settings.getOrDefault(command, "");
     }
 
-    /** Its server is started again in the same pod. */
+    /** Restarts the server container. */
     public Pod startedAgain() {
       runs++;
       return this;
@@ -136,26 +136,26 @@ public final class TestCluster {
       return this;
     }
 
-    /** It has a volume for its addresses, and this is in it. */
+    /** Sets the access address annotation. */
     public Pod told(String addresses) {
       told = Optional.of(addresses);
       return this;
     }
 
-    /** It starts on a word alone, and was told this. */
+    /** Sets the volume initialization state. */
     public Pod waiting(String mark, String order, boolean carriedOut) {
       volumes = Optional.of(new ObservedVolumeInit(mark, order, carriedOut));
       return this;
     }
 
-    /** It waits for the operator's word, and has it or not. */
+    /** Adds the readiness gate with the given condition. */
     public Pod gated(boolean opened) {
       gated = true;
       satisfied = opened;
       return this;
     }
 
-    /** It runs on a node of Kubernetes. */
+    /** Schedules the pod on a Kubernetes node. */
     public Pod on(String node) {
       machine = node;
       return this;
@@ -210,7 +210,7 @@ public final class TestCluster {
     }
   }
 
-  /** What a pod was made of. */
+  /** The revision of a pod. */
   private record Making(int rack, String image, String config, String inputs) {
     static Making of(ClusterSpec spec, int rack) {
       Rack wanted =
@@ -230,7 +230,7 @@ public final class TestCluster {
   private final TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
   private final TreeMap<String, Integer> replicas = new TreeMap<>();
 
-  /** What the running servers are set to, whatever the spec says meanwhile. */
+  /** The replication factor of the running nodes, which may differ from the spec. */
   private final int copies;
 
   private ClusterSpec spec;
@@ -252,7 +252,7 @@ public final class TestCluster {
     this.copies = copies;
   }
 
-  /** Pods as a spec wants them, one cluster at rest, which was written down an hour ago. */
+  /** Returns an up-to-date cluster that has been stable for an hour. */
   public static TestCluster calm(ClusterSpec spec) {
     TestCluster world = fresh(spec);
     TreeMap<String, Uid> names = new TreeMap<>();
@@ -266,14 +266,14 @@ public final class TestCluster {
     return calm(spec(size));
   }
 
-  /** The {@code rackConfig} of a rack that is numbered. */
+  /** Returns a {@code rackConfig} with one explicit rack. */
   public static JsonObject oneRack() {
     return JsonObject.build()
         .put("racks", JsonArray.of(JsonObject.build().put("id", 1).build()))
         .build();
   }
 
-  /** A spec whose namespace has two copies, or one where there is one node. */
+  /** Returns a spec with replication factor 2, or 1 for a single node. */
   public static ClusterSpec spec(int size) {
     return size > 1 ? Clusters.spec(size) : withCopies(Clusters.spec(size), 1);
   }
@@ -292,7 +292,7 @@ public final class TestCluster {
             .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace))));
   }
 
-  /** The same, but nobody has ever seen it. */
+  /** Returns a cluster that has never been observed stable. */
   public static TestCluster fresh(ClusterSpec spec) {
     TestCluster world = new TestCluster(spec);
     world.rebuild();
@@ -302,7 +302,7 @@ public final class TestCluster {
     return world.observedGeneration(1);
   }
 
-  /** A new pod of a name, made as is wanted now, with a server that is a member at rest. */
+  /** Adds an up-to-date pod that is a stable member. */
   public Pod born(String name, int rack, String key) {
     int size = Math.max(spec.size(), 1);
     ServerFacts answers = ServerFacts.atRest("A" + name.hashCode(), size, key, copies);
@@ -330,7 +330,7 @@ public final class TestCluster {
     return this;
   }
 
-  /** All servers that are there agree on a cluster of them under a key. */
+  /** Makes all running nodes report one cluster with this key. */
   public TestCluster joined(String key) {
     long members =
         pods.values().stream().filter(pod -> pod.server == ServerContainerState.READY).count();
@@ -343,7 +343,7 @@ public final class TestCluster {
     return this;
   }
 
-  /** The user wants something else; the StatefulSets say so already. */
+  /** Changes the spec and applies it to the StatefulSets. */
   public TestCluster wanting(ClusterSpec other) {
     spec = other;
     generation++;
@@ -352,7 +352,7 @@ public final class TestCluster {
     return this;
   }
 
-  /** The user wants something else, and nobody has done anything about it yet. */
+  /** Changes the spec without applying it. */
   public TestCluster wantingOnly(ClusterSpec other) {
     spec = other;
     generation++;
@@ -360,13 +360,13 @@ public final class TestCluster {
     return this;
   }
 
-  /** What the host of a pod says. */
+  /** Sets the addresses of a pod's Kubernetes node. */
   public TestCluster hosted(String pod, Reading<KubernetesNodeAddresses> host) {
     hosts.put(pod, host);
     return this;
   }
 
-  /** The API server does not know a kind. */
+  /** Marks a kind as not installed. */
   public TestCluster unserved(ObjectKind kind) {
     unserved = Set.of(kind);
     return this;
@@ -379,7 +379,7 @@ public final class TestCluster {
     return this;
   }
 
-  /** The StatefulSets make the claims of all pods that are there. */
+  /** Creates the PVCs of all existing pods. */
   public TestCluster claimed() {
     for (RackStatefulSet set : RackTopology.of(view()).sets()) {
       set.pods().forEach(pod -> StoredClaims.of(set.object(), pod).forEach(this::withObject));
@@ -394,12 +394,12 @@ public final class TestCluster {
     return this;
   }
 
-  /** How many pods a StatefulSet was told to have. */
+  /** Returns the replica count of a StatefulSet. */
   public int replicasOf(String set) {
     return RackTopology.of(view()).named(set).map(RackStatefulSet::replicas).orElse(0);
   }
 
-  /** Another configuration, as users change one. */
+  /** Returns the spec with a changed configuration. */
   public static ClusterSpec changed(ClusterSpec spec) {
     JsonObject config = spec.aerospikeConfig().orElseThrow();
     JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(20_000));
@@ -407,7 +407,7 @@ public final class TestCluster {
         spec.document().with("aerospikeConfig", config.with("service", service)));
   }
 
-  /** Another world of which everything can be changed by itself. */
+  /** Returns an independent copy. */
   public TestCluster copy() {
     TestCluster copy = new TestCluster(spec, copies);
     pods.forEach((name, pod) -> copy.pods.put(name, pod.copy()));
@@ -424,10 +424,7 @@ public final class TestCluster {
     return copy;
   }
 
-  /**
-   * The StatefulSets as the workload writes them; what was shrunk before stays so, and what others
-   * may evict does too, since pods and servers are left out here.
-   */
+  /** Rebuilds the StatefulSets from the spec, keeping earlier scale-downs and the PDB. */
   private void rebuild() {
     ObservedCluster bare =
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
@@ -478,19 +475,19 @@ public final class TestCluster {
     return this;
   }
 
-  /** Somebody has deleted the cluster. */
+  /** Sets the deletion timestamp. */
   public TestCluster deleting() {
     deleting = true;
     return this;
   }
 
-  /** What no watch tells, as it is looked up. */
+  /** Sets the unwatched resources. */
   public TestCluster surroundings(UnwatchedResources found) {
     surroundings = found;
     return this;
   }
 
-  /** Nodes of Kubernetes that take pods, and from where volumes are reached. */
+  /** Sets the schedulable Kubernetes nodes and the nodes that can access each volume. */
   public TestCluster machines(Set<String> open, Map<String, Set<String>> reach) {
     TreeMap<String, Reading<SortedSet<String>>> reached = new TreeMap<>();
     reach.forEach((volume, from) -> reached.put(volume, new Reading.Known<>(new TreeSet<>(from))));
@@ -531,14 +528,14 @@ public final class TestCluster {
   }
 
   /**
-   * One pass of the operator in which every step comes through. Its status is what the next one
-   * sees; what its steps do to pods is for the test to play.
+   * Runs one reconcile in which all steps succeed, and stores its status. The test must simulate
+   * the effects on pods.
    */
   public ReconcileDecision pass() {
     return pass(new StepOutcome.Done(new ResourceVersion("900")));
   }
 
-  /** One pass of the operator in which every step has this outcome. */
+  /** Runs one reconcile in which every step has this outcome. */
   public ReconcileDecision pass(StepOutcome outcome) {
     Reconciler operator = new Reconciler("test", CircuitBreakerConfig.DEFAULT);
     ReconcileDecision decision = operator.decide(view(), now);
@@ -549,7 +546,7 @@ public final class TestCluster {
     }
     if (outcome instanceof StepOutcome.Done) {
       objects = Clusters.after(view(), decision.plan().steps()).objects();
-      // Whoever writes a whole StatefulSet writes its size too.
+      // Applying a StatefulSet also sets its replica count.
       decision.plan().steps().stream()
           .filter(Step.Apply.class::isInstance)
           .forEach(step -> replicas.remove(step.target().name()));
@@ -559,7 +556,7 @@ public final class TestCluster {
     return decision;
   }
 
-  /** What the last pass came to. */
+  /** Returns the result of the last reconcile. */
   public ReconcileResult settled() {
     return settled.orElseThrow();
   }
@@ -568,7 +565,7 @@ public final class TestCluster {
     return new ReconcileContext(view(), now);
   }
 
-  /** What the operator sees. */
+  /** Returns what the operator observes. */
   public ObservedCluster view() {
     List<ObservedPod> seen = new ArrayList<>();
     pods.values().forEach(pod -> seen.add(pod.observed()));
@@ -597,7 +594,7 @@ public final class TestCluster {
     return GetConfigQuery.of(view).map(some -> view.withSettings(told(some))).orElse(view);
   }
 
-  /** What servers say of settings, as far as the test has given them any. */
+  /** Returns the runtime configuration values that the test has set. */
   private ObservedRuntimeConfig told(GetConfigQuery asked) {
     TreeMap<String, SortedMap<String, Reading<String>>> all = new TreeMap<>();
     for (AerospikeEndpoint node : asked.nodes()) {

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The gate in every small world: clusters of up to three nodes in which one fact, or two, or many
- * are negative or unknown.
+ * Runs the safety checks on clusters of up to three nodes with one, two or many bad or unknown
+ * values.
  */
 class DisruptionGuardPropertiesTest {
   private static final String LAST = "demo-0-";
 
-  /** A world in which the gate is open, what is wanted there, and everything that shuts it. */
+  /** A safe request and every degradation that must block it. */
   private record Case(
       String name, TestCluster world, DisruptionRequest request, List<Worsening> worsenings) {
     SafetyResult examine(List<Worsening> changes) {
@@ -89,7 +89,7 @@ class DisruptionGuardPropertiesTest {
   private static Case removal(int size) {
     String subject = LAST + (size - 1);
     TestCluster world = TestCluster.calm(size);
-    if (size == 2) { // the one that stays could not hold two copies
+    if (size == 2) { // The remaining node could not hold two replicas.
       oneCopy(world).annotate(DataLossOverride.ANNOTATION, "test");
     }
     return new Case(
@@ -108,14 +108,14 @@ class DisruptionGuardPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void isOpenWhenEverythingIsKnownAndGood(Case one) {
+  void passesWhenAllValuesAreKnownAndGood(Case one) {
     assertThat(one.examine(List.of())).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @ParameterizedTest
   @MethodSource("cases")
   @Tag("B090")
-  void isShutByEveryFactThatIsNegativeOrUnknown(Case one) {
+  void anyBadOrUnknownValueBlocks(Case one) {
     assertThat(one.worsenings()).hasSizeGreaterThan(30);
     for (Worsening change : relevant(one)) {
       assertThat(one.examine(List.of(change)))
@@ -126,7 +126,7 @@ class DisruptionGuardPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void isOpenedByNoSecondFactThatIsNegativeOrUnknown(Case one) {
+  void noSecondBadValueUnblocks(Case one) {
     List<Worsening> all = relevant(one);
     for (int i = 0; i < all.size(); i++) {
       for (int j = i + 1; j < all.size(); j++) {
@@ -138,10 +138,9 @@ class DisruptionGuardPropertiesTest {
     }
   }
 
-  /** Once shut it stays shut, however many facts get worse after. */
   @ParameterizedTest
   @MethodSource("cases")
-  void isNeverOpenedByMakingAFactWorse(Case one) {
+  void furtherDegradationNeverUnblocks(Case one) {
     Random chance = new Random(20_260_601);
     List<Worsening> all = relevant(one);
     for (int run = 0; run < 300; run++) {
@@ -156,11 +155,11 @@ class DisruptionGuardPropertiesTest {
   }
 
   /**
-   * A rule that no world needs would be one that nothing shows to work; {@code DisruptionGuardTest}
-   * and {@code RestartPolicyTest} have these.
+   * Shows that every check can fail. The exceptions are covered by the guard and rolling restart
+   * tests.
    */
   @Test
-  void everyRuleHasAWorldInWhichItSpeaks() {
+  void everyCheckFailsInSomeCase() {
     Set<SafetyCheck> silent = EnumSet.allOf(SafetyCheck.class);
     cases()
         .forEach(
@@ -187,7 +186,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.ENOUGH_NODES);
   }
 
-  /** A pod that serves no more is another case than a healthy one: it has its own worlds. */
+  /** Filters out the degradations that do not apply to a repair. */
   private static List<Worsening> relevant(Case one) {
     return one.worsenings().stream()
         .filter(

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the rules of the gate say, one by one. */
 class DisruptionGuardTest {
   private static final DisruptionRequest LAST_RESTARTS = restart("demo-0-2");
 
@@ -40,9 +39,9 @@ class DisruptionGuardTest {
     return DisruptionGuard.examine(cluster.view(), cluster.ledger(), request, cluster.now());
   }
 
-  /** Both would be orphans, and each alone looks like a cluster of another size. */
+  /** Both would be orphans, and each would only report a size mismatch. */
   @Test
-  void twoServersOfOneIdAreBothNamed() {
+  void namesBothPodsWithDuplicateNodeId() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").answers().set("node", "A1");
     cluster.pod("demo-0-1").answers().set("node", "A1");
@@ -67,9 +66,9 @@ class DisruptionGuardTest {
         : "";
   }
 
-  /** Unequal replication factors do it, and no command of the server ends it. */
+  /** Different replication factors cause the stall, and no info command ends it. */
   @Test
-  void aClusterInWhichNobodyMayMigrateSaysWhatEndsIt() {
+  void explainsHowToResumeStalledMigrations() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
     assertThat(text(cluster, LAST_RESTARTS)).doesNotContain("kubectl delete pod");
@@ -82,7 +81,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void anOldAnswerAfterADepartureProvesNothing() {
+  void rejectsOldClusterKeyAfterNodeLeft() {
     TestCluster cluster = TestCluster.calm(3);
     LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON);
     cluster.ledger(
@@ -95,9 +94,9 @@ class DisruptionGuardTest {
     assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
   }
 
-  /** The pod was there already when the key was read, and only the view of pods was behind. */
+  /** The pod had joined before the key was read; only the pod cache was stale. */
   @Test
-  void whatTookThePlaceOfAPodThatDidNotServeMayServeUnderTheKeyThatWasRead() {
+  void replacementOfUnreadyPodNeedsNoNewKey() {
     TestCluster cluster = TestCluster.calm(3);
     PendingDisruption repair =
         new PendingDisruption(
@@ -114,14 +113,14 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void countersThatReadZeroBeforeTheRebalanceAreNotBelieved() {
+  void ignoresZeroCountersBeforeRebalance() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").answers().set("statistics/migrate_allowed", "false");
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REBALANCED);
   }
 
   @Test
-  void takesNoSplitClusterForOne() {
+  void blocksSplitCluster() {
     TestCluster cluster = TestCluster.calm(3);
     cluster
         .pod("demo-0-0")
@@ -132,7 +131,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void oneCopyNeedsTheUsersConsentByName() {
+  void singleReplicaRequiresOverrideForNamespace() {
     String engine = "storage-engine: {type: memory, data-size: 1073741824}";
     JsonObject both =
         Doc.of(
@@ -167,7 +166,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aConsentCoversNoNamespaceThatComesLater() {
+  void overrideDoesNotCoverLaterNamespace() {
     DataLossOverride override =
         DataLossOverride.of(
             TestCluster.calm(3).annotate(DataLossOverride.ANNOTATION, "cache, ").view().resource());
@@ -178,7 +177,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void twoAtOnceNeedThreeCopies() {
+  void batchOfTwoRequiresThreeReplicas() {
     TestCluster cluster = TestCluster.calm(TestCluster.withCopies(Clusters.spec(4), 3));
     DisruptionRequest both = restart("demo-0-2", "demo-0-3");
     assertThat(against(cluster, both)).contains(SafetyCheck.REPLICA_AVAILABLE);
@@ -195,7 +194,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void servingPodsWaitForTheMaintenanceWindowAndBrokenOnesDoNot() {
+  void maintenanceWindowBlocksRestartsButNotRepairs() {
     JsonObject window =
         JsonObject.build()
             .put("days", JsonArray.ofTexts(List.of("Sat", "Sun")))
@@ -219,7 +218,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aPodThatIsAsWantedIsNeverReplacedForBeingUnready() {
+  void neverReplacesUpToDatePodForBeingUnready() {
     for (ServerContainerState state : ServerContainerState.values()) {
       TestCluster cluster = TestCluster.calm(3);
       cluster.pod("demo-0-2").server(state);
@@ -231,7 +230,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aBrokenPodIsReplacedWhileTheOthersFormOneStableCluster() {
+  void replacesUnreadyPodWhenOthersAreStable() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
@@ -239,7 +238,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aBrokenPodIsHeldWhenAsManyNodesAreLostAsThereAreCopies() {
+  void blocksRepairWhenLossesReachReplicationFactor() {
     TestCluster cluster = TestCluster.calm(4);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
@@ -254,7 +253,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aBrokenPodWhoseServerIsAMemberAllTheSameIsReplacedToo() {
+  void replacesUnreadyPodThatIsStillMember() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -268,7 +267,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aBrokenPodOfAClusterNobodyEverSawWholeIsHeldWhileItsServerMayRun() {
+  void blocksRepairOfRunningServerWithoutStableHistory() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
@@ -281,7 +280,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aClusterWhoseServersHoldRecordsIsNotNewThoughItsStatusWasLost() {
+  void clusterWithRecordsIsNotNewAfterStatusLoss() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE");
@@ -297,13 +296,13 @@ class DisruptionGuardTest {
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
-  /** The status of a cluster that was taken over: the peer has brought it about once. */
+  /** The status after a takeover: ACKO has applied the spec once. */
   private static io.acko.domain.status.ClusterStatus applied(TestCluster cluster) {
     return io.acko.domain.Statuses.applied(cluster.status(), cluster.spec().document());
   }
 
   @Test
-  void whatIsDownAnywayIsReplacedWhateverTheOthersDo() {
+  void replacesDeadPodRegardlessOfClusterHealth() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -316,16 +315,15 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void recordsInADirectoryThatDiesWithThePodKeepIt() {
+  void emptyDirDataBlocksReplacement() {
     TestCluster cluster = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
     assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
     cluster.ledger(OperatorState.EMPTY);
     assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
   }
 
-  /** A work directory that dies with the pod has no records, and must not keep a pod down. */
   @Test
-  void aDirectoryWithoutRecordsKeepsNobody() {
+  void emptyDirWithoutDataDoesNotBlock() {
     for (String elsewhere : List.of("/opt/aerospike/work", "/opt/aerospike/data2")) {
       assertThat(examine(downWithAnEmptyDirectoryAt(elsewhere), repair("demo-0-1")))
           .as(elsewhere)
@@ -361,15 +359,15 @@ class DisruptionGuardTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ENDED", "ABSENT"})
-  void aClusterThatNeverCameTogetherHasNothingToLose(ServerContainerState state) {
+  void replacesPodsOfClusterThatNeverFormed(ServerContainerState state) {
     assertThat(examine(neverWhole(state), repair("demo-0-2")))
         .isInstanceOf(SafetyResult.Safe.class);
   }
 
-  /** Clients reach a server whose probe fails, and write to it before the others are there. */
+  /** Clients can write to a server whose probe fails, before the other nodes have started. */
   @ParameterizedTest
   @EnumSource(names = {"RUNNING", "UNKNOWN"})
-  void aServerThatMayHaveTakenTheFirstWritesIsNotTakenUnasked(ServerContainerState state) {
+  void protectsServerThatMayHaveFirstWrites(ServerContainerState state) {
     TestCluster cluster = neverWhole(state);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.LOSS_HISTORY_KNOWN);
     cluster.annotate(DataLossOverride.ANNOTATION, "test");
@@ -383,7 +381,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void asManyPodsAreLeftOutOfAccountAsTheUserSaysAndNoMore() {
+  void ignoresAtMostMaxIgnorablePods() {
     for (int ignorable = 0; ignorable <= 3; ignorable++) {
       for (int waiting = 0; waiting <= 3; waiting++) {
         TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(ignorable)));
@@ -392,7 +390,7 @@ class DisruptionGuardTest {
         }
         cluster.joined("5EEE");
         boolean open = examine(cluster, restart("demo-1-3")) instanceof SafetyResult.Safe;
-        // One server alone proves nothing, however many may be left out.
+        // A single node proves nothing, however many pods may be ignored.
         assertThat(open)
             .as("%d waiting, %d ignorable", waiting, ignorable)
             .isEqualTo(waiting <= ignorable && waiting < 3);
@@ -401,7 +399,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void asManyNodesRemainAsServersWantForACluster() {
+  void scaleDownKeepsMinClusterSize() {
     JsonObject config = Clusters.config();
     JsonObject service = config.map("service").with("min-cluster-size", JsonValue.of(3));
     JsonObject desired =
@@ -412,7 +410,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void asManyNodesRemainAsServersKeepCopies() {
+  void scaleDownKeepsEnoughNodesForReplicas() {
     TestCluster cluster = TestCluster.calm(3);
     cluster
         .podNames()
@@ -428,7 +426,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aCurrentPodThatWasShutOutIsRepairedAndNoOther() {
+  void repairsOnlyOrphansAmongUpToDatePods() {
     TestCluster cluster = TestCluster.calm(3);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
     cluster
@@ -443,7 +441,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aServerThatStandsAloneForGoodIsRepairedIfNobodyHasWrittenToIt() {
+  void repairsIsolatedNodeOnlyIfEmpty() {
     TestCluster cluster = TestCluster.calm(3);
     cluster
         .pod("demo-0-2")
@@ -458,17 +456,17 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void whatServesIsNotRepaired() {
+  void doesNotRepairHealthyPod() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(Clusters.spec(3)));
     assertThat(against(cluster, repair("demo-0-2"))).containsExactly(SafetyCheck.TARGET_UNHEALTHY);
-    // One that is in a cluster of its own, and that nobody knows to have left.
+    // The pod is in a separate cluster, but no node loss is recorded.
     cluster.joined(TestCluster.KEY);
     cluster.pod("demo-0-2").answers().set("statistics/cluster_key", "A10E");
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_UNHEALTHY);
   }
 
   @Test
-  void noServerStartsWithAnotherReplicationFactor() {
+  void blocksRestartWithDifferentReplicationFactor() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.withCopies(Clusters.spec(3), 3));
     assertThat(against(cluster, LAST_RESTARTS))
         .containsExactly(SafetyCheck.REPLICATION_FACTOR_UNCHANGED);
@@ -478,7 +476,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void onlyAPodOfTheClusterIsRestarted() {
+  void restartsOnlyClusterMembers() {
     assertThat(against(TestCluster.calm(3), restart("demo-0-7")))
         .contains(SafetyCheck.TARGET_READY);
     TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of(1)));
@@ -488,7 +486,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aShareOfPodsIsRoundedDown() {
+  void roundsIgnorablePercentageDown() {
     TestCluster cluster = TestCluster.calm(ignoring(4, JsonValue.of("25%")));
     cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);
     cluster.joined("5EEE");
@@ -505,7 +503,7 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void aCrashingPodIsNoPodThatWaits() {
+  void crashingPodIsNotIgnorable() {
     TestCluster cluster = TestCluster.calm(ignoring(3, JsonValue.of(1)));
     cluster.pod("demo-1-0").down("CrashLoopBackOff: back-off 40s");
     cluster.joined("5EEE");

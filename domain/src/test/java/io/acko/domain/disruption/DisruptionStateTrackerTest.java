@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a look at a cluster adds to what is remembered of it. */
 class DisruptionStateTrackerTest {
 
   private static OperatorState follow(TestCluster cluster) {
@@ -20,7 +19,7 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void aQuietClusterAddsNothing() {
+  void idleClusterChangesNothing() {
     TestCluster cluster = TestCluster.calm(3);
     for (int hour = 0; hour < 48; hour++) {
       assertThat(follow(cluster.later(Duration.ofHours(1)))).isEqualTo(cluster.ledger());
@@ -28,7 +27,7 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void theFirstRestOfAClusterIsRememberedWithItsPods() {
+  void recordsFirstStableStateWithPods() {
     StableClusterSnapshot stable =
         follow(TestCluster.fresh(TestCluster.spec(3))).disruption().lastStable().orElseThrow();
     assertThat(stable.clusterKey()).isEqualTo(TestCluster.KEY);
@@ -36,7 +35,7 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void aClusterWithoutServersIsNeverAtRest() {
+  void clusterWithoutNodesIsNeverStable() {
     TestCluster cluster =
         TestCluster.fresh(TestCluster.spec(1)).annotate(DataLossOverride.ANNOTATION, "test");
     cluster.without("demo-0-0");
@@ -47,7 +46,7 @@ class DisruptionStateTrackerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ABSENT", "ENDED", "RUNNING", "UNKNOWN"})
-  void aNodeThatServesNoMoreIsLostUntilAllAreAtRestAgainUnderANewKey(ServerContainerState state) {
+  void unreadyNodeStaysLostUntilStableUnderNewKey(ServerContainerState state) {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").server(state);
     cluster.ledger(follow(cluster));
@@ -69,7 +68,7 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void twoNodesLostOneAfterTheOtherAreBothRememberedAlthoughEveryCounterIsZero() {
+  void recordsConsecutiveLossesDespiteZeroCounters() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.without("demo-0-1").joined("A1");
     cluster.ledger(follow(cluster));
@@ -80,19 +79,19 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void aPodThatOnlyItsProbeCalledUnreadyNeverLeft() {
+  void probeFailureAloneIsNoLastingLoss() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     cluster.ledger(follow(cluster));
     assertThat(cluster.ledger().disruption().lostNodes()).containsOnlyKeys("demo-0-1");
     cluster.pod("demo-0-1").server(ServerContainerState.READY);
     assertThat(follow(cluster).disruption().lostNodes())
-        .as("the same process, under the same key")
+        .as("same process and cluster key")
         .isEmpty();
   }
 
   @Test
-  void aServerThatStartedAgainInItsPodIsLostThoughNobodySawIt() {
+  void detectsUnobservedContainerRestart() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").answers().set("statistics/uptime", "5");
     cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "9");
@@ -100,24 +99,24 @@ class DisruptionStateTrackerTest {
   }
 
   @Test
-  void aPodThatWasMadeAnewWhileNobodyLookedIsLost() {
+  void detectsUnobservedPodReplacement() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.born("demo-0-1", 0, TestCluster.KEY);
     assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
-  void aSilentNodeIsLostWhenTheOthersTellOfAnotherCluster() {
+  void unreachableNodeIsLostWhenClusterKeyChanges() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").silent();
-    assertThat(follow(cluster).disruption().lostNodes()).as("only the line may be down").isEmpty();
+    assertThat(follow(cluster).disruption().lostNodes()).as("may be a network problem").isEmpty();
     cluster.joined("5EEE");
     cluster.pod("demo-0-1").silent();
     assertThat(follow(cluster).disruption().lostNodes()).containsOnlyKeys("demo-0-1");
   }
 
   @Test
-  void whatIsLostIsWrittenOnceAndNotAtEveryLook() {
+  void recordsLossOnlyOnce() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").down("OOMKilled");
     cluster.ledger(follow(cluster));
@@ -126,16 +125,16 @@ class DisruptionStateTrackerTest {
     }
   }
 
-  /** Or the time from which rest counts would lie a day ahead, and no drain pass until then. */
+  /** Otherwise the stable time would be a day ahead and block drains until then. */
   @Test
-  void restThatWasSeenByAClockThatIsSetBackSinceBeginsAnew() {
+  void resetsStableTimeAfterClockIsSetBack() {
     TestCluster cluster = TestCluster.calm(3).later(Duration.ofDays(-1));
     assertThat(follow(cluster).disruption().lastStable().orElseThrow().since())
         .isEqualTo(cluster.now());
   }
 
   @Test
-  void anAnnouncementThatNobodyRenewsIsForgotten() {
+  void dropsUnrenewedPendingDisruption() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec())).pass();
     assertThat(cluster.ledger().disruption().current()).isPresent();

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Servers that are no pods of the cluster, and what they do to it. */
 class ForeignNodesTest {
 
   private static TestCluster changed() {
@@ -19,7 +18,7 @@ class ForeignNodesTest {
     return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
-  /** All are at rest, one more than there are pods. */
+  /** Makes all nodes report a stable cluster with one extra member. */
   private static TestCluster joinedByAnother(TestCluster cluster) {
     for (String pod : cluster.podNames()) {
       cluster
@@ -33,7 +32,7 @@ class ForeignNodesTest {
     return cluster;
   }
 
-  /** Both are left out of every cluster: the others go on as two. */
+  /** Both nodes with the duplicate ID are excluded, and the other two form a cluster. */
   private static TestCluster withATwinOfTheFirst(TestCluster cluster) {
     cluster.joined("5EEE");
     for (String pod : cluster.podNames()) {
@@ -64,7 +63,7 @@ class ForeignNodesTest {
   }
 
   @Test
-  void oneThatJoinsIsNamedAndNoPodIsTakenBesideIt() {
+  void foreignMemberIsReportedAndBlocksDisruptions() {
     TestCluster cluster = joinedByAnother(changed());
     takesNobody(cluster);
     assertThat(held(cluster))
@@ -73,7 +72,7 @@ class ForeignNodesTest {
   }
 
   @Test
-  void oneWithTheIdOfAMemberIsNamedAndNoPodIsTakenBesideIt() {
+  void duplicateNodeIdIsReportedAndBlocksDisruptions() {
     TestCluster cluster = withATwinOfTheFirst(changed());
     takesNobody(cluster);
     assertThat(held(cluster))
@@ -83,9 +82,9 @@ class ForeignNodesTest {
             "not a pod of this cluster");
   }
 
-  /** Where nothing waits to be taken, the phase is all that anybody looks at. */
+  /** Without a pending disruption, users look only at the phase. */
   @Test
-  void aClusterThatWantsNothingSaysSoToo() {
+  void reportsForeignNodesInIdleCluster() {
     TestCluster joined = joinedByAnother(TestCluster.calm(3));
     joined.pass();
     assertThat(joined.status().phaseReason()).contains("a foreign Aerospike node");
@@ -97,16 +96,16 @@ class ForeignNodesTest {
   }
 
   @Test
-  void whetherThereIsATwinIsToBeKnown() {
+  void unknownDuplicateIdsBlockDisruptions() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").answers().forget("statistics/cluster_duplicate_nodes");
     assertThat(DisruptionGuard.rest(cluster.view(), cluster.ledger(), cluster.now()))
         .isInstanceOf(SafetyResult.Unsafe.class);
   }
 
-  /** The others count it for seconds after it has gone. */
+  /** The other nodes still count it for some seconds. */
   @Test
-  void aMemberThatHasJustLeftIsNoStranger() {
+  void recentlyRemovedMemberIsNotForeign() {
     TestCluster cluster = TestCluster.calm(4);
     cluster.without("demo-0-3").pass();
     assertThat(ForeignNodes.told(cluster.view(), cluster.ledger(), cluster.now())).isEmpty();

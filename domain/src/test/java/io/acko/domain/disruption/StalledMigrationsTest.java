@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Servers that met with unequal replication factors, and have equal ones by now. */
+/** Tests a cluster that stalled on different replication factors, which are now equal. */
 class StalledMigrationsTest {
   private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -28,7 +28,7 @@ class StalledMigrationsTest {
     return cluster;
   }
 
-  /** Whom the operator takes, and when. */
+  /** Returns the pods that are disrupted within the given time. */
   private static List<String> taken(TestCluster cluster, Duration within) {
     List<String> taken = new ArrayList<>();
     for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
@@ -42,13 +42,13 @@ class StalledMigrationsTest {
   }
 
   @Test
-  void oneIsMadeAnewSinceNothingElseFreesThem() {
+  void restartsOnePodToResumeMigrations() {
     assertThat(taken(frozen(TestCluster.calm(3)), LONG)).containsExactly("demo-0-0");
   }
 
-  /** Every cluster looks so for a moment after each change. */
+  /** Every cluster looks stalled briefly after a change. */
   @Test
-  void nobodyIsTakenBeforeItIsSureThatItLasts() {
+  void waitsForStallThreshold() {
     TestCluster cluster = frozen(TestCluster.calm(3));
     assertThat(taken(cluster, Duration.ofSeconds(110))).isEmpty();
     cluster.joined(TestCluster.KEY);
@@ -56,11 +56,9 @@ class StalledMigrationsTest {
     assertThat(taken(frozen(cluster), Duration.ofSeconds(110))).as("anew").isEmpty();
   }
 
-  /**
-   * Each leaves it open whether some record has but one copy, or whether they are frozen at all.
-   */
+  /** In each case it is unknown whether all replicas exist or the cluster is stalled. */
   @Test
-  void nobodyIsTakenUnlessAllIsAsItWasAtRest() {
+  void requiresUnchangedLastStableState() {
     Map<String, Consumer<TestCluster>> doubts =
         Map.ofEntries(
             fact("another key", "statistics/cluster_key", "5EEE", true),
@@ -100,9 +98,8 @@ class StalledMigrationsTest {
                 .forEach(pod -> cluster.pod(pod).answers().set(fact, value)));
   }
 
-  /** What the user waits for frees them by the way. */
   @Test
-  void aRestartThatIsWantedAnywayIsNotHeldUpByIt() {
+  void stallDoesNotBlockPendingRestart() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     assertThat(taken(frozen(cluster), LONG)).hasSize(1);

@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One fact of a small world that is made negative or unknown. */
+/** A change that makes one value of a test cluster bad or unknown. */
 record Worsening(String name, Consumer<TestCluster> change) {
 
-  /** What a server's facts are when they speak against a disruption, by fact. */
+  /** Info values that must block a disruption. */
   private static final Map<String, String> NEGATIVE = new LinkedHashMap<>();
 
-  /** What only a removal needs to be known or good. */
+  /** Info values that must block only a scale-down. */
   private static final Map<String, String> NEGATIVE_FOR_REMOVAL = new LinkedHashMap<>();
 
   static {
@@ -59,12 +59,12 @@ record Worsening(String name, Consumer<TestCluster> change) {
     NEGATIVE_FOR_REMOVAL.put("namespace/test/storage-engine.stop-writes-used-pct", "1");
   }
 
-  /** Everything that speaks against a restart of any pod of a world at rest. */
+  /** Returns the changes that must block a restart. */
   static List<Worsening> ofRestart(TestCluster cluster) {
     List<Worsening> all = new ArrayList<>();
     for (String pod : cluster.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
-      // A low limit alone is no news as long as clocks agree.
+      // A low limit alone is harmless without clock skew.
       NEGATIVE_BUT_FOR_REPAIR.forEach(
           (fact, value) -> {
             if (!fact.endsWith("_sec")) {
@@ -78,7 +78,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
     return all;
   }
 
-  /** Everything that speaks against stopping all pods of a world at rest. */
+  /** Returns the changes that must block hibernation. */
   static List<Worsening> ofHibernation(TestCluster cluster) {
     List<Worsening> all = new ArrayList<>(ofTime());
     for (String pod : cluster.podNames()) {
@@ -88,7 +88,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
     return all;
   }
 
-  /** Everything that speaks against the removal of a pod. */
+  /** Returns the changes that must block a scale-down. */
   static List<Worsening> ofRemoval(TestCluster cluster, String subject) {
     List<Worsening> all = new ArrayList<>(ofRestart(cluster));
     for (String pod : cluster.podNames()) {
@@ -101,7 +101,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
     return all;
   }
 
-  /** Everything that speaks against the repair of a pod whose server may run. */
+  /** Returns the changes that must block the repair of a pod whose server may be running. */
   static List<Worsening> ofRepair(TestCluster cluster, String subject) {
     List<Worsening> all = new ArrayList<>();
     for (String pod : cluster.podNames()) {
@@ -150,7 +150,7 @@ record Worsening(String name, Consumer<TestCluster> change) {
         pod + ": " + fact + " is not told", at -> answer(at, pod, facts -> facts.forget(fact)));
   }
 
-  /** A server that does not answer has no facts that could be worse. */
+  /** Does nothing if the node is unreachable. */
   private static void answer(
       TestCluster cluster, String pod, Consumer<io.acko.domain.ServerFacts> change) {
     if (cluster.podNames().contains(pod) && cluster.pod(pod).isAnswering()) {

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What containers may do where nobody says. */
 class DefaultSecurityContextTest {
   private static final JsonObject OF_ROOT =
       Doc.of(
@@ -35,7 +34,7 @@ class DefaultSecurityContextTest {
   }
 
   @Test
-  void aRootKeepsWhatFilesOfOthersNeedAndNothingElse() {
+  void rootKeepsOnlyFileCapabilities() {
     assertThat(context("{}", "{}")).isEqualTo(OF_ROOT);
     assertThat(context("{securityContext: {fsGroup: 3}}", "{}")).isEqualTo(OF_ROOT);
     assertThat(context("{securityContext: {runAsUser: 0}}", "{}")).isEqualTo(OF_ROOT);
@@ -44,7 +43,7 @@ class DefaultSecurityContextTest {
   }
 
   @Test
-  void whoIsNotToBeRootHasAllThatTheRestrictedStandardAsksFor() {
+  void nonRootMeetsRestrictedStandard() {
     assertThat(context("{securityContext: {runAsUser: 7}}", "{}"))
         .isEqualTo(nonRoot("{runAsNonRoot: true}"));
     assertThat(context("{securityContext: {runAsNonRoot: true}}", "{}")).isEqualTo(RESTRICTED);
@@ -54,7 +53,7 @@ class DefaultSecurityContextTest {
   }
 
   @Test
-  void whatTheUserSaysStaysAsItIs() {
+  void keepsUserSettings() {
     assertThat(context("{}", "{capabilities: {add: [IPC_LOCK]}}").map("capabilities"))
         .isEqualTo(Doc.of("{add: [IPC_LOCK]}"));
     assertThat(context("{}", "{allowPrivilegeEscalation: true}").text("allowPrivilegeEscalation"))
@@ -69,7 +68,7 @@ class DefaultSecurityContextTest {
         .isEmpty();
   }
 
-  /** The API server refuses privileges beside the wish that none may be gained. */
+  /** The API server rejects privileges together with allowPrivilegeEscalation: false. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -77,7 +76,7 @@ class DefaultSecurityContextTest {
         "{capabilities: {add: [SYS_ADMIN]}}",
         "{capabilities: {add: [CAP_SYS_ADMIN]}}"
       })
-  void whoMayDoAnythingIsToldNothing(String own) {
+  void privilegedContainerGetsNoDefaults(String own) {
     assertThat(context("{}", own)).isEqualTo(Doc.of(own));
   }
 
@@ -88,7 +87,7 @@ class DefaultSecurityContextTest {
     "aerospike-prometheus-exporter, containers"
   })
   @Tag("F086")
-  void everyContainerOfTheOperatorsHasOne(String name, String list) {
+  void appliesToEveryOperatorContainer(String name, String list) {
     JsonObject desired =
         TestCluster.spec(1)
             .document()

@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The exporter beside a server. */
 class ExporterTest {
 
   private static JsonObject container(String monitoring) {
@@ -32,11 +31,10 @@ class ExporterTest {
     return values.getFirst();
   }
 
-  /** It asks the port that the server has, and listens on the one that is scraped. */
   @Test
   @Tag("B103")
   @Tag("B158")
-  void itIsToldWhomToAskAndWhereToListen() {
+  void usesConfiguredPorts() {
     JsonObject exporter = container("{enabled: true, port: 9200}");
     assertThat(variable(exporter, "AS_PORT")).isEqualTo("3010");
     assertThat(variable(exporter, "AGENT_BIND_PORT")).isEqualTo("9200");
@@ -45,16 +43,16 @@ class ExporterTest {
     assertThat(exporter.at("livenessProbe", "httpGet", "port")).contains(JsonValue.of(9200));
   }
 
-  /** A server is not to leave its Service for the sake of its exporter. */
+  /** A failing exporter must not remove the server from its Service. */
   @Test
-  void nobodyAsksWhetherItIsReady() {
+  void hasNoReadinessProbe() {
     assertThat(container("{enabled: true}").get("readinessProbe")).isEmpty();
   }
 
-  /** Values without quotes crash it; and none may break out of its quotes. */
+  /** Unquoted values crash the exporter. */
   @Test
   @Tag("F147")
-  void noLabelBreaksOutOfItsLine() {
+  void quotesAndEscapesLabels() {
     JsonObject labels =
         JsonObject.ofTexts(Map.of("env", "prod", "odd", "a\"b\\c$(AS_PORT)", "zone", "eu 1"));
     JsonObject exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
@@ -63,7 +61,7 @@ class ExporterTest {
   }
 
   @Test
-  void theUsersOwnVariablesWin() {
+  void userVariablesTakePrecedence() {
     JsonObject exporter =
         container(
             "{enabled: true, env: [{name: AS_PORT, value: 1}, {name: AS_AUTH_PASSWORD,"
@@ -73,7 +71,7 @@ class ExporterTest {
   }
 
   @Test
-  void noUserOfTheDatabaseIsGivenToIt() {
+  void getsNoCredentials() {
     assertThat(container("{enabled: true}").list("env").maps())
         .noneMatch(one -> one.text("name").orElse("").startsWith("AS_AUTH"));
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script as a shell runs it, with its two directories elsewhere. */
+/** Runs the script in a shell with temporary directories. */
 class InitContainerScriptTest {
   private static final Path SHELL = Path.of("/bin/bash");
   private static final String WISH = "0123456789abcdef";
@@ -54,7 +54,7 @@ class InitContainerScriptTest {
   }
 
   @Test
-  void fillsInWhatOnlyThePodKnows() throws IOException, InterruptedException {
+  void replacesPodPlaceholders() throws IOException, InterruptedException {
     Map<String, String> pod = new TreeMap<>();
     pod.put("POD_IP", "10.0.0.7");
     pod.put("POD_NAME", "demo-1-2");
@@ -65,15 +65,15 @@ class InitContainerScriptTest {
 
   @Test
   @Tag("B106")
-  void anAddressWithColonsStaysOne() throws IOException, InterruptedException {
+  void keepsIpv6AddressIntact() throws IOException, InterruptedException {
     assertThat(filledIn("access-address MY_POD_IP\n", Map.of("POD_IP", "fd00::12")))
         .isEqualTo("access-address fd00::12\n");
   }
 
-  /** The peer fills in whatever looks like it, in the middle of the user's own names too. */
+  /** ACKO also replaces placeholders inside longer names. */
   @Test
   @Tag("F127")
-  void aLongerNameThatHoldsOneOfTheseIsTheUsersOwn() throws IOException, InterruptedException {
+  void replacesOnlyWholeWords() throws IOException, InterruptedException {
     Map<String, String> pod = Map.of("POD_NAME", "demo-1-2", "POD_IP", "10.0.0.7");
     String own = "file /d/DUMMY_POD_NAME.dat\nname MY_POD_IPS MY_ACCESS_PORT_2\n";
     assertThat(filledIn(own, pod)).isEqualTo(own);
@@ -81,10 +81,8 @@ class InitContainerScriptTest {
         .isEqualTo("file /d/demo-1-2.dat\na 10.0.0.7 10.0.0.7\n10.0.0.7\n");
   }
 
-  /** What is not there yet is waited for, and nothing else is put in its place. */
   @Test
-  void waitsUntilThePodIsToldEveryAddressThatTheFileNames()
-      throws IOException, InterruptedException {
+  void waitsForAllAccessAddresses() throws IOException, InterruptedException {
     Path told = directory.resolve("addresses");
     Files.writeString(told, "MY_ACCESS_ADDRESS=203.0.113.7");
     Thread teller =
@@ -107,7 +105,7 @@ class InitContainerScriptTest {
 
   @ParameterizedTest
   @CsvSource({"demo-0-0,0,0", "a-b-3-10-7,10,7", "x-1000000-5,1000000,5"})
-  void givesThePodTheIdThatTheOperatorExpects(String pod, int rack, int ordinal)
+  void derivesExpectedNodeId(String pod, int rack, int ordinal)
       throws IOException, InterruptedException {
     assertThat(filledIn("node-id MY_NODE_ID\n", Map.of("POD_NAME", pod)))
         .isEqualTo("node-id " + new AerospikeNodeId(rack, ordinal).text() + "\n");
@@ -115,7 +113,7 @@ class InitContainerScriptTest {
 
   @ParameterizedTest
   @CsvSource({"as made,true", "édited,false"})
-  void saysAtItsEndOfWhichWishItsFileIs(String line, boolean ofTheWish)
+  void reportsConfigHashOnExit(String line, boolean ofTheWish)
       throws IOException, InterruptedException {
     filledIn(line + "\n", Map.of());
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script as a shell runs it, with its directories elsewhere and files for devices. */
+/** Runs the script in a shell with temporary directories, and files in place of devices. */
 class VolumeInitScriptTest {
   private static final Path SHELL = Path.of("/bin/bash");
   private static final int MEBIBYTE = 1024 * 1024;
@@ -25,7 +25,7 @@ class VolumeInitScriptTest {
   private record Ended(int code, String said) {}
 
   @BeforeEach
-  void layOut() throws IOException {
+  void createDirectories() throws IOException {
     assumeTrue(Files.isExecutable(SHELL), "no bash here");
     for (String name : new String[] {"order", "etc", "volumes", "volumes/data"}) {
       Files.createDirectory(directory.resolve(name));
@@ -38,7 +38,7 @@ class VolumeInitScriptTest {
 
   @Test
   @Tag("F064")
-  void deletesEveryFileAndTheHiddenOnes() throws IOException, InterruptedException {
+  void deletesHiddenFilesToo() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
 
     assertThat(run("prepare").code()).isZero();
@@ -50,7 +50,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void emptiesAVolumeOnceInALifeOfAPod() throws IOException, InterruptedException {
+  void erasesOncePerPod() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
     run("prepare");
     write("volumes/data/test.dat", "new records");
@@ -61,7 +61,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void theWordToStartEmptiesNothing() throws IOException, InterruptedException {
+  void startCommandErasesNothing() throws IOException, InterruptedException {
     order("start");
 
     assertThat(run("prepare").code()).isZero();
@@ -72,7 +72,7 @@ class VolumeInitScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n", "garbage", "prepared 1 data=deleteFiles", "Start"})
-  void whatIsNotUnderstoodIsWaitedOut(String text) throws IOException, InterruptedException {
+  void waitsOnUnknownCommand(String text) throws IOException, InterruptedException {
     order(text);
     for (String task : new String[] {"prepare", "wait"}) {
       Process process = start(task);
@@ -83,7 +83,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void theGateStaysShutWhileVolumesAreToBeEmptied() throws IOException, InterruptedException {
+  void waitTaskBlocksDuringPrepare() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
     Process gate = start("wait");
     assertThat(gate.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
@@ -96,7 +96,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void anOrderThatComesLaterIsHeard() throws IOException, InterruptedException {
+  void readsLateCommand() throws IOException, InterruptedException {
     Process process = start("prepare");
     assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
 
@@ -106,10 +106,10 @@ class VolumeInitScriptTest {
     assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
   }
 
-  /** Emptying a disk takes hours, and a newer operator may bring another script meanwhile. */
+  /** Erasing can take hours, and an operator upgrade may replace the script meanwhile. */
   @Test
   @Tag("B049")
-  void aScriptThatChangesWhileItRunsEndsAsItBegan() throws IOException, InterruptedException {
+  void survivesScriptUpdateWhileRunning() throws IOException, InterruptedException {
     Process process = start("prepare");
     assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
     write("volumes.sh", "exit 9\n".repeat(2_000));
@@ -123,7 +123,7 @@ class VolumeInitScriptTest {
 
   @Test
   @Tag("F064")
-  void zeroesAWholeDevice() throws IOException, InterruptedException {
+  void zeroesWholeDevice() throws IOException, InterruptedException {
     device("raw", 9 * MEBIBYTE + 17);
     order("prepare 1 raw=dd");
 
@@ -133,7 +133,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void zeroesTheHeaderOfADeviceAndLeavesTheRest() throws IOException, InterruptedException {
+  void zeroesOnlyHeader() throws IOException, InterruptedException {
     device("raw", 9 * MEBIBYTE);
     order("prepare 1 raw=headerCleanup");
 
@@ -143,7 +143,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void aDeviceSmallerThanAHeaderKeepsItsSize() throws IOException, InterruptedException {
+  void keepsSizeOfSmallDevice() throws IOException, InterruptedException {
     device("raw", 4096);
     order("prepare 1 raw=headerCleanup");
 
@@ -153,7 +153,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void whatCannotBeDiscardedIsToldAndNotCalledEmpty() throws IOException, InterruptedException {
+  void reportsFailedDiscard() throws IOException, InterruptedException {
     device("raw", 4096);
     order("prepare 1 raw=blkdiscard");
 
@@ -167,7 +167,7 @@ class VolumeInitScriptTest {
 
   @Test
   @Tag("F064")
-  void severalAreEmptiedAtATimeAndEachIs() throws IOException, InterruptedException {
+  void erasesVolumesInParallel() throws IOException, InterruptedException {
     StringBuilder order = new StringBuilder("prepare 2");
     for (int i = 0; i < 5; i++) {
       device("raw" + i, 3 * MEBIBYTE);
@@ -183,7 +183,7 @@ class VolumeInitScriptTest {
   }
 
   @Test
-  void oneThatFailsIsAFailureOfAll() throws IOException, InterruptedException {
+  void failsIfAnyVolumeFails() throws IOException, InterruptedException {
     device("raw", 4096);
     order("prepare 3 missing=dd raw=dd data=dd");
 
@@ -210,7 +210,7 @@ class VolumeInitScriptTest {
     Files.write(directory.resolve("volumes").resolve(name), full);
   }
 
-  /** Where the first byte stands that is not zero, or how long the device is. */
+  /** Returns the offset of the first non-zero byte, or the device size. */
   private int firstOne(String name) throws IOException {
     byte[] bytes = Files.readAllBytes(directory.resolve("volumes").resolve(name));
     int i = 0;

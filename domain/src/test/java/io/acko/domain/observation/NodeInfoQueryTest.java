@@ -35,7 +35,7 @@ class NodeInfoQueryTest {
   }
 
   @Test
-  void everyFactIsRead() {
+  void readsEveryValue() {
     AerospikeNodeInfo node = observe();
     assertThat(node.nodeId().is("A1")).isTrue();
     assertThat(node.clusterName().is("demo")).isTrue();
@@ -62,7 +62,7 @@ class NodeInfoQueryTest {
     assertThat(unknown(node)).isEmpty();
   }
 
-  /** Every key of every answer that is read, with what is unknown when it is missing. */
+  /** Lists each info key with the value that is unknown without it. */
   @ParameterizedTest
   @CsvSource({
     "statistics, cluster_size, membership.size",
@@ -94,8 +94,7 @@ class NodeInfoQueryTest {
     "namespace/test, storage-engine.stop-writes-avail-pct, test.storage.availablePercentLimit",
     "namespace/test, stop-writes-sys-memory-pct, test.storage.systemMemoryPercentLimit"
   })
-  void aFactThatIsNotToldClearlyIsUnknownAndTakesNoOtherWithIt(
-      String command, String key, String fact) {
+  void missingOrMalformedValueAffectsNoOther(String command, String key, String fact) {
     String before = server.get(command);
     for (String odd :
         List.of("other=1;x", key.replace(";", "") + "=-1;x", key.replace(";", "") + "=;x")) {
@@ -119,7 +118,7 @@ class NodeInfoQueryTest {
     "cluster-stable:size=3;ignore-migrations=false, membership.stability",
     "namespaces, namespaces"
   })
-  void anErrorOrNothingMakesThatFactUnknownAndNoOther(String command, String fact) {
+  void failedCommandAffectsOnlyItsValue(String command, String fact) {
     for (String odd : List.of("ERROR:9:timeout", "ERROR::text", "type=unknown", " ")) {
       server.put(command, odd);
       assertThat(unknown(observe())).as(odd).containsOnlyKeys(fact);
@@ -127,14 +126,14 @@ class NodeInfoQueryTest {
   }
 
   @Test
-  void anErrorInThePlaceOfStatisticsLeavesNoneKnown() {
+  void failedStatisticsMakesAllItsValuesUnknown() {
     server.put("statistics", "ERROR:9:timeout");
     assertThat(observe().membership().unknown()).contains("statistics returned ERROR:9:timeout");
     assertThat(unknown(observe())).hasSize(11);
   }
 
   @Test
-  void aNamespaceThatIsNotAnsweredIsThereWithoutAFact() {
+  void failedNamespaceQueryKeepsNamespace() {
     server.put("namespaces", "test;other");
     server.put("namespace/other", "type=unknown");
     SortedMap<String, ObservedNamespace> told = observe().namespaces().known().orElseThrow();
@@ -146,13 +145,13 @@ class NodeInfoQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"unstable cluster", "cluster not specified size"})
-  void aClusterThatIsNotStableIsADefiniteAnswer(String why) {
+  void unstableClusterIsKnownResult(String why) {
     server.put("cluster-stable:size=3;ignore-migrations=false", "ERROR:7:" + why);
     assertThat(observe().membership().stability().is(new ClusterStability.Unstable(why))).isTrue();
   }
 
   @Test
-  void stabilityIsAskedForTheSizeThatIsWanted() {
+  void queriesStabilityForExpectedSize() {
     server.put("cluster-stable:size=4;ignore-migrations=false", "5EED");
     assertThat(
             new NodeInfoQuery(4)
@@ -163,7 +162,7 @@ class NodeInfoQueryTest {
         .isTrue();
   }
 
-  /** All facts that are unknown, by where they are, with the reason. */
+  /** Returns the reason for each unknown value, by path. */
   private static SortedMap<String, String> unknown(AerospikeNodeInfo node) {
     SortedMap<String, String> found = new TreeMap<>();
     collect("", node, found);
@@ -196,14 +195,14 @@ class NodeInfoQueryTest {
   }
 
   @Test
-  void aVersionThatNeverEndsTakesNoOtherFactWithIt() {
+  void overlongVersionAffectsNoOtherValue() {
     server.put("build", "8" + ".1".repeat(1_000_000));
     assertThat(observe().nodeId().is("A1")).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ERROR:\r4", "fail=\u2028", "ERROR:\u0085"})
-  void anErrorWithAnOddCharacterIsAnError(String told) {
+  void recognizesErrorWithUnusualCharacter(String told) {
     server.put("cluster-name", told);
     assertThat(observe().clusterName().known()).isEmpty();
   }

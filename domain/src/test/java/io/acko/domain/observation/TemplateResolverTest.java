@@ -40,7 +40,7 @@ class TemplateResolverTest {
   }
 
   @Test
-  void aSpecWithoutAReferenceUsesNoTemplateWhateverIsKept() {
+  void ignoresSnapshotWithoutReference() {
     TemplateResolver choice = new TemplateResolver(Doc.of("{size: 1}"), Optional.of(COPY), true);
 
     assertThat(choice.with(live(NEW), NOW)).isEqualTo(TemplateResolution.NONE);
@@ -48,23 +48,23 @@ class TemplateResolverTest {
   }
 
   @Test
-  void theFirstCopyIsTakenFromTheTemplateAsItIs() {
+  void takesFirstSnapshotFromTemplate() {
     assertThat(use(Optional.empty(), false, live(NEW)))
         .isEqualTo(new TemplateResolution.Applied(taken(NEW)));
   }
 
   @Test
-  void aCopyStaysInUseWhateverTheTemplateSaysSince() {
+  void keepsSnapshotAfterTemplateEdit() {
     assertThat(use(Optional.of(COPY), false, live(NEW)))
         .isEqualTo(new TemplateResolution.Applied(COPY.synced(false)));
     assertThat(use(Optional.of(COPY), false, ABSENT))
         .isEqualTo(new TemplateResolution.Applied(COPY.synced(false)));
   }
 
-  /** Every restart of the operator marked all clusters as drifted. */
+  /** Regression test: each operator restart marked all clusters as drifted. */
   @Test
   @Tag("F095")
-  void aTemplateThatWasOnlyWrittenAgainHasNotDrifted() {
+  void rewrittenTemplateHasNotDrifted() {
     assertThat(use(Optional.of(COPY), false, live(OLD)))
         .isEqualTo(new TemplateResolution.Applied(COPY));
     assertThat(use(Optional.of(COPY), false, UNREAD))
@@ -74,7 +74,7 @@ class TemplateResolverTest {
   }
 
   @Test
-  void whoAsksGetsANewCopyOnceAndTheSameIfNothingIsNew() {
+  void resyncReplacesSnapshotOnlyIfChanged() {
     assertThat(use(Optional.of(COPY), true, live(NEW)))
         .isEqualTo(new TemplateResolution.Applied(taken(NEW)));
     assertThat(use(Optional.of(taken(NEW)), true, live(NEW)))
@@ -83,19 +83,19 @@ class TemplateResolverTest {
         .isEqualTo(new TemplateResolution.Applied(COPY));
   }
 
-  /** The peer left such a cluster without any values while the annotation stayed. */
+  /** ACKO left such a cluster without template values. */
   @Test
-  void whoAsksForANewCopyOfATemplateThatIsGoneKeepsTheOldOne() {
+  void resyncOfDeletedTemplateKeepsSnapshot() {
     assertThat(use(Optional.of(COPY), true, ABSENT))
         .isEqualTo(new TemplateResolution.Applied(COPY.synced(false)));
     assertThat(use(Optional.of(COPY), true, UNREAD))
         .isEqualTo(new TemplateResolution.Applied(COPY));
   }
 
-  /** The copy of another template went on in use until an annotation was set. */
+  /** Regression test: the old snapshot stayed in use until a resync. */
   @Test
   @Tag("F096")
-  void anotherNameIsAnotherTemplateAtOnce() {
+  void newTemplateNameTakesEffectImmediately() {
     TemplateSnapshot other = new TemplateSnapshot("large", "3", THEN, true, OLD);
 
     assertThat(use(Optional.of(other), false, live(NEW)))
@@ -106,7 +106,7 @@ class TemplateResolverTest {
   }
 
   @Test
-  void aTemplateThatIsNotThereIsAwaitedByName() {
+  void reportsMissingTemplateByName() {
     for (boolean asked : List.of(false, true)) {
       assertThat(use(Optional.empty(), asked, ABSENT))
           .isEqualTo(
@@ -118,7 +118,7 @@ class TemplateResolverTest {
   }
 
   @Test
-  void aPausedClusterKeepsItsCopyWhoeverAsks() {
+  void pausedClusterIgnoresResync() {
     TemplateResolver paused =
         new TemplateResolver(SPEC.overlaidBy(Doc.of("{paused: true}")), Optional.of(COPY), true);
 

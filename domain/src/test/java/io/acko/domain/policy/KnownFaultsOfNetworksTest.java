@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Faults in how pods are reached and reach one another, each by its number. */
+/** Regression tests for known networking bugs, tagged with their IDs. */
 class KnownFaultsOfNetworksTest {
 
   private static List<JsonObject> bodies(ClusterSpec spec, ObjectKind kind) {
@@ -33,11 +33,11 @@ class KnownFaultsOfNetworksTest {
     return ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(more)));
   }
 
-  /** Not every Kubernetes calls its domain cluster.local. */
+  /** The cluster domain is not always cluster.local. */
   @Test
   @Tag("B102")
   @Tag("F126")
-  void podsFindOneAnotherInEveryDomain() {
+  void seedsWorkInAnyClusterDomain() {
     assertThat(bodies(Clusters.spec(3), ObjectKind.CONFIG_MAP))
         .extracting(map -> map.map("data").text("aerospike.conf").orElse(""))
         .hasSize(1)
@@ -50,7 +50,7 @@ class KnownFaultsOfNetworksTest {
 
   @Test
   @Tag("F128")
-  void noPortIsNamedOnWhichNoServerListens() {
+  void exposesNoUnusedPort() {
     List<JsonObject> ports =
         pod(Clusters.spec(3)).list("containers").maps().getFirst().list("ports").maps();
     assertThat(ports)
@@ -61,10 +61,10 @@ class KnownFaultsOfNetworksTest {
         .allSatisfy(service -> assertThat(JsonPrinter.print(service)).doesNotContain("3003"));
   }
 
-  /** Two pods of one cluster want the same ports of their host. */
+  /** Two pods on one Kubernetes node would need the same host ports. */
   @Test
   @Tag("F129")
-  void onTheNetworkOfItsHostAPodIsAloneOrItIsTold() {
+  void hostNetworkUsesAntiAffinityOrWarns() {
     assertThat(
             JsonPrinter.print(pod(with("{podSpec: {hostNetwork: true, multiPodPerHost: false}}"))))
         .contains("podAntiAffinity", "ClusterFirstWithHostNet");

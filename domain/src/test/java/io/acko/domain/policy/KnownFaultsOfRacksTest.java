@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Faults of the peer in how racks and their pods are made, each by its number. */
+/** Regression tests for ACKO's rack bugs, tagged with their IDs. */
 class KnownFaultsOfRacksTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -46,10 +46,10 @@ class KnownFaultsOfRacksTest {
         .toList();
   }
 
-  /** Clients leave during the sleep; what is left of the grace is for the server to write down. */
+  /** Clients disconnect during the preStop sleep. The server needs the remaining time to flush. */
   @Test
   @Tag("F028")
-  void theGraceIsLongEnoughForTheSleepBeforeTheEndAndAShortOneIsTold() {
+  void gracePeriodCoversPreStopOrWarns() {
     JsonObject pod = templates(Clusters.spec(3)).getFirst().map("spec");
     JsonObject server = pod.list("containers").maps().getFirst();
     String hibernation =
@@ -63,7 +63,7 @@ class KnownFaultsOfRacksTest {
 
   @Test
   @Tag("F049")
-  void noRackIsWithoutPodsUnlessThereAreMoreRacksThanPodsWhichIsTold() {
+  void everyRackGetsPodsOrWarns() {
     String racks = "{rackConfig: {racks: [{id: 1}, {id: 2}, {id: 3}]}}";
     for (int size = 3; size <= 8; size++) {
       assertThat(spec(size, racks).rackSizes()).allMatch(pods -> pods > 0);
@@ -72,18 +72,18 @@ class KnownFaultsOfRacksTest {
     assertThat(told(spec(2, racks))).contains("racks-without-pods");
   }
 
-  /** The peer takes the percentage of the pods that are being removed. */
+  /** ACKO takes the percentage of the pods being removed. */
   @ParameterizedTest
   @CsvSource({"50%, 4, 2", "50%, 5, 2", "100%, 3, 3", "34%, 3, 1", "2, 5, 2"})
   @Tag("F050")
-  void aPercentageIsOneOfTheRack(String share, int rack, int pods) {
+  void batchPercentageRefersToRackSize(String share, int rack, int pods) {
     assertThat(IntOrPercent.read(Optional.of(JsonValue.of(share))).orElseThrow().of(rack))
         .isEqualTo(pods);
   }
 
   @Test
   @Tag("F050")
-  void aPercentageOfTheRackIsRestartedAtOnceOnlyAsFarAsCopiesAllow() {
+  void replicationFactorLimitsBatchPercentage() {
     ClusterSpec half =
         TestCluster.withCopies(
             spec(6, "{rackConfig: {racks: [{id: 1}], rollingUpdateBatchSize: 50%}}"), 3);
@@ -111,13 +111,10 @@ class KnownFaultsOfRacksTest {
     return next(cluster, LONG).stream().filter(Step::disrupts).toList();
   }
 
-  /**
-   * A selector can never be changed, so that of the peer stays; a pod is counted to the set whose
-   * name it bears and not to whoever selects it.
-   */
+  /** Selectors are immutable, so ACKO's selector stays and matches the pods of all racks. */
   @Test
   @Tag("F051")
-  void aPodIsOfTheSetWhoseNameItBearsThoughAllSelectIt() {
+  void assignsPodToStatefulSetByName() {
     TestCluster cluster = TestCluster.calm(spec(4, "{rackConfig: {racks: [{id: 1}, {id: 11}]}}"));
     RackTopology topology = RackTopology.of(cluster.view());
     for (String pod : List.of("demo-1-0", "demo-1-1", "demo-11-0", "demo-11-1")) {
@@ -132,7 +129,7 @@ class KnownFaultsOfRacksTest {
   @Test
   @Tag("B063")
   @Tag("F052")
-  void thatRacksHoldNoReplicasIsToldAndNoServerIsGivenARack() {
+  void warnsThatRacksDoNotPlaceReplicas() {
     ClusterSpec aware = spec(4, "{rackConfig: {namespaces: [test], racks: [{id: 1}, {id: 2}]}}");
     assertThat(told(aware)).contains("racks-hold-no-replicas");
     assertThat(TestCluster.fresh(aware).view().objects().values())
@@ -144,7 +141,7 @@ class KnownFaultsOfRacksTest {
 
   @Test
   @Tag("F053")
-  void aRacksPlacementAndTheUsersAffinityBothHoldAndSoDoesOnePodPerHost() {
+  void combinesPlacementAffinityAndAntiAffinity() {
     String desired =
         "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:"
             + " [{matchExpressions: [{key: disk, operator: Exists}]}]}}}";
@@ -165,10 +162,10 @@ class KnownFaultsOfRacksTest {
     }
   }
 
-  /** What no webhook saw, as through the scale subresource. */
+  /** The scale subresource bypasses the webhook. */
   @Test
   @Tag("F054")
-  void aSizeBelowTheCopiesTakesNoPodAndKeepsNoClusterFromGoing() {
+  void sizeBelowReplicationFactorBlocksScaleDownButNotDeletion() {
     ClusterSpec three = TestCluster.withCopies(Clusters.spec(3), 3);
     ClusterSpec two = TestCluster.withCopies(Clusters.spec(2), 3);
     TestCluster cluster = threeCopies(TestCluster.calm(three)).wantingOnly(two);

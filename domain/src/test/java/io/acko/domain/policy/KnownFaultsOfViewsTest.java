@@ -27,10 +27,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Faults in the field that come of old views, each by its number. */
+/** Regression tests for known stale-cache bugs, tagged with their IDs. */
 class KnownFaultsOfViewsTest {
 
-  /** What is done when the resource of a view is on its way out. */
+  /** Returns the plan for the same observation with a deletion timestamp. */
   static ReconcilePlan goingPlan(ObservedCluster view) {
     ClusterResource there = view.resource();
     ClusterResource going =
@@ -51,7 +51,7 @@ class KnownFaultsOfViewsTest {
     return new Reconciler("test", CircuitBreakerConfig.DEFAULT).decide(view, Clusters.NOON).plan();
   }
 
-  /** Everything that is there belongs to the cluster that had the name before. */
+  /** Assigns all objects to an earlier cluster with the same name. */
   private static ObservedCluster ofAnother(ObservedCluster view) {
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     view.objects()
@@ -70,10 +70,10 @@ class KnownFaultsOfViewsTest {
         .withNodes(view.aerospike().nodes());
   }
 
-  /** Deleted in an old view, and made anew under its name since. */
+  /** The cache shows the deleted cluster, which has since been recreated. */
   @Test
   @Tag("B136")
-  void aViewInWhichTheClusterGoesTakesNothingButItsOwnFinalizer() {
+  void staleDeletionRemovesOnlyOwnFinalizer() {
     ObservedCluster view = TestCluster.calm(3).view();
     assertThat(goingPlan(view).steps())
         .singleElement()
@@ -90,7 +90,7 @@ class KnownFaultsOfViewsTest {
   @Test
   @Tag("B136")
   @Tag("B139")
-  void whatAnEarlierClusterOfTheNameHadIsNeitherTakenNorChanged() {
+  void ignoresObjectsOfEarlierClusterWithSameName() {
     ObservedCluster view = ofAnother(TestCluster.calm(3).view());
     assertThat(plan(view).steps())
         .isNotEmpty()
@@ -103,10 +103,10 @@ class KnownFaultsOfViewsTest {
                             assertThat(apply.expected()).as("only if there is none").isEmpty()));
   }
 
-  /** Kubernetes keeps claims unless a set says otherwise, which then holds for a shrink, too. */
+  /** A PVC retention policy of Delete would also apply to a scale-down. */
   @Test
   @Tag("B137")
-  void noSetLeavesItsClaimsToBeDeleted() {
+  void statefulSetRetainsPvcs() {
     JsonObject volume =
         Doc.of(
             "{storage: {volumes: [{name: d, cascadeDelete: true, source: {persistentVolume:"
@@ -124,10 +124,10 @@ class KnownFaultsOfViewsTest {
             });
   }
 
-  /** One pass writes the whole status, so what an earlier one told is carried on and not wiped. */
+  /** Each reconcile writes the whole status, so it must carry over earlier values. */
   @Test
   @Tag("B145")
-  void whatWasToldOfAPodOutlivesTheStatusOfLaterPasses() {
+  void podStatusSurvivesLaterReconciles() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     cluster.pass();
@@ -145,10 +145,9 @@ class KnownFaultsOfViewsTest {
         .isEqualTo(first.get(2).lastRestart());
   }
 
-  /** The wish of a pass is what it saw at its beginning; a status that was written changes none. */
   @Test
   @Tag("F031")
-  void aStatusThatIsWrittenInBetweenChangesNothingThatIsWanted() {
+  void statusWriteDoesNotChangeDesiredState() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     cluster.pass();

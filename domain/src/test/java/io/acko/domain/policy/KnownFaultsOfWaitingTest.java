@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Faults in what is told and counted while a cluster is not as wanted, each by its number. */
+/** Regression tests for known status reporting bugs, tagged with their IDs. */
 class KnownFaultsOfWaitingTest {
   private static final StepOutcome FAILED =
       new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom"));
@@ -27,10 +27,10 @@ class KnownFaultsOfWaitingTest {
     return cluster.status().condition(type).orElseThrow().truth();
   }
 
-  /** Records may move for a day. It is told, and counts against nobody. */
+  /** Migrations may take a day. */
   @Test
   @Tag("B086")
-  void whatTakesLongIsNoFailure() {
+  void longWaitIsNotFailure() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "4000");
@@ -45,7 +45,7 @@ class KnownFaultsOfWaitingTest {
 
   @Test
   @Tag("F006")
-  void aMistakeThatIsCorrectedIsToldNoMore() {
+  void clearsErrorAfterCorrection() {
     TestCluster cluster = TestCluster.calm(3);
     ClusterSpec good = cluster.spec();
     JsonObject config = good.aerospikeConfig().orElseThrow().with("xdr", JsonObject.EMPTY);
@@ -58,7 +58,7 @@ class KnownFaultsOfWaitingTest {
 
   @Test
   @Tag("F098")
-  void aWarningIsAConditionAndNoEventOfEachPass() {
+  void warningIsConditionNotRepeatedEvent() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(
         ClusterSpec.read(
@@ -77,9 +77,9 @@ class KnownFaultsOfWaitingTest {
     assertThat(told).noneMatch(notice -> notice.message().contains("maxUnavailable"));
   }
 
-  /** The clock was a day ahead for a moment, and a failure fell into it. */
+  /** A failure occurred while the clock was a day ahead. */
   @Test
-  void aWaitThatAWrongClockWroteIsNeitherKeptNorTold() {
+  void discardsBackoffWrittenWithWrongClock() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wantingOnly(TestCluster.changed(cluster.spec())).later(Duration.ofDays(1)).pass(FAILED);
     assertThat(cluster.status().phaseReason()).startsWith("Retrying");

@@ -34,10 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Faults of the peer and of operators in the field that no other test has in its name; each by the
- * number that it has in the lists of them.
- */
+/** Regression tests for known bugs of ACKO and other operators, tagged with their IDs. */
 class KnownFaultsTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -50,22 +47,21 @@ class KnownFaultsTest {
     return next(cluster, within).stream().filter(Step::disrupts).toList();
   }
 
-  /** The server is the container's first process, and a signal to it is a crash. */
+  /** The server is PID 1, and ACKO's warm restart signal crashes it. */
   @Test
   @Tag("B005")
   @Tag("B128")
   @Tag("F014")
   @Tag("F016")
-  void noServerIsStartedAgainInItsPod() {
+  void neverRestartsServerInPlace() {
     assertThat(Arrays.stream(Step.class.getPermittedSubclasses()).map(Class::getSimpleName))
         .noneMatch(name -> name.contains("Exec") || name.contains("Signal"));
     assertThat(disruptions(changed(3), LONG)).hasOnlyElementsOfType(Step.RestartPod.class);
   }
 
-  /** A namespace's file is the same whoever advertises it how: addresses are no difference. */
   @Test
   @Tag("F023")
-  void advertisedAddressesDoNotMakeALiveChangeARestart() {
+  void accessAddressesDoNotTurnDynamicChangeIntoRestart() {
     JsonObject access = JsonObject.build().put("accessType", "hostInternal").build();
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("aerospikeNetworkPolicy", access));
@@ -75,7 +71,7 @@ class KnownFaultsTest {
   @Test
   @Tag("B167")
   @Tag("F019")
-  void keysOfTheNetworkKeepTheirSection() {
+  void networkSettingsKeepTheirSection() {
     ClusterSpec spec = TestCluster.spec(3);
     JsonObject config = spec.aerospikeConfig().orElseThrow();
     JsonObject network = config.map("network");
@@ -98,7 +94,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("F024")
-  void noServerIsAskedForItsSettingsWhereNoneAreChangedWhileItRuns() {
+  void readsRuntimeConfigOnlyForDynamicChanges() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -107,7 +103,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("F025")
-  void aRestartIsToldOnceForEachPodThatIsTaken() {
+  void reportsEachRestartOnce() {
     TestCluster cluster = changed(3);
     List<ClusterEvent> told = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -127,7 +123,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("F026")
-  void noBudgetIsPassedOver() {
+  void respectsUserPdb() {
     assertThat(manner(changed(3))).as("the budget is its own").isEqualTo(Step.Method.DELETED);
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
@@ -139,18 +135,18 @@ class KnownFaultsTest {
     return ((Step.RestartPod) disruptions(cluster, LONG).getFirst()).manner();
   }
 
-  /** The Community Edition refuses it, so nothing relies on it and no event claims it. */
+  /** Community Edition rejects quiesce. */
   @Test
   @Tag("B011")
   @Tag("F027")
-  void noNodeIsEverToldToQuiesce() {
+  void neverSendsQuiesce() {
     assertThat(Arrays.stream(AdminCommand.class.getPermittedSubclasses()).map(Class::getSimpleName))
         .noneMatch(name -> name.contains("Quiesce"));
   }
 
   @Test
   @Tag("F042")
-  void addingARackGrowsItBeforeAnyOtherLosesAPod() {
+  void scalesUpNewRackBeforeScalingDownOthers() {
     TestCluster cluster = TestCluster.calm(racks(4, 1)).wanting(racks(4, 1, 2));
     assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
@@ -169,10 +165,10 @@ class KnownFaultsTest {
             .with("rackConfig", JsonObject.EMPTY.with("racks", JsonArray.of(racks))));
   }
 
-  /** Servers are asked without a login, which they do not have. */
+  /** Community Edition needs no login for info commands. */
   @Test
   @Tag("F045")
-  void usersInTheSpecDoNotKeepAClusterFromShrinking() {
+  void aclUsersDoNotBlockScaleDown() {
     JsonObject user =
         JsonObject.build()
             .put("name", "admin")
@@ -189,10 +185,9 @@ class KnownFaultsTest {
     assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
-  /** A correction reaches the pods that crash; no health is waited for that they keep away. */
   @Test
   @Tag("B004")
-  void aCorrectionReachesThePodThatTheMistakeBroke() {
+  void correctionReachesCrashingPod() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-2").down("CrashLoopBackOff: exit code 1");
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -201,11 +196,11 @@ class KnownFaultsTest {
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-2"));
   }
 
-  /** Loading an index may take half an hour, and is progress. */
+  /** Loading an index may take half an hour. */
   @Test
   @Tag("B007")
   @Tag("B086")
-  void aServerThatStartsForLongIsWaitedFor() {
+  void waitsForSlowStart() {
     TestCluster cluster = changed(3);
     assertThat(disruptions(cluster, LONG)).hasSize(1);
     cluster.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
@@ -218,7 +213,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("B009")
-  void theNextNodeWaitsUntilTheRecordsOfTheLastAreBack() {
+  void waitsForMigrationsBetweenRestarts() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "1");
     assertThat(disruptions(cluster, LONG)).isEmpty();
@@ -226,10 +221,10 @@ class KnownFaultsTest {
     assertThat(disruptions(cluster, LONG)).hasSize(1);
   }
 
-  /** Grown and changed in one edit: the new are born as wanted, and awaited before old ones go. */
+  /** One edit changes both the size and the configuration. */
   @Test
   @Tag("B014")
-  void newPodsAreAwaitedBeforeOldOnesAreRestarted() {
+  void awaitsNewPodsBeforeRestartingOldOnes() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(5)));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     assertThat(disruptions(cluster, LONG)).isEmpty();
@@ -241,7 +236,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("B021")
-  void noNodeLeavesWhileRecordsMove() {
+  void migrationsBlockScaleDown() {
     TestCluster cluster = shrinking(4, 3);
     cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "7");
     assertThat(disruptions(cluster, LONG)).isEmpty();
@@ -250,7 +245,7 @@ class KnownFaultsTest {
   @Test
   @Tag("B066")
   @Tag("F144")
-  void aFirstDeploymentWithABadImageIsNotCompleted() {
+  void newClusterWithBadImageIsNotCompleted() {
     TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("ImagePullBackOff: no such image"));
     cluster.pass();
@@ -260,7 +255,7 @@ class KnownFaultsTest {
 
   @Test
   @Tag("B069")
-  void theStatusNamesThePodAndWhatItWaitsForAndFollowsTheCause() {
+  void statusNamesPodAndCurrentProblem() {
     TestCluster cluster = TestCluster.fresh(TestCluster.spec(3));
     cluster.pod("demo-0-0").down("Unschedulable: no volume");
     cluster.pass();
@@ -274,10 +269,10 @@ class KnownFaultsTest {
     return cluster.status().condition(ConditionType.READY).map(Condition::message).orElse("");
   }
 
-  /** Every pod is ready for Kubernetes, and the database has split. */
+  /** All pods are ready, but Aerospike has split. */
   @Test
   @Tag("B071")
-  void aSplitClusterIsNotCompletedAndLosesNoPod() {
+  void splitClusterIsNotCompletedOrDisrupted() {
     TestCluster cluster = changed(3);
     cluster
         .pod("demo-0-2")
@@ -303,7 +298,7 @@ class KnownFaultsTest {
   @Test
   @Tag("B072")
   @Tag("F146")
-  void anotherLookAtTheSameWritesNothing() {
+  void repeatedReconcileWritesNothing() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pass();
     for (int minute = 0; minute < 10; minute++) {
@@ -315,10 +310,10 @@ class KnownFaultsTest {
     }
   }
 
-  /** Each change of a size that two owners fight for would begin a shrink. */
+  /** Two controllers compete for spec.size. */
   @Test
   @Tag("B149")
-  void aSizeThatGoesBackAndForthShrinksNothing() {
+  void flappingSizeRemovesNoPod() {
     TestCluster cluster = TestCluster.calm(5);
     for (int i = 0; i < 20; i++) {
       cluster.wanting(TestCluster.spec(i % 2 == 0 ? 3 : 5));

@@ -7,16 +7,16 @@ import io.acko.domain.plan.Step;
 import java.time.Duration;
 import java.util.List;
 
-/** Plays the removal of pods from a small world. */
+/** Simulates scale-downs of a test cluster. */
 public final class Shrinking {
   private Shrinking() {}
 
-  /** A cluster at rest that is to be smaller. */
+  /** Returns a stable cluster whose desired size was reduced. */
   public static TestCluster shrinking(int from, int to) {
     return TestCluster.calm(from).wanting(TestCluster.spec(to));
   }
 
-  /** The steps of the first pass that has some besides plain writes, within a while. */
+  /** Reconciles until a plan has steps other than plain applies, or the time is up. */
   public static List<Step> next(TestCluster cluster, Duration within) {
     Duration step = within.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
@@ -40,7 +40,7 @@ public final class Shrinking {
     return (Step.Scale) steps.getFirst();
   }
 
-  /** Plays what follows a shrink: the pod goes and the others form a cluster without it. */
+  /** Removes the pod and lets the others form a cluster without it. */
   public static void leaves(TestCluster cluster, Step.Scale step, String key) {
     String set = step.target().name();
     String pod = set + "-" + step.replicas();

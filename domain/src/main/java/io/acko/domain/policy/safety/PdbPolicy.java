@@ -20,14 +20,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps the PodDisruptionBudget: open while the cluster is at rest, closed while it is not. */
+/**
+ * Manages the PDB, which allows evictions only while the cluster is stable.
+ *
+ * <p>Kubernetes counts ready pods, and a pod is ready while it still receives migrations, so a
+ * fixed PDB would let a second drain remove the last replica. A whole rolling restart costs two
+ * writes. A plain pod deletion bypasses the PDB.
+ */
 public final class PdbPolicy implements ReconcilePolicy {
   private static final JsonValue NONE = JsonValue.of(0);
   private static final String MAX = "maxUnavailable";
 
   @Override
   public PolicyResult examine(ReconcileContext context) {
-    // Without its template nobody knows yet what the cluster is to be.
+    // The desired state is unknown without the template.
     return context.resource().template() instanceof TemplateResolution.Unavailable
         ? new PolicyResult.InSync()
         : budget(context);
@@ -71,7 +77,7 @@ public final class PdbPolicy implements ReconcilePolicy {
                 budget.ref(), new WritePrecondition(budget.uid(), budget.version()), reason));
   }
 
-  /** An announcement that is waiting for its second look outlives this write. */
+  /** Keeps a pending disruption that is awaiting confirmation. */
   private static PolicyResult kept(ReconcileContext context, List<Step> steps) {
     return steps.isEmpty() || context.ledger().disruption().current().isEmpty()
         ? PolicyResult.of(steps)
@@ -91,9 +97,7 @@ public final class PdbPolicy implements ReconcilePolicy {
     return budget.body().map("spec").get(MAX).equals(Optional.of(NONE));
   }
 
-  /**
-   * As the spec says, but never so many at once that all copies of a record could be among them.
-   */
+  /** Limits maxUnavailable so that evictions cannot remove all replicas of a record. */
   private static Manifest open(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     // A higher replication factor protects the data only after it has been applied.

@@ -23,7 +23,7 @@ final class VolumeInitCommand {
    * @param threads how many volumes are erased in parallel
    */
   static Optional<String> next(ObservedPod pod, List<VolumeInitProgress> volumes, int threads) {
-    Optional<String> current = pod.volumes().map(ObservedVolumeInit::command);
+    Optional<String> current = pod.volumes().map(ObservedVolumeInit::order);
     boolean mayGoOn = volumes.stream().allMatch(volume -> volume.isFor(pod.uid()));
     return current
         .filter(command -> mayGoOn && !command.equals(START))

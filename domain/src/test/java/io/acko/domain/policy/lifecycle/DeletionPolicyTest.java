@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 class DeletionPolicyTest {
 
-  /** A namespace that is deleted with its operator would else hang for ever. */
+  /** Otherwise deleting a namespace together with the operator would hang. */
   @Test
   @Tag("B150")
-  void onlyAClusterWithSomethingToDoAtItsEndGetsTheFinalizer() {
+  void addsFinalizerOnlyWhenCleanupIsNeeded() {
     assertThat(amendment(Clusters.spec(3), false, List.of())).isEmpty();
     assertThat(amendment(onClaims("false"), false, List.of())).isEmpty();
     assertThat(amendment(onClaims("true"), false, List.of()))
@@ -38,19 +38,19 @@ class DeletionPolicyTest {
   }
 
   @Test
-  void leavesALivingClusterWithItAlone() {
+  void keepsFinalizerOnLiveCluster() {
     assertThat(amendment(false, List.of(ObjectNames.FINALIZER))).isEmpty();
   }
 
   @Test
-  void takesItOffADyingClusterAndLeavesOtherFinalizersAlone() {
+  void removesOnlyOwnFinalizerOnDeletion() {
     assertThat(amendment(true, List.of("someone.else/finalizer", ObjectNames.FINALIZER)))
         .contains(new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER));
     assertThat(amendment(true, List.of("someone.else/finalizer"))).isEmpty();
   }
 
   @Test
-  void nothingOfAProtectedClusterGoesThoughItWasDeleted() {
+  void deletesNothingOfProtectedCluster() {
     PolicyResult result = verdict(dying(kept("true")));
     assertThat(result)
         .isInstanceOfSatisfying(

@@ -22,12 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a cluster falls asleep and wakes, pass by pass. */
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
 
   @Test
-  void allPodsStopTogetherAndNoServerTakesClientsAlone() {
+  void stopsAllPodsAfterRaisingMinClusterSize() {
     TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
 
     List<Step> steps = Shrinking.next(cluster, WHILE);
@@ -42,7 +41,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void whoSleepsKeepsItsClaimsAndIsNotLostAndCostsNothing() {
+  void hibernatedClusterKeepsPvcsAndCausesNoWrites() {
     TestCluster cluster = sleeping(3);
 
     assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
@@ -60,7 +59,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void isHeldWhereRecordsLiveInServersAloneUntilTheirUserConsents() {
+  void nonPersistentDataBlocksUntilOverridden() {
     TestCluster cluster = TestCluster.calm(3).wanting(asleep(TestCluster.spec(3)));
 
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
@@ -73,7 +72,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void wakesInTheSizeInWhichItFellAsleepAndChangesItAfterwards() {
+  void resumesAtPreviousSizeBeforeScaling() {
     for (int size : List.of(2, 5)) {
       TestCluster cluster = sleeping(3);
 
@@ -97,7 +96,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void aChangeWhileItSleepsRestartsNobody() {
+  void changeDuringHibernationCausesNoRestart() {
     TestCluster cluster = sleeping(3);
     ClusterSpec changed = TestCluster.changed(Clusters.kept(3));
 
@@ -113,7 +112,7 @@ class HibernationPolicyTest {
     assertThat(cluster.status().restarts()).as("nobody was restarted").isEmpty();
   }
 
-  /** Its user wants all three again, and their pods are there. */
+  /** Resumes the cluster and creates its three pods. */
   private static TestCluster woken(TestCluster cluster) {
     cluster.wantingOnly(Clusters.kept(3)).pass();
     comesBack(cluster);
@@ -121,7 +120,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void waitsForEachServerOnWaking() {
+  void resumeWaitsForEveryNode() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
@@ -133,9 +132,9 @@ class HibernationPolicyTest {
     assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_UP);
   }
 
-  /** Else one that starts late would wait for all long after nobody remembers that any slept. */
+  /** Otherwise a late pod would keep the raised min-cluster-size after the resume has ended. */
   @Test
-  void consentDoesNotOvertakeServersThatAreStarting() {
+  void overrideStillWaitsForStartingPods() {
     TestCluster cluster = woken(sleeping(3).annotate("acko.io/allow-data-loss", "test"));
     cluster.pod("demo-0-1").server(ServerContainerState.ABSENT);
 
@@ -147,7 +146,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void consentLetsTheOthersGoOnWithoutOneThatDoesNotComeBack() {
+  void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     assertThat(Shrinking.next(cluster, WHILE)).as("nobody has consented").isEmpty();
@@ -156,11 +155,11 @@ class HibernationPolicyTest {
     List<Step> steps = Shrinking.next(cluster, WHILE);
 
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes())
-        .as("who is down cannot be told, and must not keep the others waiting")
+        .as("commands skip the pod that is down")
         .extracting(AerospikeEndpoint::pod)
         .containsExactly("demo-0-0", "demo-0-2");
     assertThat(steps)
-        .as("its file has it wait for all, so it is to be made anew")
+        .as("the pod is marked as outdated")
         .anyMatch(
             step ->
                 step instanceof Step.Annotate(var pod, String annotation, String process, var _)
@@ -176,7 +175,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void whoWakesIsPutToSleepAgainOnlyOnceAllAreBackAndAtRest() {
+  void hibernatesAgainOnlyWhenStable() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
 
@@ -185,16 +184,16 @@ class HibernationPolicyTest {
     assertThat(condition(cluster, ConditionType.DISRUPTION_HELD).message()).contains("demo-0-1");
 
     cluster.pod("demo-0-1").server(ServerContainerState.READY).silent();
-    assertThat(Shrinking.next(cluster, WHILE)).as("nobody knows how it stands").isEmpty();
+    assertThat(Shrinking.next(cluster, WHILE)).as("the state is unknown").isEmpty();
 
     cluster.joined("BAB");
     assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=1");
     assertThat(orders(Shrinking.next(cluster, WHILE).getFirst())).contains("min-cluster-size=3");
   }
 
-  /** It could not be told to wait for the others, and would take clients without them. */
+  /** It could not be sent min-cluster-size and would accept clients alone. */
   @Test
-  void whoeverIsGoneRightBeforeAllStopHoldsThemUp() {
+  void podLostJustBeforeStopBlocksHibernation() {
     TestCluster cluster = TestCluster.calm(Clusters.kept(3)).wanting(asleep(3));
     while (cluster.ledger().hibernation().isEmpty()) {
       cluster.later(Duration.ofSeconds(5)).pass();
@@ -209,7 +208,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void whoeverComesToAHalfSleepingClusterGoesOn() {
+  void completesInterruptedHibernation() {
     TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
     assertThat(Shrinking.next(cluster, WHILE)).as("an order and two StatefulSets").hasSize(3);
     cluster.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
@@ -222,7 +221,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void aClusterWhoseWakingWasCutShortComesUpWholeBeforeItSleepsAgain() {
+  void completesInterruptedResumeBeforeHibernating() {
     TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
     Shrinking.next(cluster, WHILE);
     cluster.podNames().forEach(cluster::without);
@@ -235,7 +234,7 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void aClusterThatIsMadeAsleepHasNoPod() {
+  void clusterCreatedHibernatedHasNoPods() {
     TestCluster cluster = TestCluster.fresh(asleep(3));
     assertThat(cluster.podNames()).isEmpty();
     cluster.pass();
@@ -246,7 +245,7 @@ class HibernationPolicyTest {
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 
-  /** A cluster that sleeps, with claims that would go with pods that leave for good. */
+  /** Returns a hibernated cluster whose PVCs have cascadeDelete. */
   private static TestCluster sleeping(int size) {
     TestCluster cluster = TestCluster.calm(Clusters.kept(size)).claimed();
     cluster.wanting(asleep(size));

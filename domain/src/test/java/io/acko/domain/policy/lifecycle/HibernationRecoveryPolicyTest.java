@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class HibernationRecoveryPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
 
-  /** As after a restore from a backup: what a status says is in none. */
+  /** A backup does not contain the status. */
   @Test
-  void aClusterWhoseStatusIsLostWhileItSleepsWakesAsItFellAsleep() {
+  void resumesAtPreviousSizeAfterStatusLoss() {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
     ClusterSpec asleep = ClusterSpec.read(Clusters.kept(3).document().with("lifecycle", desired));
     TestCluster cluster = TestCluster.calm(Clusters.kept(3)).claimed().wanting(asleep);

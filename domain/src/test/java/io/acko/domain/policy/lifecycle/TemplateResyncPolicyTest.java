@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Passes over clusters that take values from a template. */
 class TemplateResyncPolicyTest {
   private static final Reconciler RECONCILIATION =
       new Reconciler("1.0.0", CircuitBreakerConfig.DEFAULT);
@@ -75,11 +74,11 @@ class TemplateResyncPolicyTest {
     return RECONCILIATION.settle(decision, done, NOON);
   }
 
-  /** The first pass forgot what came from the template. */
+  /** Regression test: the first reconcile lost the template's values. */
   @Test
   @Tag("F090")
   @Tag("F091")
-  void theFirstPassWorksWithTheValuesOfTheTemplateAndKeepsTheCopy() {
+  void firstReconcileUsesTemplateAndStoresSnapshot() {
     ReconcileDecision decision = decided(resource(ClusterStatus.NONE, false, live(SMALL)));
 
     assertThat(decision.plan().steps())
@@ -93,7 +92,7 @@ class TemplateResyncPolicyTest {
   }
 
   @Test
-  void aMissingTemplateIsAWaitThatSaysWhichAndNoFailure() {
+  void waitsForMissingTemplateAndNamesIt() {
     ReconcileDecision decision =
         decided(resource(ClusterStatus.NONE, false, new ReadResult.NotFound<>()));
 
@@ -104,7 +103,7 @@ class TemplateResyncPolicyTest {
   }
 
   @Test
-  void anEditOfTheTemplateIsToldOnceAndChangesNothing() {
+  void reportsTemplateEditOnceWithoutApplyingIt() {
     ClusterStatus kept = keeping(SMALL, true);
     ReconcileDecision decision = decided(resource(kept, false, live(LARGE)));
 
@@ -120,7 +119,7 @@ class TemplateResyncPolicyTest {
   }
 
   @Test
-  void theWishForANewCopyIsTakenAwayOnceTheStatusHasItAndNotBefore() {
+  void removesResyncAnnotationAfterSnapshotIsStored() {
     ReconcileDecision first = decided(resource(keeping(SMALL, true), true, live(LARGE)));
     assertThat(first.observed().resource().spec().size()).isEqualTo(4);
     assertThat(first.plan().steps()).noneMatch(TemplateResyncPolicyTest::takesTheWishAway);
@@ -131,9 +130,8 @@ class TemplateResyncPolicyTest {
     assertThat(second.plan().steps()).anyMatch(TemplateResyncPolicyTest::takesTheWishAway);
   }
 
-  /** A change of the template that is taken over is a change of the input. */
   @Test
-  void anotherCopyClosesABreakerThatIsOpen() {
+  void newSnapshotClosesOpenCircuitBreaker() {
     JsonObject broken = SMALL.with("image", JsonValue.of("not an image"));
     ReconcileDecision refused = decided(resource(ClusterStatus.NONE, false, live(broken)));
     assertThat(refused.course()).isInstanceOf(ReconcileMode.Invalid.class);
@@ -163,7 +161,7 @@ class TemplateResyncPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{size: null}", "{image: null}", "{storage: null}", "{}"})
-  void waitsForATemplateWhateverItIsToTell(String left) {
+  void waitsForTemplateWhicheverFieldsItProvides(String left) {
     JsonObject own = Clusters.specDocument(3).overlaidBy(Doc.of("{templateRef: {name: small}}"));
     for (String field : Doc.of(left).entries().keySet()) {
       own = own.without(field);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ConfigMapPolicyTest {
 
   @Test
-  void rendersWhatTheServerReadsWithSeedsOfEveryPod() {
+  void rendersConfigWithSeedsForEveryPod() {
     assertThat(conf(Clusters.spec(2)))
         .isEqualTo(
             """
@@ -51,12 +51,9 @@ class ConfigMapPolicyTest {
             """);
   }
 
-  /**
-   * Found by a seed: a new rack's server that knew only the pods that were to stay, while those
-   * were down, made a cluster of its own, and both took writes.
-   */
+  /** Otherwise a new rack's node forms its own cluster while the remaining pods are down. */
   @Test
-  void namesEveryPodThatIsThereAmongTheSeedsWhetherItIsToStayOrNot() {
+  void seedsIncludeSurplusPods() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(2));
     assertThat(
             cluster.pass().observed().object(new ObjectNames(Clusters.KEY).configMap(0)).stream()
@@ -67,7 +64,7 @@ class ConfigMapPolicyTest {
   }
 
   @Test
-  void writesLargeNumbersWithoutAnExponent() {
+  void writesLargeNumbersWithoutExponent() {
     JsonObject config =
         Clusters.config()
             .with(
@@ -82,7 +79,7 @@ class ConfigMapPolicyTest {
   }
 
   @Test
-  void asksForOneConfigMapPerRack() {
+  void createsOneConfigMapPerRack() {
     JsonObject racks =
         JsonObject.build()
             .put(

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Claims that an earlier pod left, which a person lets a new one have. */
+/** Tests the reuse of PVCs that a scaled-down pod left behind. */
 class HandedOverClaimsTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
@@ -31,7 +31,7 @@ class HandedOverClaimsTest {
   @Test
   @Tag("B026")
   @Tag("F062")
-  void aClaimIsEmptiedOnceForThePodThatIsNamedAndThePodIsMadeOnlyThen() {
+  void marksApprovedPvcForWipeBeforeCreatingPod() {
     TestCluster cluster = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
 
     assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
@@ -53,7 +53,7 @@ class HandedOverClaimsTest {
   }
 
   @Test
-  void nothingIsEmptiedThatNobodyNamed() {
+  void wipesNothingWithoutApproval() {
     TestCluster cluster = grown("deleteFiles");
 
     assertThat(steps(cluster)).isEmpty();
@@ -61,9 +61,9 @@ class HandedOverClaimsTest {
     assertThat(steps(cluster.annotate(StalePvcCheck.ANNOTATION, "demo-0-1"))).isEmpty();
   }
 
-  /** As when a cluster was to grow and was not, before the pod had come up. */
+  /** A scale-up was reverted before the pod started. */
   @Test
-  void aClaimOnWhichNoServerEverRanIsNoObstacle() {
+  void unusedPvcDoesNotBlockScaleUp() {
     TestCluster cluster = grown("none");
     put(
         cluster,
@@ -76,7 +76,7 @@ class HandedOverClaimsTest {
   }
 
   @Test
-  void nothingIsEmptiedWhileAServerIsSilent() {
+  void wipesNothingWhileNodeIsUnreachable() {
     TestCluster cluster = grown("deleteFiles").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
     cluster.pod("demo-0-0").silent();
 
@@ -84,16 +84,16 @@ class HandedOverClaimsTest {
   }
 
   @Test
-  void aClaimThatIsHandedOverAsItIsKeepsWhatIsOnIt() {
+  void keepsDataWithoutWipeMethod() {
     TestCluster cluster = grown("none").annotate(StalePvcCheck.ANNOTATION, "demo-0-2");
 
     assertThat(steps(cluster)).isEmpty();
     assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
   }
 
-  /** Its pods would not wait, so the old records would come back although they were to go. */
+  /** The pod would not wait for the wipe, so stale records would return. */
   @Test
-  void noPodIsMadeOntoAClaimThatIsToBeEmptiedAndCannotBe() {
+  void blocksScaleUpIfPvcCannotBeWiped() {
     TestCluster cluster =
         TestCluster.calm(spec(2, "none", "none"))
             .claimed()
@@ -107,7 +107,7 @@ class HandedOverClaimsTest {
         .hasValueSatisfying(why -> assertThat(why).contains("cannot be wiped", "Delete the PVC"));
   }
 
-  /** A cluster of two that is to have a third, whose claim an earlier third has left. */
+  /** Returns a cluster scaling from two to three pods, with a stale PVC for the third. */
   private static TestCluster grown(String wipe) {
     TestCluster cluster =
         TestCluster.calm(spec(2, "deleteFiles", wipe))

@@ -34,14 +34,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What Prometheus is told of a cluster. */
 class MonitoringPolicyTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
   private static final String ALL =
       "{monitoring: {enabled: true, serviceMonitor: {enabled: true, labels: {team: db}},"
           + " prometheusRule: {enabled: true}}}";
 
-  /** Statistics of a server of 8.1 and metrics of this operator, which are all that can be. */
+  /** The metrics that server 8.1 and this operator export. */
   private static final Set<String> METRICS =
       Set.of(
           "up",
@@ -87,7 +86,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void aClusterWithoutMonitoringHasNothingOfIt() {
+  void createsNothingWithoutMonitoring() {
     assertThat(steps(TestCluster.calm(3))).isEmpty();
     assertThat(UnwatchedResourceQuery.of(TestCluster.calm(3).view()).isEmpty()).isTrue();
     assertThat(steps(world(ALL.replaceFirst("true", "false"), new ObjectLookup.Absent())))
@@ -95,7 +94,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void everythingIsMadeOnceItsKindIsKnown() {
+  void createsAllObjectsOnceCrdsExist() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
     cluster.withoutObject(NAMES.metricsService());
     assertThat(steps(cluster))
@@ -103,7 +102,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void nothingIsWrittenOfAKindThatIsNotKnownOrWhereItIsNotClear() {
+  void skipsMissingCrdsAndFailedLookups() {
     for (ObjectLookup lookup :
         List.of(new ObjectLookup.KindUnknown(), new ObjectLookup.Unclear("forbidden"))) {
       TestCluster cluster = world(ALL, lookup);
@@ -113,7 +112,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void aMissingDefinitionIsTold() {
+  void reportsMissingCrd() {
     TestCluster cluster = world(ALL, new ObjectLookup.KindUnknown());
     cluster.pass();
     Condition told = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
@@ -126,7 +125,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void whatIsInPlaceIsWrittenNoMore() {
+  void doesNotRewriteUnchangedObjects() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
     cluster.pass();
     TestCluster then = seeing(cluster, object -> object);
@@ -136,7 +135,7 @@ class MonitoringPolicyTest {
         .isEqualTo(Status.TRUE);
   }
 
-  /** What the last pass wrote is found by its lookup. */
+  /** Makes the lookups return what the last reconcile wrote. */
   private static TestCluster seeing(
       TestCluster cluster, Function<ObservedObject, ObservedObject> otherwise) {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
@@ -151,7 +150,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void anObjectOfSomebodyElseIsLeftAloneAndToldOf() {
+  void reportsAndKeepsForeignObject() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
     cluster.pass();
     seeing(
@@ -171,7 +170,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void whatIsNotAskedForAnyMoreGoes() {
+  void deletesDisabledObjects() {
     TestCluster cluster = world(ALL, new ObjectLookup.Absent());
     cluster.pass();
     seeing(cluster, object -> object);
@@ -180,9 +179,9 @@ class MonitoringPolicyTest {
         .containsExactly("remove demo-metrics", "remove demo-monitor", "remove demo-alerts");
   }
 
-  /** Whoever takes the section out of the spec takes away what tells what to look up. */
+  /** Once the section is removed, the spec no longer says what to look up. */
   @Test
-  void whatWasLastBroughtAboutIsLookedUpUntilItHasGone() {
+  void looksUpAppliedObjectsUntilDeleted() {
     TestCluster cluster = TestCluster.calm(Clusters.spec(3));
     cluster.status(Statuses.applied(cluster.status(), spec(ALL).document()));
     assertThat(UnwatchedResourceQuery.of(cluster.view()).objects())
@@ -190,7 +189,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void ownGroupsTakeThePlaceOfTheOperators() {
+  void customRulesReplaceDefaultAlerts() {
     String own = "{name: mine, rules: [{alert: Down, expr: up == 0}]}";
     JsonObject body =
         rules(
@@ -200,13 +199,13 @@ class MonitoringPolicyTest {
     assertThat(body.map("spec").list("groups").maps()).containsExactly(Doc.of(own));
   }
 
-  /** Warnings that rest on statistics that are gone, or that always fire. */
+  /** ACKO's alerts use removed statistics or always fire. */
   @Test
   @Tag("F141")
   @Tag("F142")
   @Tag("F143")
   @Tag("F149")
-  void everyWarningRestsOnMetricsThatAreGiven() {
+  void alertsUseOnlyExistingMetrics() {
     List<JsonObject> alerts =
         rules(ALL).map("spec").list("groups").maps().getFirst().list("rules").maps();
     assertThat(alerts)
@@ -232,7 +231,7 @@ class MonitoringPolicyTest {
   }
 
   @Test
-  void onlyWhatMakesAnotherExporterMakesAnotherPod() {
+  void onlyExporterSettingsChangePodSpecHash() {
     String before = digest("{monitoring: {enabled: true}}");
     assertThat(digest(ALL)).isEqualTo(before);
     assertThat(digest("{monitoring: {enabled: false, port: 9200}}"))

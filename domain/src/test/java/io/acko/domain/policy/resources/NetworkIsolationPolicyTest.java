@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** F124, B125: who may reach the servers, and that no policy of another kind is left behind. */
+/** Covers F124 and B125. */
 class NetworkIsolationPolicyTest {
   private static final String KUBERNETES = "{networkPolicyConfig: {enabled: true}}";
   private static final String CILIUM = "{networkPolicyConfig: {enabled: true, type: cilium}}";
@@ -33,12 +33,12 @@ class NetworkIsolationPolicyTest {
       strings = {"{}", "{networkPolicyConfig: {}}", "{networkPolicyConfig: {type: cilium}}"})
   @Tag("B125")
   @Tag("F124")
-  void isNotThereUnlessAskedFor(String desired) {
+  void createsNoPolicyByDefault(String desired) {
     assertThat(steps(view(desired))).isEmpty();
   }
 
   @Test
-  void letsOnlyMembersReachThePortsByWhichANodeJoins() {
+  void restrictsHeartbeatAndFabricToMembers() {
     JsonObject spec = body(view(KUBERNETES)).map("spec");
 
     assertThat(spec.map("podSelector").map("matchLabels").texts())
@@ -58,7 +58,7 @@ class NetworkIsolationPolicyTest {
   }
 
   @Test
-  void saysTheSameToCilium() {
+  void buildsEquivalentCiliumPolicy() {
     JsonObject spec = body(view(CILIUM)).map("spec");
 
     assertThat(spec.map("endpointSelector").map("matchLabels").texts())
@@ -74,7 +74,7 @@ class NetworkIsolationPolicyTest {
   @Test
   @Tag("B103")
   @Tag("F120")
-  void opensThePortsThatTheServersOfAllRacksHave() {
+  void opensPortsOfAllRacks() {
     JsonObject spec =
         body(view(
                 "{networkPolicyConfig: {enabled: true}, monitoring: {enabled: true, port:"
@@ -90,7 +90,7 @@ class NetworkIsolationPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {KUBERNETES, CILIUM})
-  void costsOneWriteAndGoesWithTheWishForIt(String desired) {
+  void writesOnceAndDeletesWhenDisabled(String desired) {
     ObservedCluster made = made(view(desired));
     assertThat(steps(made)).isEmpty();
 
@@ -100,9 +100,9 @@ class NetworkIsolationPolicyTest {
             Step.Delete.class, step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
   }
 
-  /** The peer leaves the old one; here it goes, and not before the other is there. */
+  /** ACKO leaves the old policy behind. */
   @Test
-  void theOneOfTheOtherKindGoesOnceTheWantedOneIsThere() {
+  void deletesOtherKindAfterDesiredOneExists() {
     ObservedCluster switched = wanting(made(view(KUBERNETES)), CILIUM);
     assertThat(steps(switched))
         .singleElement()
@@ -118,7 +118,7 @@ class NetworkIsolationPolicyTest {
   }
 
   @Test
-  void aKindThatIsNotServedIsNotAskedForAndTheOldPolicyStays() {
+  void keepsOldPolicyIfCrdIsMissing() {
     ObservedCluster view =
         wanting(made(view(KUBERNETES)), CILIUM)
             .withUnserved(Set.of(ObjectKind.CILIUM_NETWORK_POLICY));
@@ -127,7 +127,7 @@ class NetworkIsolationPolicyTest {
   }
 
   @Test
-  void anothersPolicyIsLeftAlone() {
+  void keepsForeignPolicy() {
     ObservedCluster made = made(view(KUBERNETES));
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(made.objects());
     objects.replaceAll(

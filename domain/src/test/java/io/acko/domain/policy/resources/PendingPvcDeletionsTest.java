@@ -26,14 +26,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Claims of local storage, which go with a pod that is restarted on purpose. */
 class PendingPvcDeletionsTest {
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
   private static final DisruptionType RESTART =
       new DisruptionType.Restart(RestartReason.IMAGE_CHANGED);
 
   @Test
-  void theClaimsOfAPodGoRightAfterItWhenTheGateLetsItBeRestarted() {
+  void deletesLocalPvcsAfterPodInApprovedRestart() {
     TestCluster cluster = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
     cluster.wanting(
         ClusterSpec.read(
@@ -50,9 +49,9 @@ class PendingPvcDeletionsTest {
             Step.Delete.class, step -> assertThat(step.target()).isEqualTo(CLAIM));
   }
 
-  /** As after a crash in between. */
+  /** The operator crashed between the two deletions. */
   @Test
-  void theClaimsOfAPodThatIsRestartedOnPurposeGoWhileItIsOnItsWay() {
+  void deletesLocalPvcsWhileRestartedPodTerminates() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
     assertThat(steps(cluster)).as("before it is taken").isEmpty();
 
@@ -68,24 +67,24 @@ class PendingPvcDeletionsTest {
   }
 
   @Test
-  void aClaimOfAClassThatIsNotListedStays() {
+  void keepsPvcOfUnlistedStorageClass() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "another");
     cluster.pod("demo-0-2").terminating();
     assertThat(steps(cluster)).isEmpty();
   }
 
   @Test
-  void aClaimStaysWhereNobodyAskedForItsDeletion() {
+  void keepsPvcUnlessDeletionIsEnabled() {
     TestCluster cluster =
         restarting(RESTART, "demo-0-2", "local").wantingOnly(StoredClaims.local(3, "local", false));
     cluster.pod("demo-0-2").terminating();
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** A drain, a person, a crash: nobody proved that others have its records. */
+  /** After a drain, manual deletion or crash, no check has shown that replicas exist. */
   @Test
   @Tag("B020")
-  void theClaimOfAPodThatSomethingElseTakesStays() {
+  void keepsPvcOfExternallyDeletedPod() {
     TestCluster drained = TestCluster.calm(StoredClaims.local(3, "local", true)).claimed();
     drained.pod("demo-0-2").terminating();
     assertThat(steps(drained)).isEmpty();
@@ -105,7 +104,7 @@ class PendingPvcDeletionsTest {
   }
 
   @Test
-  void theClaimStaysWhenAnotherServerHasStoppedServingMeanwhile() {
+  void keepsPvcWhenAnotherPodBecomesUnready() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
     cluster.pod("demo-0-2").terminating();
     cluster.pod("demo-0-0").down("CrashLoopBackOff");
@@ -113,7 +112,7 @@ class PendingPvcDeletionsTest {
   }
 
   @Test
-  void theClaimOfAnotherClusterStays() {
+  void keepsPvcOfOtherCluster() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
     cluster.pod("demo-0-2").terminating();
     ObservedObject pvc = cluster.view().object(CLAIM).orElseThrow();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** F122, F123, B099: pods have Services of their own from before their birth to their end. */
+/** Covers F122, F123 and B099. */
 class PodServicesTest {
   private static final String ON = "{podService: {}}";
 
@@ -33,7 +33,7 @@ class PodServicesTest {
   @Tag("B099")
   @Tag("F122")
   @Tag("F123")
-  void everyPodThatIsToBeHasOneBeforeItIsThere() {
+  void createsServiceBeforePod() {
     ReconcileContext nothingYet =
         new ReconcileContext(Clusters.bare(Clusters.resource(spec(3, ON))), Clusters.NOON);
 
@@ -43,7 +43,7 @@ class PodServicesTest {
   }
 
   @Test
-  void isMadeAsThePeerMakesItSoThatATakeoverKeepsIt() {
+  void matchesAckoServiceForTakeover() {
     JsonObject body = body(TestCluster.fresh(spec(3, ON)), "demo-0-1-pod");
 
     assertThat(body.text("spec", "type")).contains("ClusterIP");
@@ -59,7 +59,7 @@ class PodServicesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ClusterIP", "NodePort", "LoadBalancer"})
-  void opensNothingButThePortForClientsWhateverItsType(String type) {
+  void exposesOnlyClientPort(String type) {
     TestCluster cluster = TestCluster.fresh(spec(1, "{podService: {serviceType: " + type + "}}"));
 
     JsonObject body = body(cluster, "demo-0-0-pod");
@@ -73,7 +73,7 @@ class PodServicesTest {
   @Test
   @Tag("B103")
   @Tag("F120")
-  void namesThePortThatTheServersHave() {
+  void usesConfiguredServicePort() {
     TestCluster cluster =
         TestCluster.fresh(
             spec(1, "{podService: {}, aerospikeConfig: {network: {service: {port: 3010}}}}"));
@@ -85,7 +85,7 @@ class PodServicesTest {
   }
 
   @Test
-  void bearsTheUsersMetadataBelowItsOwn() {
+  void operatorMetadataOverridesUserMetadata() {
     TestCluster cluster =
         TestCluster.fresh(
             spec(
@@ -101,16 +101,15 @@ class PodServicesTest {
   }
 
   @Test
-  void areWrittenOnceAndThenCostNothing() {
+  void writesServicesOnce() {
     TestCluster cluster = TestCluster.calm(spec(3, ON));
     cluster.pass();
 
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** The API server allots ports of nodes; they are nobody's wish and must stay. */
   @Test
-  void aPortOfANodeIsNoDifference() {
+  void ignoresAllocatedNodePort() {
     TestCluster cluster = TestCluster.calm(spec(1, "{podService: {serviceType: NodePort}}"));
     cluster.pass();
     ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
@@ -137,7 +136,7 @@ class PodServicesTest {
 
   @Test
   @Tag("B125")
-  void allGoWithTheWishForThem() {
+  void deletesAllWhenDisabled() {
     TestCluster cluster = TestCluster.calm(spec(3, ON));
     cluster.pass();
     cluster.wanting(spec(3, "{}"));
@@ -146,7 +145,7 @@ class PodServicesTest {
   }
 
   @Test
-  void oneStaysUntilItsPodHasLeftForGood() {
+  void keepsServiceUntilPodIsRemoved() {
     TestCluster cluster = TestCluster.calm(spec(3, ON));
     cluster.pass();
     cluster.wanting(spec(2, ON));
@@ -159,7 +158,7 @@ class PodServicesTest {
   }
 
   @Test
-  void aPodThatIsMadeAnewKeepsIts() {
+  void recreatedPodKeepsService() {
     TestCluster cluster = TestCluster.calm(spec(3, ON));
     cluster.pass();
     cluster.without("demo-0-2");
@@ -167,10 +166,10 @@ class PodServicesTest {
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** The mark and the owner tell, and no name does. */
+  /** Ownership comes from the label and the owner reference, not the name. */
   @Test
   @Tag("F048")
-  void anothersServiceIsLeftAloneWhateverItsNameAndMark() {
+  void keepsForeignService() {
     TestCluster cluster = TestCluster.calm(spec(1, ON));
     cluster.pass();
     ObservedObject ours = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();
@@ -195,9 +194,9 @@ class PodServicesTest {
     assertThat(removed(cluster)).containsExactly("demo-0-0-pod");
   }
 
-  /** It cannot be changed into one with an address, and a refused change would open the breaker. */
+  /** clusterIP is immutable, and a rejected update would open the circuit breaker. */
   @Test
-  void oneThatCannotBecomeWhatIsWantedIsMadeAnew() {
+  void recreatesHeadlessService() {
     TestCluster cluster = TestCluster.calm(spec(1, ON));
     cluster.pass();
     ObservedObject made = cluster.view().object(ObjectNames.podService("demo-0-0")).orElseThrow();

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands of the probes as a shell runs them, with a stand-in for the server's own tool. */
+/** Runs the probe commands in a shell with a fake asinfo. */
 class ProbesTest {
   @TempDir private Path folder = Path.of("");
 
-  /** A server that says of itself that it is well is not usable before it has a map. */
   @ParameterizedTest
   @CsvSource({
     "0, true",
@@ -28,7 +27,7 @@ class ProbesTest {
     "ERROR:4:unrecognized command, false",
     "'', false",
   })
-  void aServerIsReadyOnceItHasAMapOfPartitions(String generation, boolean ready) throws Exception {
+  void readyOncePartitionMapExists(String generation, boolean ready) throws Exception {
     standIn("case $6 in partition-generation) echo '" + generation + "';; *) echo ok;; esac");
 
     assertThat(succeeds("readinessProbe")).isEqualTo(ready);
@@ -36,10 +35,9 @@ class ProbesTest {
     assertThat(succeeds("livenessProbe")).isTrue();
   }
 
-  /** What the tool does where no server listens. */
   @ParameterizedTest
   @CsvSource({"startupProbe", "readinessProbe", "livenessProbe"})
-  void aServerThatIsNotThereComesThroughNoProbe(String probe) throws Exception {
+  void allProbesFailWithoutServer(String probe) throws Exception {
     standIn("echo 'could not connect' >&2; exit 1");
 
     assertThat(succeeds(probe)).isFalse();

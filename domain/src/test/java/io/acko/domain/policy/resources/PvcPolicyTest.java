@@ -25,17 +25,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the claims of a cluster. */
 class PvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
 
   @Test
-  void claimsThatAreAsTheyWereMadeAreLeftAlone() {
+  void doesNotRewriteUnchangedPvcs() {
     assertThat(steps(world("1Gi", true))).isEmpty();
   }
 
   @Test
-  void aClaimThatThePeerMadeIsMarkedAsThisClustersOwn() {
+  void labelsPvcCreatedByAcko() {
     TestCluster cluster = world("1Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
@@ -55,7 +54,7 @@ class PvcPolicyTest {
   @Test
   @Tag("B137")
   @Tag("F048")
-  void aClaimOfAnotherClusterIsNeverTouchedThoughItsNameIsTheSame() {
+  void ignoresPvcOfOtherCluster() {
     TestCluster cluster = world("1Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     cluster.withObject(
@@ -70,9 +69,8 @@ class PvcPolicyTest {
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** Of a former cluster of this name: its pod has it now, and before that nobody takes it away. */
   @Test
-  void aClaimThatAFormerClusterLeftIsMarkedAnewWithItsPodAndNotDeletedWithoutOne() {
+  void adoptsPvcOfFormerClusterOnlyWithPod() {
     TestCluster cluster = world("1Gi", true);
     TreeMap<String, String> formers =
         new TreeMap<>(Clusters.resource(cluster.spec()).names().rackLabels(0));
@@ -90,7 +88,7 @@ class PvcPolicyTest {
 
   @Test
   @Tag("F048")
-  void aClaimWithoutAMarkIsNotTakenForOursBecauseOfHowItsNameEnds() {
+  void doesNotClaimPvcByNameSuffix() {
     TestCluster cluster = world("1Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     ObjectRef other = new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, "data-x-demo-0-7");
@@ -109,7 +107,7 @@ class PvcPolicyTest {
   @Test
   @Tag("B031")
   @Tag("B036")
-  void aLargerVolumeIsAskedForAtEveryClaimAndNeverASmallerOne() {
+  void expandsButNeverShrinksPvcs() {
     TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
     assertThat(steps(cluster))
         .hasSize(3)
@@ -126,12 +124,10 @@ class PvcPolicyTest {
     }
   }
 
-  /**
-   * The set cannot be changed, and is not made anew: its pods would have no controller meanwhile.
-   */
+  /** PVC templates are immutable, and recreating the StatefulSet would orphan its pods. */
   @Test
   @Tag("B174")
-  void theStatefulSetKeepsTheSizeThatItWasMadeWith() {
+  void statefulSetKeepsOriginalPvcSize() {
     TestCluster cluster = world("1Gi", true).wantingOnly(spec(3, "2Gi", true));
     assertThat(cluster.pass().plan().steps())
         .extracting(step -> step.target().kind())
@@ -141,7 +137,7 @@ class PvcPolicyTest {
   @Test
   @Tag("B025")
   @Tag("F046")
-  void theClaimOfAPodThatLeftGoesOnceTheOthersAreAtRestWithoutIt() {
+  void deletesPvcAfterScaleDownOnceStable() {
     TestCluster cluster = world("1Gi", true).wanting(spec(2, "1Gi", true));
     Step.Scale step = rescale(cluster);
     leaves(cluster, step, "A2");
@@ -158,7 +154,7 @@ class PvcPolicyTest {
   }
 
   @Test
-  void aClaimThatIsToStayStays() {
+  void keepsPvcWithoutCascadeDelete() {
     TestCluster cluster = world("1Gi", false).wanting(spec(2, "1Gi", false));
     leaves(cluster, rescale(cluster), "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
@@ -167,7 +163,7 @@ class PvcPolicyTest {
   }
 
   @Test
-  void noClaimGoesWhileAServerIsSilentOrItsPodIsMissingThoughWanted() {
+  void keepsPvcsWhileNodeIsUnreachableOrMissing() {
     TestCluster silent = left(true);
     silent.pod("demo-0-0").silent();
     assertThat(steps(silent)).isEmpty();
@@ -176,11 +172,11 @@ class PvcPolicyTest {
     assertThat(steps(missing)).isEmpty();
   }
 
-  /** Neither the rack nor its storage is in the spec any more: the claim itself knows (F047). */
+  /** The rack's storage is no longer in the spec (F047). */
   @Test
   @Tag("B034")
   @Tag("F047")
-  void theClaimsOfARackThatIsGoneGoByWhatTheyBear() {
+  void removedRackUsesCascadeDeleteAnnotation() {
     for (boolean cascade : List.of(true, false)) {
       ObservedObject former = claim(world("1Gi", cascade), LAST);
       JsonObject rack = JsonObject.build().put("id", 7).build();
@@ -198,7 +194,7 @@ class PvcPolicyTest {
   @Tag("B154")
   @Tag("F068")
   @Tag("F069")
-  void aDeletedClusterLosesItsSetsThenItsClaimsThenItsFinalizer() {
+  void deletesStatefulSetsThenPvcsThenFinalizer() {
     TestCluster cluster = world("1Gi", true).deleting();
     Map<String, String> peers = Clusters.resource(cluster.spec()).names().labels();
     cluster.withObject(StoredClaims.labelled(claim(cluster, LAST), peers));
@@ -225,14 +221,14 @@ class PvcPolicyTest {
   }
 
   @Test
-  void aDeletedClusterWhoseClaimsAreToStayGoesAtOnce() {
+  void removesFinalizerImmediatelyWhenPvcsAreKept() {
     TestCluster cluster = world("1Gi", false).deleting();
     assertThat(cluster.pass().plan().steps())
         .hasSize(1)
         .allMatch(Step.PatchMetadata.class::isInstance);
   }
 
-  /** A cluster at rest without the last of its pods, whose claim is still there. */
+  /** Returns a stable, scaled-down cluster whose last PVC still exists. */
   private static TestCluster left(boolean cascade) {
     TestCluster two = TestCluster.calm(spec(2, "1Gi", cascade)).claimed();
     ObservedObject last = claim(world("1Gi", cascade), LAST);

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a rack has of its own reaches its objects, and none of another rack's. */
 class RackOverridesTest {
   private static final String NEXT_TO =
       "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:"
@@ -34,7 +33,7 @@ class RackOverridesTest {
         "nodeName: b | StatefulSet/demo-2 | kubernetes.io/hostname",
         "rackLabel: b | StatefulSet/demo-2 | acko.io/rack",
       })
-  void reachTheObjectsOfTheirRackAndNoOther(String own, String object, String says) {
+  void overridesAffectOnlyTheirRack(String own, String object, String says) {
     SortedMap<String, String> plain = objects("");
     SortedMap<String, String> with = objects(", " + own.replace("$NEXT_TO", NEXT_TO));
 
@@ -47,7 +46,7 @@ class RackOverridesTest {
     }
   }
 
-  /** By kind and name, as they are first made. */
+  /** Returns the initial objects by kind and name. */
   private static SortedMap<String, String> objects(String ofTheSecond) {
     JsonObject racks = Doc.of("{rackConfig: {racks: [{id: 1}, {id: 2" + ofTheSecond + "}]}}");
     SortedMap<String, String> objects = new TreeMap<>();

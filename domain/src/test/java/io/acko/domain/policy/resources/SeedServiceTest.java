@@ -14,18 +14,18 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** F122: a balancer in front of all pods, where the spec asks for one. */
+/** Covers F122. */
 class SeedServiceTest {
 
   @Test
   @Tag("F122")
-  void isNotThereUnlessAskedFor() {
+  void createsNoServiceByDefault() {
     assertThat(names(view("{}"))).containsExactly("demo");
     assertThat(names(view("{seedsFinderServices: {}}"))).containsExactly("demo");
   }
 
   @Test
-  void leadsToAllPodsOfThisClusterByTheUsualPort() {
+  void selectsAllPodsOnDefaultPort() {
     JsonObject body = body(view("{seedsFinderServices: {loadBalancer: {}}}"));
 
     assertThat(body.text("spec", "type")).contains("LoadBalancer");
@@ -39,7 +39,7 @@ class SeedServiceTest {
   }
 
   @Test
-  void hasEverythingThatIsSaidOfIt() {
+  void appliesAllSettings() {
     JsonObject body =
         body(
             view(
@@ -61,7 +61,7 @@ class SeedServiceTest {
 
   @Test
   @Tag("B125")
-  void costsOneWriteAndGoesWithTheWishForIt() {
+  void writesOnceAndDeletesWhenDisabled() {
     ObservedCluster view = view("{seedsFinderServices: {loadBalancer: {}}}");
     ObservedCluster made = Clusters.after(view, steps(view));
     assertThat(steps(made)).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ServicePolicyTest {
 
   @Test
-  void makesAHeadlessServiceThatResolvesBeforePodsAreReady() {
+  void headlessServicePublishesUnreadyPods() {
     JsonObject body = service(Clusters.specDocument(3));
     assertThat(body.text("spec", "clusterIP")).contains("None");
     assertThat(body.text("spec", "publishNotReadyAddresses")).contains("true");
@@ -27,7 +27,7 @@ class ServicePolicyTest {
 
   @Test
   @Tag("F120")
-  void namesThePortsThatTheServersHave() {
+  void usesConfiguredPorts() {
     JsonObject config =
         Doc.of(
             "{network: {service: {port: 4000}, fabric: {port: 4001}, heartbeat: {port: 4002}},"
@@ -40,7 +40,7 @@ class ServicePolicyTest {
   }
 
   @Test
-  void letsNoUsersLabelReplaceTheOperatorsOwn() {
+  void operatorLabelsOverrideUserLabels() {
     JsonObject labels =
         JsonObject.build().put("app.kubernetes.io/name", "mine").put("team", "data").build();
     JsonObject metadata = JsonObject.build().put("labels", labels).build();

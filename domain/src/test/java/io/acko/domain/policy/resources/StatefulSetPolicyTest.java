@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class StatefulSetPolicyTest {
 
   @Test
-  void spreadsPodsOverRacksWithTheRemainderFirst() {
+  void distributesRemainderToFirstRacks() {
     JsonObject racks =
         JsonObject.build()
             .put("racks", JsonArray.of(rack(1, "a"), rack(2, "b"), rack(3, "c")))
@@ -38,7 +38,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void joinsARacksPlacementWithTheUsersAffinityInsteadOfReplacingIt() {
+  void combinesRackPlacementWithUserAffinity() {
     JsonObject expression = JsonObject.build().put("key", "disk").put("operator", "Exists").build();
     JsonObject term = JsonObject.build().put("matchExpressions", JsonArray.of(expression)).build();
     JsonObject required = JsonObject.build().put("nodeSelectorTerms", JsonArray.of(term)).build();
@@ -60,7 +60,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void attachesABlockVolumeAsADevice() {
+  void attachesBlockVolumeAsDevice() {
     JsonObject pvc = JsonObject.build().put("volumeMode", "Block").put("size", "10Gi").build();
     JsonObject volume =
         JsonObject.build()
@@ -83,7 +83,7 @@ class StatefulSetPolicyTest {
   @Test
   @Tag("B059")
   @Tag("F132")
-  void letsNoUsersLabelOrAnnotationReplaceWhatTheOperatorReliesOn() {
+  void operatorMetadataOverridesUserMetadata() {
     JsonObject metadata =
         JsonObject.build()
             .put("labels", JsonObject.build().put("acko.io/rack", "77").build())
@@ -98,7 +98,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void podsHaveTheBandwidthThatTheSpecAsksForAndNoOther() {
+  void setsOnlyRequestedBandwidthAnnotations() {
     JsonObject both = Doc.of("{bandwidthConfig: {ingress: 100M, egress: 50M}}");
     JsonObject one = Doc.of("{bandwidthConfig: {egress: 50M}}");
     JsonObject spec = Clusters.specDocument(3);
@@ -121,7 +121,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void probesAskTheServerAtThePortItHas() {
+  void probesUseConfiguredPort() {
     JsonObject port = Doc.of("{aerospikeConfig: {network: {service: {port: 4000}}}}");
     JsonObject set = statefulSets(Clusters.specDocument(3).overlaidBy(port)).getFirst();
     JsonObject server =
@@ -133,9 +133,9 @@ class StatefulSetPolicyTest {
     }
   }
 
-  /** Readiness is asked for only once the startup probe has come through, so both count. */
+  /** The readiness probe starts only after the startup probe, so both periods count. */
   @Test
-  void aUsableServerIsSeenWithinTwoSecondsAndOneThatLoadsHasAnHour() {
+  void probesDetectReadinessQuicklyAndAllowSlowStart() {
     JsonObject server =
         statefulSets(Clusters.specDocument(3))
             .getFirst()
@@ -159,7 +159,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void podsWaitForTheOperatorsWordOnlyWhereTheSpecAsksForIt() {
+  void addsReadinessGateOnlyWhenEnabled() {
     JsonObject desired = Doc.of("{podSpec: {readinessGateEnabled: true}}");
 
     assertThat(gates(Clusters.specDocument(3).overlaidBy(desired)))
@@ -173,7 +173,7 @@ class StatefulSetPolicyTest {
   }
 
   @Test
-  void theLastWordsOfAContainerThatFailsReachItsStatus() {
+  void reportsLogTailAsTerminationMessage() {
     JsonObject pod =
         statefulSets(Clusters.specDocument(3)).getFirst().map("spec").map("template").map("spec");
     for (String containers : List.of("initContainers", "containers")) {
@@ -183,9 +183,9 @@ class StatefulSetPolicyTest {
     }
   }
 
-  /** Else a view from before a growth takes all the new pods away again, past the gate. */
+  /** Otherwise a stale cache would undo a scale-up without safety checks. */
   @Test
-  void changesAStatefulSetOnlyInTheVersionWhoseNumberOfPodsItRepeats() {
+  void appliesStatefulSetWithVersionPrecondition() {
     TestCluster cluster = TestCluster.calm(3);
     ObservedCluster view = cluster.wantingOnly(TestCluster.changed(cluster.spec())).view();
 

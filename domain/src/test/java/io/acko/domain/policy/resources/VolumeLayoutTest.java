@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every source of a volume, in every container that may see it. */
 class VolumeLayoutTest {
   private static final String CONTAINERS =
       "sidecars: [{name: side, image: a, volumeMounts: [{name: own, mountPath: /own}]}], "
@@ -38,7 +37,7 @@ class VolumeLayoutTest {
           configMap | {name: c, optional: true}
           hostPath  | {path: /on/the/host, type: Directory}
           """)
-  void whatKubernetesKnowsByItselfIsPassedThroughAndSeenEverywhere(String field, String body) {
+  void passesThroughAndMountsNativeSources(String field, String body) {
     JsonObject pod = pod("{" + field + ": " + body + "}");
 
     assertThat(pod.list("volumes").maps())
@@ -47,7 +46,7 @@ class VolumeLayoutTest {
   }
 
   @Test
-  void aClaimIsSeenEverywhereAndIsNoVolumeOfThePodsOwn() {
+  void mountsPvcWithoutPodVolume() {
     JsonObject pod = pod("{persistentVolume: {size: 1Gi}}");
 
     assertThat(pod.list("volumes").maps())
@@ -57,7 +56,7 @@ class VolumeLayoutTest {
 
   @Test
   @Tag("F063")
-  void aRawDeviceIsADeviceInEveryContainer() {
+  void attachesBlockDeviceToEveryContainer() {
     JsonObject pod = pod("{persistentVolume: {size: 1Gi, volumeMode: Block}}");
 
     for (String path : List.of("aerospike-server=/a", "side=/b", "first=/c", "aerospike-init=/d")) {
@@ -72,7 +71,7 @@ class VolumeLayoutTest {
   }
 
   @Test
-  void aVolumeWithoutAnAttachmentIsSeenByNobody() {
+  void doesNotMountUnattachedVolume() {
     JsonObject pod = podOf("{name: v, source: {emptyDir: {}}}");
 
     assertThat(pod.list("volumes").maps())

@@ -15,13 +15,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An operation whose operator dies before it has written its status, at every choice of passes. */
+/** Tests an operation with every combination of lost status writes. */
 class InterruptedOperationTest {
   private static final int PASSES = 7;
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void takesEveryPodExactlyOnceWhicheverStatusesAreLost(int size) {
+  void restartsEachPodOnceDespiteLostStatusWrites(int size) {
     for (int lost = 0; lost < 1 << PASSES; lost++) {
       TestCluster cluster = asked(size);
       List<String> order = new ArrayList<>();

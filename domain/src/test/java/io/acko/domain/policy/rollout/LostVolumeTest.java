@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A pod whose local volume went with its Kubernetes node. */
+/** Tests a pod whose local volume was lost with its Kubernetes node. */
 class LostVolumeTest {
   private static final String POD = "demo-0-2";
   private static final ObjectRef CLAIM = ObjectNames.claim("data", POD);
@@ -33,7 +33,7 @@ class LostVolumeTest {
   private static final Duration WHILE = Duration.ofMinutes(5);
 
   @Test
-  void itsClaimAndThenThePodGoOnceTheOthersHoldAllRecords() {
+  void deletesPvcThenPodOnceDataIsReplicated() {
     TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
 
     List<Step> steps = Shrinking.next(cluster, WHILE);
@@ -47,28 +47,28 @@ class LostVolumeTest {
   }
 
   @Test
-  void bothStayWhileAnotherServerIsAwayThatMayHoldTheLastCopy() {
+  void waitsWhileAnotherNodeIsDown() {
     TestCluster cluster = lost(true).machines(Set.of("a", "d"), Map.of(VOLUME, Set.of()));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
-  void bothStayWhileRecordsAreStillCopied() {
+  void waitsDuringMigrations() {
     TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
     cluster.pod("demo-0-1").answers().set("statistics/migrate_partitions_remaining", "17");
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
-  /** It may come back with its disk: a node that is shut or silent is still one of them. */
+  /** A cordoned or unreachable node may return with its disk. */
   @Test
-  void bothStayWhileTheNodeIsKnownToKubernetes() {
+  void waitsWhileKubernetesNodeExists() {
     TestCluster cluster = lost(true).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of("c")));
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
-  void bothStayWhereNobodyCanTellWhichNodesReachTheVolume() {
+  void waitsWhileVolumeAffinityIsUnknown() {
     TestCluster cluster =
         lost(true)
             .surroundings(
@@ -80,13 +80,13 @@ class LostVolumeTest {
   }
 
   @Test
-  void bothStayWhereTheUserLetsNoClaimGo() {
+  void keepsPvcUnlessDeletionIsEnabled() {
     TestCluster cluster = lost(false).machines(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
   }
 
   @Test
-  void itIsAskedFromWhereAVolumeIsReachedOnlyForAPodWithoutANode() {
+  void readsVolumeAffinityOnlyForUnscheduledPods() {
     TestCluster cluster = lost(true);
     assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes()).containsExactly(VOLUME);
     assertThat(UnwatchedResourceQuery.of(lost(false).view()).volumes()).isEmpty();
@@ -94,7 +94,7 @@ class LostVolumeTest {
     assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes()).isEmpty();
   }
 
-  /** The node c is gone: its pod was made anew and finds no place, and the others go on. */
+  /** Kubernetes node c is gone, and its recreated pod cannot be scheduled. */
   private static TestCluster lost(boolean releases) {
     TestCluster cluster = TestCluster.calm(StoredClaims.local(3, "local", releases)).claimed();
     cluster.pod("demo-0-0").on("a");

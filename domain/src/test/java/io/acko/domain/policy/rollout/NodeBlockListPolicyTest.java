@@ -26,12 +26,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How pods leave nodes that the user lists. */
 class NodeBlockListPolicyTest {
   private static final Set<String> NODES = Set.of("a", "b", "c", "d");
   private static final Duration SOON = Duration.ofSeconds(6);
 
-  /** Three pods on the nodes a, b and c; the user has just listed some. */
+  /** Returns three pods on Kubernetes nodes a, b and c, with the given nodes blocked. */
   private static TestCluster blocking(String... nodes) {
     return blocking(Clusters.spec(3), nodes);
   }
@@ -58,7 +57,7 @@ class NodeBlockListPolicyTest {
         .toList();
   }
 
-  /** Whom the next passes take, some seconds apart. */
+  /** Returns the pods that the next few reconciles disrupt. */
   private static List<String> takenSoon(TestCluster cluster) {
     for (int i = 0; i < 8; i++) {
       List<String> taken = taken(cluster.pass());
@@ -75,21 +74,20 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void whoIsElsewhereIsLeftAlone() {
+  void keepsPodsOnOtherNodes() {
     assertThat(new NodeBlockListPolicy().examine(blocking("d").situation()))
         .isInstanceOf(PolicyResult.InSync.class);
   }
 
-  /** A list that changes must not roll a cluster: the hash of a pod knows nothing of it. */
   @Test
-  void theListIsNoPartOfWhatAPodIsMadeOf() {
+  void blockListIsNotInPodSpecHash() {
     ClusterSpec spec = Clusters.spec(3);
     assertThat(PodSpecHash.digest(listing(spec, "a", "b"), Rack.IMPLICIT))
         .isEqualTo(PodSpecHash.digest(spec, Rack.IMPLICIT));
   }
 
   @Test
-  void aMoveIsAnnouncedAndBegunOnlyAtASecondLook() {
+  void movesOnlyAfterConfirmation() {
     TestCluster cluster = blocking("b");
     assertThat(taken(cluster.pass())).isEmpty();
     assertThat(cluster.ledger().disruption().current().orElseThrow().type())
@@ -101,7 +99,7 @@ class NodeBlockListPolicyTest {
 
   @Test
   @Tag("F131")
-  void podsLeaveOneAfterTheOther() {
+  void movesPodsOneAtATime() {
     TestCluster cluster = blocking("a", "b", "c");
     assertThat(takenSoon(cluster)).containsExactly("demo-0-2");
 
@@ -117,7 +115,7 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void nobodyMovesWhileAnyServerLeavesAnythingOpen() {
+  void unknownValueBlocksMove() {
     TestCluster cluster = blocking("b");
     cluster.pod("demo-0-0").silent();
     for (int i = 0; i < 5; i++) {
@@ -127,14 +125,14 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void nobodyMovesWhereNoOtherNodeTakesPods() {
+  void waitsWithoutEligibleNode() {
     TestCluster cluster = blocking("b").machines(Set.of("b"), Map.of());
     assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
     assertThat(held(cluster).awaited().message()).contains("demo-0-1", "no other Kubernetes node");
   }
 
   @Test
-  void nobodyMovesWhereEveryOtherNodeHasAPodAndOnlyOneIsAllowedOnEach() {
+  void waitsWhenAntiAffinityLeavesNoNode() {
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
@@ -145,15 +143,15 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void nobodyMovesWhileItIsNotKnownWhatOtherNodesThereAre() {
+  void waitsWhileNodeListIsUnknown() {
     TestCluster cluster = blocking("b").surroundings(UnwatchedResources.UNASKED);
     assertThat(held(cluster).awaited().reason()).isEqualTo("NoEligibleNode");
   }
 
-  /** A pod on a local volume would come back to nowhere, or be deleted for ever. */
+  /** The pod would stay Pending or be deleted repeatedly. */
   @Test
   @Tag("B033")
-  void aPodWhoseClaimIsReachedFromItsNodeAloneStaysThere() {
+  void keepsPodWithNodeLocalPvc() {
     TestCluster cluster = withClaims("b");
     assertThat(UnwatchedResourceQuery.of(cluster.view()).volumes())
         .containsExactly("pv-data-demo-0-1");
@@ -167,7 +165,7 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void aPodWhoseClaimIsReachedFromAnotherNodeMoves() {
+  void movesPodWithAccessiblePvc() {
     TestCluster cluster = withClaims("b");
     cluster.machines(NODES, Map.of("pv-data-demo-0-1", Set.of("b", "d")));
     assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
@@ -198,9 +196,9 @@ class NodeBlockListPolicyTest {
         pvc.body().with("spec", spec));
   }
 
-  /** The next would not be where this one is, so that it is no use to wait for its health. */
+  /** The replacement runs elsewhere, so waiting for this pod is pointless. */
   @Test
-  void aPodWhoseServerIsDownOnAListedNodeIsMadeAnewElsewhere() {
+  void replacesDeadPodOnBlockedNode() {
     TestCluster cluster = blocking("b");
     cluster.pod("demo-0-1").down("Error: disk is gone");
     cluster
@@ -220,7 +218,7 @@ class NodeBlockListPolicyTest {
   }
 
   @Test
-  void nobodyIsAskedWhereNoPodIsToMove() {
+  void readsNoNodesWhenNoPodMustMove() {
     assertThat(UnwatchedResourceQuery.of(blocking("d").view()).isEmpty()).isTrue();
     assertThat(UnwatchedResourceQuery.of(blocking("b").view()).machines()).isTrue();
   }

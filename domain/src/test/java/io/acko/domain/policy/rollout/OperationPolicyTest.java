@@ -39,11 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How an operation on demand reaches its pods, pass by pass. */
 class OperationPolicyTest {
 
   @Test
-  void nothingIsDoneWhereNothingIsAskedFor() {
+  void doesNothingWithoutOperation() {
     TestCluster cluster = TestCluster.calm(3);
     assertThat(new OperationPolicy().examine(cluster.situation()))
         .isInstanceOf(PolicyResult.InSync.class);
@@ -53,7 +52,7 @@ class OperationPolicyTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyPodIsMadeAnewOnceOneAfterTheOtherAndTheReasonIsTold(OperationKind kind) {
+  void restartsEachPodOnceWithReason(OperationKind kind) {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(asking(cluster.spec(), kind, "one"));
     List<String> order = new ArrayList<>();
@@ -76,11 +75,11 @@ class OperationPolicyTest {
                     .contains(RestartReason.of(kind)));
   }
 
-  /** A signal to the server is a crash in the Community Edition. */
+  /** ACKO's signal crashes a Community Edition server. */
   @Test
   @Tag("B005")
   @Tag("F016")
-  void aWarmRestartIsACleanOneAndSaysSo() {
+  void warmRestartIsReportedAsCleanRestart() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(asking(cluster.spec(), OperationKind.WARM_RESTART, "one", "demo-0-1"));
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
@@ -89,7 +88,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void onlyThePodsThatAreNamedAreTaken() {
+  void restartsOnlyListedPods() {
     TestCluster cluster = asked(3, "demo-0-1");
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
     comesBack(cluster, "demo-0-1", "A1");
@@ -99,7 +98,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void whoIsAskedForIsWrittenDownBeforeAnyoneIsTaken() {
+  void recordsPodsBeforeFirstRestart() {
     TestCluster cluster = asked(3);
     assertThat(taken(cluster.pass())).isEmpty();
     assertThat(run(cluster).due()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
@@ -107,11 +106,10 @@ class OperationPolicyTest {
         .containsOnlyKeys("demo-0-2");
   }
 
-  /** What restarts wait for, these wait for: the gate is the same. */
   @Test
   @Tag("B012")
   @Tag("F111")
-  void theNextPodWaitsUntilTheOneBeforeServesAndNothingMigrates() {
+  void waitsForReadinessAndMigrationsBetweenPods() {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
     cluster.pod("demo-0-2").terminating();
@@ -127,7 +125,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aCompletedOperationThatStaysInTheSpecDoesNothingMoreAndWritesNothing() {
+  void completedOperationCausesNoWrites() {
     TestCluster cluster = asked(3, "demo-0-1");
     takenWithin(cluster, LONG);
     comesBack(cluster, "demo-0-1", "A1");
@@ -140,7 +138,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aPodThatARolloutMakesAnewMeanwhileIsDone() {
+  void podReplacedByRolloutCountsAsDone() {
     TestCluster cluster = asked(3, "demo-0-0", "demo-0-2");
     cluster.pass();
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -158,7 +156,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aShrinkGoesFirstAndTakesItsPodOutOfTheOperation() {
+  void scaleDownRunsFirstAndRemovesPodFromOperation() {
     TestCluster cluster = TestCluster.calm(4);
     cluster.wanting(restart(TestCluster.spec(3), "one"));
     Step.Scale first = rescale(cluster);
@@ -168,10 +166,10 @@ class OperationPolicyTest {
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
   }
 
-  /** The peer's holds up restarts, users and the status for ever, and may not be taken away. */
+  /** In ACKO, a failed operation blocks everything else and cannot be removed. */
   @Test
   @Tag("F110")
-  void aPodThatDoesNotComeUpEndsTheOperationAndIsNamed() {
+  void failedPodEndsOperationAndIsNamed() {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
     cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff: exit code 1");
@@ -193,7 +191,7 @@ class OperationPolicyTest {
         .isEqualTo(removedFirst(cluster));
   }
 
-  /** The broken pod is removed rather than evicted, which is no disruption. */
+  /** The unhealthy pod is deleted rather than evicted. */
   private static List<String> removedFirst(TestCluster cluster) {
     assertThat(cluster.ledger().disruption().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
@@ -202,7 +200,7 @@ class OperationPolicyTest {
 
   @Test
   @Tag("F112")
-  void aPodThatComesUpLateIsDoneAndNotFailed() {
+  void latePodCompletes() {
     TestCluster cluster = asked(3, "demo-0-2");
     takenWithin(cluster, LONG);
     cluster.born("demo-0-2", 0, "0").down("ErrImagePull");
@@ -215,7 +213,7 @@ class OperationPolicyTest {
 
   @Test
   @Tag("F112")
-  void aPodThatIsUnknownIsToldAndTheOthersAreRestarted() {
+  void reportsUnknownPodAndRestartsOthers() {
     TestCluster cluster = asked(3, "demo-0-7", "demo-0-1", "other");
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
     comesBack(cluster, "demo-0-1", "A1");
@@ -228,7 +226,7 @@ class OperationPolicyTest {
 
   @Test
   @Tag("F112")
-  void anOperationOfUnknownPodsAloneIsNoSuccess() {
+  void failsWithOnlyUnknownPods() {
     TestCluster cluster = asked(3, "demo-0-7");
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(run(cluster).stage()).isEqualTo(Stage.ERROR);
@@ -236,7 +234,7 @@ class OperationPolicyTest {
 
   @Test
   @Tag("F113")
-  void anOperationThatIsTakenOutOfTheSpecIsForgottenHoweverFarItCame() {
+  void discardsOperationRemovedFromSpec() {
     TestCluster cluster = asked(3);
     takenWithin(cluster, LONG);
     comesBack(cluster, "demo-0-2", "A1");
@@ -248,7 +246,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void anotherIdIsAnotherOperation() {
+  void newIdStartsNewOperation() {
     TestCluster cluster = asked(3, "demo-0-1");
     takenWithin(cluster, LONG);
     comesBack(cluster, "demo-0-1", "A1");
@@ -258,9 +256,9 @@ class OperationPolicyTest {
     assertThat(run(cluster).id()).isEqualTo("two");
   }
 
-  /** Its pods are all newer than the wish. */
+  /** Its pods are all newer than the request. */
   @Test
-  void aClusterThatIsCreatedWithAnOperationIsNotRestarted() {
+  void doesNotRestartNewCluster() {
     TestCluster cluster = TestCluster.fresh(restart(TestCluster.spec(3), "one"));
     List<String> pods = cluster.podNames();
     pods.forEach(cluster::without);
@@ -275,7 +273,7 @@ class OperationPolicyTest {
   @EnumSource(
       value = Stage.class,
       names = {"COMPLETED", "ERROR"})
-  void whatThePeerHasEndedIsNotDoneAgain(Stage ended) {
+  void doesNotRepeatOperationFinishedByAcko(Stage ended) {
     TestCluster cluster = TestCluster.calm(3);
     cluster.ledger(cluster.ledger().withOperation(Optional.of(peers(ended, "demo-0-2"))));
     cluster.wanting(restart(cluster.spec(), "one"));
@@ -284,7 +282,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void whatThePeerHasLeftHalfDoneGoesOnWithTheOtherPods() {
+  void continuesOperationStartedByAcko() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.ledger(
         cluster.ledger().withOperation(Optional.of(peers(Stage.IN_PROGRESS, "demo-0-2"))));
@@ -293,7 +291,7 @@ class OperationPolicyTest {
     assertThat(run(cluster).due()).containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
-  /** As the peer writes it, which knows no pods that are due. */
+  /** Returns the status as ACKO writes it, without pending pods. */
   private static OperationState peers(Stage stage, String done) {
     return new OperationState(
         "one",
@@ -306,7 +304,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aPausedClusterIsLeftAlone() {
+  void doesNothingWhilePaused() {
     TestCluster cluster = asked(3);
     cluster.wanting(ClusterSpec.read(cluster.spec().document().with("paused", JsonValue.of(true))));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
@@ -314,9 +312,9 @@ class OperationPolicyTest {
     assertThat(takenWithin(cluster, LONG)).hasSize(1);
   }
 
-  /** What is as wanted is never replaced for being down, unless somebody asks for it. */
+  /** An up-to-date pod that is down is replaced only on request. */
   @Test
-  void aPodThatIsDownGoesFirstWhenItIsAskedFor() {
+  void restartsDeadPodFirst() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").down("CrashLoopBackOff");
     assertThat(afterASecondLook(cluster)).isEmpty();
@@ -326,9 +324,9 @@ class OperationPolicyTest {
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-0"));
   }
 
-  /** A budget of one lets no pod go while two are down, and so keeps them down. */
+  /** With two pods down, maxUnavailable 1 would block the repair forever. */
   @Test
-  void aPodThatIsDownGoesWhateverTheBudgetSays() {
+  void deadPodBypassesPdb() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").down("CrashLoopBackOff");
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
@@ -343,7 +341,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void aPodThatLoadsItsIndexIsNotTakenForBeingAskedFor() {
+  void waitsForPodLoadingIndex() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
     cluster.wanting(restart(cluster.spec(), "one"));
@@ -351,9 +349,8 @@ class OperationPolicyTest {
     assertThat(cluster.status().phaseReason()).contains("demo-0-0");
   }
 
-  /** What a user lets a rollout leave out of account is one that somebody asked for here. */
   @Test
-  void anIgnorablePodIsAwaitedAllTheSame() {
+  void awaitsIgnorablePod() {
     TestCluster cluster = TestCluster.calm(4);
     JsonObject ignoring = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     cluster =
@@ -367,7 +364,7 @@ class OperationPolicyTest {
   }
 
   @Test
-  void itsBeginningAndItsEndAreToldOnceEach() {
+  void reportsStartAndEndOnce() {
     TestCluster cluster = asked(3, "demo-0-1");
     List<String> told = new ArrayList<>();
     for (int i = 0; i < 20; i++) {

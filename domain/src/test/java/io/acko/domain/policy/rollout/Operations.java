@@ -11,7 +11,7 @@ import io.acko.domain.status.OperationState;
 import java.time.Duration;
 import java.util.List;
 
-/** Asks for operations in small worlds, and plays what they do to pods. */
+/** Requests operations on a test cluster and simulates their effect on pods. */
 final class Operations {
   static final Duration LONG = Duration.ofMinutes(10);
 
@@ -35,7 +35,7 @@ final class Operations {
     return ClusterSpec.read(spec.document().without("operations"));
   }
 
-  /** A cluster at rest whose user has just asked for a restart. */
+  /** Returns a stable cluster with a new restart operation. */
   static TestCluster asked(int size, String... pods) {
     TestCluster cluster = TestCluster.calm(size);
     return cluster.wanting(restart(cluster.spec(), "one", pods));
@@ -52,7 +52,7 @@ final class Operations {
         .toList();
   }
 
-  /** Passes until pods are taken, or the longest time has gone by. */
+  /** Reconciles until pods are disrupted or the time is up. */
   static List<String> takenWithin(TestCluster cluster, Duration longest) {
     Duration step = longest.dividedBy(40).plusSeconds(1);
     for (int i = 0; i < 40; i++) {
@@ -65,7 +65,7 @@ final class Operations {
     return List.of();
   }
 
-  /** Another pod is in the place of one, and the cluster is whole again. */
+  /** Replaces a pod and makes the cluster stable under a new key. */
   static void comesBack(TestCluster cluster, String pod, String key) {
     cluster.born(pod, 0, key);
     cluster.joined(key);

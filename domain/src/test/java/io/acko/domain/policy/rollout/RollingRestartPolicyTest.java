@@ -32,22 +32,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a change reaches pods, pass by pass. */
 class RollingRestartPolicyTest {
   private static final Duration SOON = Duration.ofSeconds(6);
 
-  /** A cluster at rest whose user has just changed the configuration, as the status tells. */
+  /** Returns a stable cluster with an observed configuration change. */
   private static TestCluster changed(int size) {
     TestCluster cluster = TestCluster.calm(size);
     return cluster.wanting(TestCluster.changed(cluster.spec()));
   }
 
-  /** The pods that a plan takes away. */
+  /** Returns the pods that a plan disrupts. */
   private static List<String> taken(ReconcilePlan plan) {
     return plan.steps().stream().filter(Step::disrupts).map(step -> step.target().name()).toList();
   }
 
-  /** Passes until pods are taken, or the longest time has gone by. */
+  /** Reconciles until pods are disrupted or the time is up. */
   private static List<String> takenWithin(TestCluster cluster, Duration longest) {
     Duration step = longest.dividedBy(40).plusSeconds(1);
     Duration gone = Duration.ZERO;
@@ -67,7 +66,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aClusterAsWantedIsLeftAlone() {
+  void doesNothingWhenUpToDate() {
     TestCluster cluster = TestCluster.calm(3);
     assertThat(new RollingRestartPolicy().examine(cluster.situation()))
         .isInstanceOf(PolicyResult.InSync.class);
@@ -75,7 +74,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aDisruptionIsWrittenDownBeforeItIsBegunAndBegunOnlyAtASecondLook() {
+  void recordsDisruptionAndStartsAfterConfirmation() {
     TestCluster cluster = changed(3);
     ReconcileDecision first = cluster.pass();
     assertThat(first.plan().steps()).isEmpty();
@@ -93,7 +92,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void theClockBeginsAgainWhenTheClusterChangesBetweenTheLooks() {
+  void clusterChangeRestartsConfirmationDelay() {
     TestCluster cluster = changed(3);
     cluster.pass();
     cluster.later(Duration.ofSeconds(1)).pass();
@@ -106,7 +105,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void anAnnouncementThatNobodyWantsAnyMoreIsTakenBack() {
+  void cancelsDisruptionThatIsNoLongerNeeded() {
     TestCluster cluster = changed(3);
     ClusterSpec before = Clusters.spec(3);
     cluster.pass();
@@ -118,7 +117,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void oneNodeAfterTheOtherEachUnderANewKeyUntilAllAreAsWanted() {
+  void restartsPodsSequentiallyUnderNewKeys() {
     TestCluster cluster = changed(3);
     List<String> order = new ArrayList<>();
     for (String key : List.of("A1", "A2", "A3")) {
@@ -135,7 +134,7 @@ class RollingRestartPolicyTest {
     assertThat(cluster.status().pods().get("demo-0-0").lastRestart()).isPresent();
   }
 
-  /** Plays a pod's way out and back, and tells whom the operator takes meanwhile. */
+  /** Simulates a pod's restart and returns the pods that are disrupted meanwhile. */
   private static List<String> comesBack(TestCluster cluster, String pod, String key) {
     List<String> others = new ArrayList<>();
     cluster.pod(pod).terminating();
@@ -144,7 +143,7 @@ class RollingRestartPolicyTest {
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
     cluster.born(pod, 0, "0").server(ServerContainerState.ABSENT);
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
-    // Ready, while the others have not noticed: the old answer proves nothing.
+    // The pod is ready, but the other nodes still report the old key.
     cluster.pod(pod).server(ServerContainerState.READY);
     cluster.pod(pod).answers().set("statistics/cluster_key", TestCluster.KEY);
     others.addAll(takenWithin(cluster, Duration.ofSeconds(20)));
@@ -160,7 +159,7 @@ class RollingRestartPolicyTest {
     return ClusterSpec.read(spec.document().with("lifecycle", lifecycle));
   }
 
-  /** With one pod as it is wanted and two that wait, or so it should be. */
+  /** Returns a cluster whose canary pod has been restarted. */
   private static TestCluster withCanary() {
     TestCluster cluster = TestCluster.calm(watched(TestCluster.spec(3)));
     cluster.later(SOON).pass();
@@ -171,7 +170,7 @@ class RollingRestartPolicyTest {
     return cluster;
   }
 
-  /** What the status tells people to say. */
+  /** Returns the approval value from the status message. */
   private static String word(TestCluster cluster) {
     String message =
         cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message();
@@ -179,7 +178,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aWatchedRollStopsAfterItsFirstPodUntilItIsReleased() {
+  void canaryPausesRolloutUntilApproved() {
     TestCluster cluster = withCanary();
     assertThat(takenWithin(cluster, Duration.ofDays(2))).isEmpty();
     Condition held = cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow();
@@ -198,7 +197,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aWatchedRollThatIsTakenBackIsHeldByNobody() {
+  void revertingCanaryNeedsNoApproval() {
     TestCluster cluster = withCanary();
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
     cluster.wanting(watched(TestCluster.spec(3)));
@@ -209,7 +208,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void theNextChangeIsWatchedAgainAndTheWordForTheLastIsNoneForIt() {
+  void approvalDoesNotCoverNextRollout() {
     TestCluster cluster = withCanary();
     takenWithin(cluster, Duration.ofMinutes(10));
     cluster.annotate("acko.io/approve-canary", word(cluster));
@@ -229,7 +228,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aBadChangeStopsAfterItsFirstPodAndSaysWhy() {
+  void badChangeStopsAtFirstPodWithReason() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff: back-off 10s, exit code 1");
@@ -246,7 +245,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void revertingABadChangeHealsWithoutHelp() {
+  void recoversWhenBadChangeIsReverted() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     cluster.born("demo-0-2", 0, "0").down("CrashLoopBackOff");
@@ -262,10 +261,10 @@ class RollingRestartPolicyTest {
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
-  /** A change that makes the first pod a cluster of its own, which Kubernetes calls ready. */
+  /** The change puts the first pod into its own cluster, where it is still ready. */
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void revertingAChangeThatLedOnePodAstrayHealsWithoutHelp(int size) {
+  void recoversWhenIsolatingChangeIsReverted(int size) {
     TestCluster cluster = changed(size);
     String last = "demo-0-" + (size - 1);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly(last);
@@ -281,7 +280,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void oneThatWasWrittenToWhileAstrayIsTakenOnlyByConsent() {
+  void isolatedNodeWithDataRequiresOverride() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     astray(cluster, "demo-0-2");
@@ -310,9 +309,8 @@ class RollingRestartPolicyTest {
         .set("statistics/cluster_size", "1");
   }
 
-  /** Unequal factors freeze a cluster for ever, so no pod is started with another one. */
   @Test
-  void aChangedReplicationFactorWaitsUntilRunningServersHaveIt() {
+  void waitsUntilNodesHaveNewReplicationFactor() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.withCopies(cluster.spec(), 3));
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
@@ -336,7 +334,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aPodThatIsSurelyDownIsRemovedAndOneThatMayRunIsEvicted() {
+  void deletesDeadPodAndEvictsRunningOne() {
     TestCluster down = TestCluster.calm(3);
     down.pod("demo-0-1").down("CrashLoopBackOff");
     down.joined("5EEE").wanting(TestCluster.changed(down.spec()));
@@ -348,9 +346,9 @@ class RollingRestartPolicyTest {
     assertThat(firstStep(running)).isInstanceOf(Step.RestartPod.class);
   }
 
-  /** A budget of one would never let the only pod go that does not serve. */
+  /** With maxUnavailable 1, the only pod could never be evicted while unready. */
   @Test
-  void theOnlyPodIsRemovedOnceItsUserHasConsented() {
+  void deletesOnlyPodWithOverride() {
     TestCluster cluster = TestCluster.calm(1);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -360,7 +358,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void brokenPodsComeBeforeHealthyOnes() {
+  void repairsUnhealthyPodsFirst() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-0").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE").wanting(TestCluster.changed(cluster.spec()));
@@ -368,7 +366,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void everythingDownIsMadeAnewOneByOneWithoutWaitingForAHealthItCannotHave() {
+  void replacesAllDeadPodsWithoutHealthChecks() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -383,7 +381,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aPodThatIsLeavingForGoodIsNotMadeAnewBefore() {
+  void skipsPodThatWillBeScaledDown() {
     TestCluster cluster = TestCluster.calm(4);
     cluster.wanting(TestCluster.changed(Clusters.spec(3)));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
@@ -391,7 +389,7 @@ class RollingRestartPolicyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5})
-  void moreThanOneAtATimeOnlyOnRequestAfterACanaryAndAsCopiesAllow(int asked) {
+  void batchRequiresRequestCanaryAndReplicas(int asked) {
     JsonObject batch = Clusters.specDocument(5).with("rollingUpdateBatchSize", JsonValue.of(asked));
     TestCluster cluster = TestCluster.calm(TestCluster.withCopies(ClusterSpec.read(batch), 3));
     cluster.wanting(TestCluster.changed(cluster.spec()));
@@ -406,7 +404,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aChangeOfOneRackHasItsOwnCanary() {
+  void eachRackRestartsOnePodFirst() {
     String racks = "{rollingUpdateBatchSize: 2, rackConfig: {racks: [{id: 1}, {id: 2, zone: %s}]}}";
     TestCluster cluster =
         TestCluster.calm(TestCluster.withCopies(with(6, racks.formatted("a")), 3));
@@ -416,9 +414,9 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-2-2");
   }
 
-  /** The restart is over only when all serve, which they never would without the repair. */
+  /** The restart completes only when all pods are ready, which needs the repair. */
   @Test
-  void aPodThatHangsAfterAnotherWasRestartedIsRepairedWhereCopiesAllow() {
+  void repairsHangingPodDuringRolloutIfReplicasAllow() {
     TestCluster cluster = TestCluster.calm(TestCluster.withCopies(TestCluster.spec(4), 3));
     cluster.wanting(TestCluster.changed(cluster.spec()));
     threeCopies(cluster);
@@ -432,7 +430,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aPodThatIsDownWithFilesThatDieWithItIsMadeAnewOnceTheOthersHoldEveryRecord() {
+  void recreatesCrashedPodWithEphemeralStorageAfterDataIsReplicated() {
     TestCluster cluster =
         TestCluster.calm(
             with(
@@ -450,7 +448,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aPodThatLeavesIsMadeAnewFirstIfItWouldServeNobodyInASmallerCluster() {
+  void restartsSurplusPodToLowerMinClusterSize() {
     TestCluster cluster =
         TestCluster.calm(with(5, "{aerospikeConfig: {service: {min-cluster-size: 4}}}"));
     cluster.later(SOON).pass();
@@ -460,7 +458,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aChangeWhoseWriteLostARaceIsNotCalledCompleted() {
+  void conflictingWriteIsNotReportedAsCompleted() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wantingOnly(with(3, "{podSpec: {serviceAccountName: db}}"));
 
@@ -471,7 +469,7 @@ class RollingRestartPolicyTest {
 
   /** Noon is on a Monday. */
   @Test
-  void whoWaitsForAWindowIsNotOverdueUntilHalfAnHourOfItIsOver() {
+  void deadlineStartsWhenMaintenanceWindowOpens() {
     TestCluster cluster =
         TestCluster.calm(
             with(3, "{maintenanceWindows: [{days: [Wed], start: \"12:00\", duration: 4h}]}"));
@@ -502,7 +500,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void whatABudgetProtectsIsTriedAgainLaterAndIsNoFailure() {
+  void retriesDeferredEvictionWithoutFailure() {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster cluster = TestCluster.calm(spec).wanting(TestCluster.changed(spec));
@@ -519,7 +517,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void aTimeLimitIsToldAndNeitherSkipsNorGoesOn() {
+  void timeoutIsReportedAndSkipsNoCheck() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").silent();
     List<ClusterEvent> told = new ArrayList<>();
@@ -539,7 +537,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void somebodyLooksAgainWhenTheTimeIsUpAlthoughNothingHappens() {
+  void requeuesAtDeadline() {
     TestCluster cluster = changed(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).server(ServerContainerState.UNKNOWN));
     cluster.pass();
@@ -547,11 +545,10 @@ class RollingRestartPolicyTest {
         .contains(cluster.now().plus(Duration.ofMinutes(30)));
   }
 
-  /** An image, resources, or anything else in the pod reaches every pod, not only the conf. */
   @Test
   @Tag("F010")
   @Tag("F011")
-  void whateverChangesThePodRestartsIt() {
+  void anyPodChangeTriggersRestart() {
     for (String field : List.of("image", "podSpec", "bandwidthConfig", "storage")) {
       TestCluster cluster = TestCluster.calm(3);
       cluster.wanting(ClusterSpec.read(other(field)));
@@ -580,12 +577,11 @@ class RollingRestartPolicyTest {
     };
   }
 
-  /** The next pod waits until the one before it is ready and the cluster stable. */
   @ParameterizedTest
   @EnumSource(names = {"ABSENT", "ENDED", "RUNNING", "UNKNOWN"})
   @Tag("B002")
   @Tag("F012")
-  void theNextPodWaitsForTheOneBefore(ServerContainerState state) {
+  void waitsForPreviousPod(ServerContainerState state) {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     cluster.born("demo-0-2", 0, "0").server(state);
@@ -593,11 +589,10 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofHours(2))).isEmpty();
   }
 
-  /** However long a pod has been broken, the correction reaches it. */
   @Test
   @Tag("B004")
   @Tag("F013")
-  void aPodBrokenForLongGetsTheCorrection() {
+  void correctionReachesLongBrokenPod() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     cluster.joined("5EEE").later(Duration.ofHours(30));
@@ -606,12 +601,11 @@ class RollingRestartPolicyTest {
     assertThat(firstStep(cluster).target().name()).isEqualTo("demo-0-1");
   }
 
-  /** None means none. */
   @ParameterizedTest
   @ValueSource(strings = {"0", "0%", "33%"})
   @Tag("B064")
   @Tag("F029")
-  void noIgnorablePodMeansNone(String share) {
+  void zeroIgnorablePodsIgnoresNone(String share) {
     JsonValue told =
         share.endsWith("%") ? JsonValue.of(share) : JsonValue.of(Integer.parseInt(share));
     JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", told);
@@ -624,9 +618,8 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
-  /** With leave to ignore one, a bad change still stops after its first pod. */
   @Test
-  void whatTheRolloutItselfBrokeIsNeverIgnored() {
+  void neverIgnoresPodThatRolloutBroke() {
     JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     TestCluster cluster =
         TestCluster.calm(ClusterSpec.read(Clusters.specDocument(4).with("rackConfig", racks)));
@@ -637,10 +630,9 @@ class RollingRestartPolicyTest {
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
   }
 
-  /** What is awaited, and since when, is told on every pass. */
   @Test
   @Tag("F030")
-  void theStatusIsTrueWhileARolloutWaits() {
+  void statusReportsWaitReasonDuringRollout() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").silent();
     cluster.pass();
@@ -653,20 +645,18 @@ class RollingRestartPolicyTest {
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD)).contains(held);
   }
 
-  /** A pod on its way out is not taken again. */
   @Test
   @Tag("F032")
-  void aTerminatingPodIsNotTakenTwice() {
+  void doesNotRestartTerminatingPod() {
     TestCluster cluster = changed(3);
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
     cluster.pod("demo-0-2").terminating();
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
   }
 
-  /** Somebody else took a pod; no other may go before it is whole again. */
   @Test
   @Tag("B001")
-  void aPodThatSomebodyElseTookHoldsTheOthers() {
+  void externalDeletionBlocksRollout() {
     TestCluster cluster = changed(3);
     cluster.born("demo-0-0", 0, "0").server(ServerContainerState.RUNNING);
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
@@ -676,26 +666,25 @@ class RollingRestartPolicyTest {
         .isEqualTo(new Uid("uid-demo-0-0"));
   }
 
-  /** A fault of one pod never leads to another's restart. */
   @Test
   @Tag("B008")
-  void aBrokenPodAsWantedLeadsToNoRestart() {
+  void unhealthyUpToDatePodCausesNoRestart() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pod("demo-0-1").down("Error");
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
   }
 
-  /** S5, S6: nobody answers, or the counters of those who do read 0 before the rebalance. */
+  /** Also covers counters that read 0 before the rebalance. */
   @Test
-  void aServerThatDoesNotAnswerHoldsTheRolloutS5() {
+  void unreachableNodeBlocksRollout() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").silent();
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
   }
 
   @Test
-  void aRestartWaitsForNothingItselfWhenAllIsDone() {
+  void finishedRolloutWaitsForNothing() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pass();
     assertThat(cluster.settled().requeue().at())

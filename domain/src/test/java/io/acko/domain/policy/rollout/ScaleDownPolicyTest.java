@@ -28,11 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a cluster loses pods, pass by pass. */
 class ScaleDownPolicyTest {
 
   @Test
-  void growsAtOnceHoweverSickTheClusterIs() {
+  void scalesUpRegardlessOfHealth() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     cluster.wantingOnly(TestCluster.spec(5));
@@ -47,7 +46,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void takesOnePodAtATimeAndLooksForRecordsBeforeTheNext() {
+  void removesOnePodAndVerifiesBeforeNext() {
     TestCluster cluster = shrinking(5, 3);
     for (int left = 4; left >= 3; left--) {
       Step.Scale step = rescale(cluster);
@@ -64,7 +63,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void aSmallerSizeHasToBeWantedForAWhile() {
+  void waitsForScaleDownDelay() {
     TestCluster cluster = shrinking(4, 3);
     assertThat(cluster.pass().plan().steps()).isEmpty();
     cluster.later(Duration.ofSeconds(1)).pass();
@@ -75,7 +74,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void neverGoesBelowTheCopiesOrWhatServersWantAsACluster() {
+  void keepsReplicationFactorAndMinClusterSize() {
     TestCluster copies = TestCluster.calm(3);
     copies
         .podNames()
@@ -102,7 +101,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void waitsUntilTheOthersHaveRoom() {
+  void waitsForCapacity() {
     TestCluster cluster = shrinking(3, 2);
     cluster
         .podNames()
@@ -116,12 +115,11 @@ class ScaleDownPolicyTest {
     assertThat(rescale(cluster).replicas()).isEqualTo(2);
   }
 
-  /** Whatever batch is asked for, one pod of the whole cluster goes at a time. */
   @ParameterizedTest
   @ValueSource(strings = {"34%", "67%", "100%"})
   @Tag("B017")
   @Tag("F040")
-  void aBatchIsAnUpperBoundThatSafetyNeverReaches(String batch) {
+  void removesOnePodRegardlessOfBatchSize(String batch) {
     JsonObject racks = TestCluster.oneRack().with("scaleDownBatchSize", JsonValue.of(batch));
     TestCluster cluster = TestCluster.calm(inOneRack(6, racks)).wanting(inOneRack(3, racks));
     assertThat(rescale(cluster).replicas()).isEqualTo(5);
@@ -140,13 +138,12 @@ class ScaleDownPolicyTest {
     return ClusterSpec.read(Clusters.specDocument(size).with("rackConfig", config));
   }
 
-  /** A rack goes pod by pod, and its objects last. */
   @Test
   @Tag("F041")
   @Tag("F042")
-  void aRackThatIsNoLongerListedGoesPodByPodAndItsObjectsLast() {
+  void removesRackPodsBeforeItsObjects() {
     TestCluster cluster = TestCluster.calm(racks(4, 1, 2)).wanting(racks(4, 1));
-    // Growing first: rack 1 gets the two that rack 2 is to lose.
+    // Scale-up comes first: rack 1 gets the two pods of rack 2.
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
     assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new ones serve").isEmpty();
     cluster.born("demo-1-2", 1, "0");
@@ -175,11 +172,10 @@ class ScaleDownPolicyTest {
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 
-  /** Switching racks on keeps the old pods until the new ones hold the records. */
   @Test
   @Tag("B018")
   @Tag("F043")
-  void switchingRacksOnGrowsTheNewBeforeItShrinksTheOld() {
+  void enablingRacksScalesUpFirst() {
     TestCluster cluster = TestCluster.calm(3).wanting(racks(3, 1, 2, 3));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
     assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
@@ -191,7 +187,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
-  void noMoreThanEightNodesAreEverToldToBe() {
+  void neverExceedsEightNodes() {
     TestCluster cluster = TestCluster.calm(5).wanting(racks(5, 1));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
@@ -206,21 +202,19 @@ class ScaleDownPolicyTest {
         .contains(4);
   }
 
-  /** The view after the shrink decides, not the one before it. */
   @Test
   @Tag("B021")
   @Tag("F044")
-  void nothingFollowsWhileTheClusterStillLooksAsBefore() {
+  void waitsForNewClusterKey() {
     TestCluster cluster = shrinking(5, 3);
     Step.Scale step = rescale(cluster);
     cluster.replicas("demo-0", step.replicas());
     assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 
-  /** A size that is put back stops the plan. */
   @Test
   @Tag("B016")
-  void aSizeThatIsPutBackStopsThePlan() {
+  void revertingSizeCancelsScaleDown() {
     TestCluster cluster = shrinking(5, 3);
     cluster.pass();
     assertThat(cluster.ledger().disruption().current().map(one -> one.type()))
@@ -230,10 +224,10 @@ class ScaleDownPolicyTest {
     assertThat(cluster.ledger().disruption().current()).isEmpty();
   }
 
-  /** A pod that broke may hold the last copy, so its leaving needs the user's word. */
+  /** An unready pod may hold the last replica. */
   @Test
   @Tag("B020")
-  void aBrokenPodLeavesOnlyWithTheUsersWord() {
+  void unreadyPodRequiresMaxIgnorablePods() {
     TestCluster cluster = TestCluster.calm(inOneRack(4, TestCluster.oneRack()));
     cluster.pod("demo-1-3").down("CrashLoopBackOff");
     cluster.joined("5EEE").wanting(inOneRack(3, TestCluster.oneRack()));
@@ -244,10 +238,9 @@ class ScaleDownPolicyTest {
     assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
-  /** Pods that never started are in nobody's way. */
   @Test
   @Tag("B023")
-  void podsThatNeverJoinedLeaveWithoutDataChecks() {
+  void removesNeverJoinedPodsWithoutDataChecks() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.spec(5));
     cluster.born("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
     cluster.born("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
@@ -256,10 +249,9 @@ class ScaleDownPolicyTest {
     assertThat(rescale(cluster).replicas()).isEqualTo(4);
   }
 
-  /** What was missed meanwhile does not matter, only what is there and what is wanted. */
   @Test
   @Tag("B142")
-  void aShrinkAndGrowthThatNobodySawLeavesNothingToDo() {
+  void unobservedSizeChangesCauseNoAction() {
     TestCluster cluster =
         TestCluster.calm(3).wanting(TestCluster.spec(2)).wanting(TestCluster.spec(3));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();

@@ -20,12 +20,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What follows when a pod has been removed. */
 class ScaleDownVerificationPolicyTest {
 
   @Test
   @Tag("B102")
-  void theOthersForgetWhereTheNodeWas() {
+  void clearsRemovedNodeFromSeeds() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     Step.SendInfoCommands step =
@@ -40,7 +39,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void whoDidNotAnswerIsToldAgainBeforeTheNextPodGoes() {
+  void retriesTipClearBeforeNextRemoval() {
     TestCluster cluster = shrinking(5, 3);
     leaves(cluster, rescale(cluster), "A1");
     StepOutcome silence = new StepOutcome.Deferred("no answer", Duration.ofSeconds(5));
@@ -55,7 +54,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void aPodWhoseLeavingCostRecordsComesBackAndStays() {
+  void rollsBackWhenRecordsAreMissing() {
     TestCluster cluster = shrinking(5, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "100");
@@ -86,7 +85,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void recordsThatClientsDeleteMeanwhileAreNoLoss() {
+  void toleratesClientDeletions() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").answers().set("namespace/test/master_objects", "325");
@@ -95,7 +94,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void whatTheUserGaveUpByNameIsNotMissed() {
+  void skipsNamespaceWithOverride() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.annotate("acko.io/allow-data-loss", "test");
@@ -105,7 +104,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void aRemovalThatIsTakenBackIsFollowedNoMore() {
+  void stopsTrackingRevertedScaleDown() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").silent();
@@ -115,9 +114,9 @@ class ScaleDownVerificationPolicyTest {
     assertThat(cluster.ledger().disruption().scaleDown()).isEmpty();
   }
 
-  /** The restart waits for the removal to be over, and not the removal for the restart. */
+  /** The restart waits for the scale-down, not the reverse. */
   @Test
-  void aChangeInTheMiddleOfARemovalHoldsNeither() {
+  void changeDuringScaleDownDoesNotDeadlock() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.wanting(TestCluster.changed(TestCluster.spec(3)));
@@ -126,9 +125,8 @@ class ScaleDownVerificationPolicyTest {
     assertThat(next(cluster, Duration.ofMinutes(1))).allMatch(Step.RestartPod.class::isInstance);
   }
 
-  /** A pod that breaks meanwhile is mended, and the records are counted all the same. */
   @Test
-  void aPodThatBreaksInTheMiddleOfARemovalIsMendedAndTheRecordsAreCountedAfter() {
+  void repairsPodThenVerifiesRecordCounts() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
@@ -143,7 +141,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
-  void aClusterIsNotCompletedBeforeTheOthersHaveForgotten() {
+  void notCompletedBeforeTipClear() {
     TestCluster cluster = shrinking(4, 3);
     leaves(cluster, rescale(cluster), "A1");
     cluster.pass(new StepOutcome.Deferred("no answer", Duration.ofSeconds(5)));

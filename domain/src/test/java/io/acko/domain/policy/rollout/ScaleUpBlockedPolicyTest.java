@@ -15,14 +15,13 @@ import io.acko.domain.state.scaleup.StalePvcCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A pod waits for what an earlier one of its name left. */
 class ScaleUpBlockedPolicyTest {
   private static final ObjectRef LAST = ObjectNames.claim("data", "demo-0-2");
 
   @Test
   @Tag("B026")
   @Tag("B028")
-  void aPodDoesNotComeBackWithWhatItsPredecessorLeftUnlessAllowed() {
+  void stalePvcBlocksScaleUpUnlessApproved() {
     TestCluster cluster = left(false).wantingOnly(spec(3, "1Gi", false));
     assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(2);
     PolicyResult result = new ScaleUpBlockedPolicy().examine(cluster.situation());
@@ -38,7 +37,7 @@ class ScaleUpBlockedPolicyTest {
 
   @Test
   @Tag("B026")
-  void growingWaitsForAClaimThatIsBeingDeleted() {
+  void waitsForTerminatingPvc() {
     TestCluster cluster = left(true);
     cluster.withObject(StoredClaims.terminating(claim(cluster, LAST)));
     cluster.wantingOnly(spec(4, "1Gi", true));
@@ -48,14 +47,14 @@ class ScaleUpBlockedPolicyTest {
   }
 
   @Test
-  void aStatefulSetThatSomebodyDeletedGetsItsOwnClaimsBack() {
+  void recreatedStatefulSetReusesOwnPvcs() {
     TestCluster cluster = world("1Gi", false);
     cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
     cluster.podNames().forEach(cluster::without);
     assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(3);
   }
 
-  /** A cluster at rest without the last of its pods, whose claim is still there. */
+  /** Returns a stable, scaled-down cluster whose last PVC still exists. */
   private static TestCluster left(boolean cascade) {
     TestCluster two = TestCluster.calm(spec(2, "1Gi", cascade)).claimed();
     ObservedObject last = claim(world("1Gi", cascade), LAST);

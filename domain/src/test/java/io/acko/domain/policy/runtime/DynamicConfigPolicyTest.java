@@ -38,10 +38,10 @@ class DynamicConfigPolicyTest {
       "set-config:context=namespace;namespace=test;replication-factor=";
   private static final Duration SOON = Duration.ofSeconds(6);
 
-  /** Pods whose servers say no to everything. */
+  /** Pods that reject every set-config. */
   private final Set<String> refusing = new TreeSet<>();
 
-  /** Pods whose servers do not go back. */
+  /** Pods that reject the rollback. */
   private final Set<String> stuck = new TreeSet<>();
 
   private final List<Step> all = new ArrayList<>();
@@ -50,7 +50,7 @@ class DynamicConfigPolicyTest {
     return ClusterSpec.read(spec.document().with("enableDynamicConfigUpdate", JsonValue.of(true)));
   }
 
-  /** A cluster of three that has come to rest, with 15,000 files on every server. */
+  /** Returns a stable cluster of three with proto-fd-max 15000. */
   private static TestCluster world(boolean live) {
     ClusterSpec spec = live ? live(TestCluster.spec(3)) : TestCluster.spec(3);
     TestCluster cluster = TestCluster.calm(spec);
@@ -59,7 +59,7 @@ class DynamicConfigPolicyTest {
     return cluster;
   }
 
-  /** Plays passes for a while; servers do as they are told unless they refuse. */
+  /** Runs reconciles and applies their set-config commands to the nodes. */
   private void play(TestCluster cluster, int passes) {
     for (int i = 0; i < passes; i++) {
       ReconcileDecision decision = cluster.pass();
@@ -106,7 +106,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void whatServersCanTakeIsToldToThemAndNoPodIsRestarted() {
+  void appliesDynamicChangeWithoutRestart() {
     TestCluster cluster = wanting(world(true));
     play(cluster, 8);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
@@ -122,7 +122,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void nothingIsToldBeforeWhatServersHadIsWrittenDown() {
+  void recordsPreviousValuesFirst() {
     TestCluster cluster = wanting(world(true));
     assertThat(cluster.pass().plan().steps()).isEmpty();
     assertThat(cluster.ledger().dynamicConfig().orElseThrow().before().get("demo-0-1"))
@@ -133,7 +133,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void ordersThatWereNeverGivenAreNotCountedAsRefused() {
+  void unsentCommandsDoNotCountAsRejected() {
     for (StepOutcome hindrance :
         List.of(
             new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "the last look")),
@@ -152,7 +152,7 @@ class DynamicConfigPolicyTest {
 
   @Test
   @Tag("B047")
-  void noPodIsRecordedBeforeItsServerWasReadToHaveIt() {
+  void recordsHashOnlyAfterReadBack() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-2");
     play(cluster, 12);
@@ -160,19 +160,18 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void withoutBeingAskedForItIsBroughtAboutByRestarts() {
+  void restartsWhenDynamicUpdatesAreDisabled() {
     TestCluster cluster = wanting(world(false));
     play(cluster, 4);
     assertThat(ofKind(Step.SendInfoCommands.class)).isEmpty();
     assertThat(ofKind(Step.RestartPod.class)).isNotEmpty();
   }
 
-  /** Refused half-way, all get back what they had, and nothing is restarted for it. */
   @Test
   @Tag("B047")
   @Tag("F021")
   @Tag("F022")
-  void whatIsRefusedHalfWayIsTakenBackEverywhere() {
+  void rollsBackAllNodesAfterRejection() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     play(cluster, 14);
@@ -198,7 +197,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void whatCannotBeTakenBackIsToldForEachServer() {
+  void reportsFailedRollbackPerNode() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     stuck.add("demo-0-2");
@@ -219,7 +218,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void takingARefusedChangeBackLeavesNothingBehind() {
+  void revertingRejectedChangeClearsState() {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
     refusing.add("demo-0-1");
@@ -231,7 +230,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void aRefusedChangeIsBroughtAboutByRestartsOnceItsUserSaysSo() {
+  void restartsForRejectedChangeOnRequest() {
     TestCluster cluster = world(true);
     refusing.add("demo-0-1");
     play(wanting(cluster), 14);
@@ -244,7 +243,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void anotherWishTakesBackWhatWasBegunForTheFirst() {
+  void newChangeRollsBackPreviousOne() {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
     wanting(cluster);
@@ -255,9 +254,9 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.ledger().dynamicConfig()).isEmpty();
   }
 
-  /** Promise 476: one concern told the wanted factor and this one the former, in turn, for good. */
+  /** Regression test: two policies set the new and the old factor alternately. */
   @Test
-  void takingATrialBackLeavesTheReplicationFactorAsItIsWanted() {
+  void rollbackKeepsDesiredReplicationFactor() {
     TestCluster cluster = world(true);
     ClusterSpec before = cluster.spec();
     cluster.wanting(TestCluster.withCopies(TestCluster.changed(before), 3));
@@ -284,9 +283,9 @@ class DynamicConfigPolicyTest {
     }
   }
 
-  /** Found by a seed: the operator died after the pods were recorded and before the status was. */
+  /** The operator crashed after annotating the pods and before writing the status. */
   @Test
-  void whatIsRecordedAtThePodsIsNotTakenBackAlthoughTheStatusWasNotWritten() {
+  void keepsRecordedPodsAfterLostStatusWrite() {
     TestCluster cluster = wanting(world(true));
     play(cluster, 2);
     ClusterStatus before = cluster.status();
@@ -298,7 +297,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void aServerThatLeavesOpenWhatItHasIsNeitherChangedNorRecorded() {
+  void waitsForUnknownRuntimeValue() {
     TestCluster cluster = world(true);
     cluster.pod("demo-0-1").has("other", "");
     TestCluster silent = wanting(cluster);
@@ -310,9 +309,9 @@ class DynamicConfigPolicyTest {
     assertThat(silent.status().phaseReason()).contains("demo-0-1 did not report proto-fd-max");
   }
 
-  /** The file of a server that is started again in its pod is as old as the pod. */
+  /** A restarted container reads the file that its pod was created with. */
   @Test
-  void aServerThatLostItsChangedSettingsIsRestartedWithTheFile() {
+  void restartsPodThatLostDynamicSettings() {
     TestCluster cluster = wanting(world(true));
     play(cluster, 8);
     cluster.pod("demo-0-1").startedAgain().has(FILES, "15000");
@@ -322,10 +321,9 @@ class DynamicConfigPolicyTest {
         .containsOnly("demo-0-1");
   }
 
-  /** The difference is that of the rack and not of the cluster. */
   @Test
   @Tag("F017")
-  void aChangeOfOneRackIsToldToThatRack() {
+  void appliesRackChangeOnlyToThatRack() {
     ClusterSpec spec = live(racks(15_000));
     TestCluster cluster = TestCluster.calm(spec);
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
@@ -350,10 +348,9 @@ class DynamicConfigPolicyTest {
     return ClusterSpec.read(TestCluster.spec(4).document().with("rackConfig", racks));
   }
 
-  /** Whole numbers are written out. */
   @Test
   @Tag("F018")
-  void aLargeNumberIsWrittenOut() {
+  void writesLargeNumberWithoutExponent() {
     TestCluster cluster = world(true);
     JsonObject config = cluster.spec().aerospikeConfig().orElseThrow();
     JsonObject service = config.map("service").with("proto-fd-max", JsonValue.of(2_000_000));
@@ -364,9 +361,9 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.pod("demo-0-0").setting(FILES)).isEqualTo("2000000");
   }
 
-  /** Whether asked for or not: a server that starts with another factor freezes the cluster. */
+  /** Applies even without dynamic updates, because different factors stall migrations. */
   @Test
-  void aChangedReplicationFactorIsToldToAllBeforeAnyIsRestarted() {
+  void setsReplicationFactorBeforeAnyRestart() {
     TestCluster cluster = world(false);
     cluster.wanting(TestCluster.withCopies(cluster.spec(), 3));
     play(cluster, 3);
@@ -382,7 +379,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void anImageThatChangesTooIsRestartedWithoutTellingAnything() {
+  void imageChangeRestartsWithoutSetConfig() {
     TestCluster cluster = world(true);
     cluster.wanting(
         ClusterSpec.read(
@@ -395,7 +392,7 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
-  void aBrokenPodIsMendedWhateverWasRefused() {
+  void repairsUnhealthyPodDespiteRejection() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     play(cluster, 14);

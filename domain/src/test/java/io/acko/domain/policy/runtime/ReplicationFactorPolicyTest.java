@@ -20,7 +20,7 @@ class ReplicationFactorPolicyTest {
       "set-config:context=namespace;namespace=test;replication-factor=";
   private static final ClusterSpec THREE_COPIES = TestCluster.withCopies(Clusters.spec(3), 3);
 
-  /** Three servers with two copies, whose user wants three; their files still say two. */
+  /** Returns three nodes whose replication factor changes from 2 to 3. */
   private static TestCluster changing() {
     return TestCluster.calm(3).wantingOnly(THREE_COPIES);
   }
@@ -30,7 +30,7 @@ class ReplicationFactorPolicyTest {
     return cluster;
   }
 
-  /** All is as wanted, and a server that started again in its pod has the former factor. */
+  /** One container has restarted with the previous factor. */
   private static TestCluster oneStartedAgain() {
     TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
     cluster.pod("demo-0-1").startedAgain().has(COPIES, "2");
@@ -49,7 +49,7 @@ class ReplicationFactorPolicyTest {
 
   private static List<Step> steps(TestCluster cluster) {
     List<Step> all = cluster.pass().plan().steps();
-    // The budget of evictions, where it is written, has that pass for itself.
+    // A PDB update takes a reconcile of its own.
     boolean alone =
         !all.isEmpty()
             && all.stream()
@@ -73,7 +73,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void runningServersAreToldBeforeAnyFileChanges() {
+  void setsFactorOnNodesBeforeConfigMap() {
     TestCluster cluster = changing();
     List<Step> steps = steps(cluster);
     assertThat(steps).hasOnlyElementsOfType(Step.SendInfoCommands.class);
@@ -83,9 +83,9 @@ class ReplicationFactorPolicyTest {
         .contains(ObjectKind.CONFIG_MAP, ObjectKind.STATEFUL_SET);
   }
 
-  /** Found by seeds: the second node froze the first. */
+  /** Regression test: the second node stalled the first. */
   @Test
-  void aClusterOfOneGrowsOnlyAfterItsServerHasTheSecondCopyToo() {
+  void singleNodeGetsNewFactorBeforeScaleUp() {
     TestCluster cluster = TestCluster.calm(1).wantingOnly(TestCluster.spec(2));
     assertThat(toldTo(steps(cluster))).containsExactly("demo-0-0");
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(1);
@@ -95,7 +95,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void nothingIsToldOrStartedWhileOneServerLeavesItsFactorOpen() {
+  void waitsWhileFactorIsUnknown() {
     TestCluster cluster = changing();
     cluster.pod("demo-0-1").silent();
     assertThat(steps(cluster)).isEmpty();
@@ -104,7 +104,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void aServerThatStartsIsWaitedForAndOneThatIsDownIsNot() {
+  void waitsForStartingPodButNotDeadPod() {
     TestCluster cluster = told(changing());
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(applied(steps(cluster))).isEmpty();
@@ -112,9 +112,8 @@ class ReplicationFactorPolicyTest {
     assertThat(applied(steps(cluster))).isNotEmpty();
   }
 
-  /** What the message promises is what comes of it. */
   @Test
-  void aServerThatHangsIsNamedWithTheWayOutAndTheWayOutIsOne() {
+  void deletingReportedHangingPodUnblocksChange() {
     TestCluster cluster = changing();
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(steps(cluster)).isEmpty();
@@ -129,7 +128,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void withTheFactorUnchangedGrowthWaitsForNobody() {
+  void unchangedFactorDoesNotBlockScaleUp() {
     TestCluster cluster = TestCluster.calm(3).wantingOnly(TestCluster.spec(4));
     cluster.pod("demo-0-1").silent();
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
@@ -138,16 +137,16 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void aServerThatStartedAgainWithTheFormerFileIsToldAgain() {
+  void resetsFactorAfterContainerRestart() {
     assertThat(toldTo(steps(oneStartedAgain()))).containsExactly("demo-0-1");
   }
 
   @Test
-  void whoWasShutOutIsMadeAnewOnceAllAreEqual() {
+  void recreatesOrphanOnceFactorsAreEqual() {
     TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
     assertThat(steps(unequal)).noneMatch(Step.Delete.class::isInstance);
     TestCluster equal = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
-    assertThat(steps(equal)).as("a second look").noneMatch(Step.Delete.class::isInstance);
+    assertThat(steps(equal)).as("awaiting confirmation").noneMatch(Step.Delete.class::isInstance);
     assertThat(steps(equal.later(Duration.ofSeconds(6))))
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-1"))
@@ -155,7 +154,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void nobodyIsMadeAnewWhileOneServerLeavesItsFactorOpen() {
+  void keepsOrphanWhileFactorIsUnknown() {
     TestCluster cluster = shutOut(told(TestCluster.calm(3).wanting(THREE_COPIES)), "demo-0-1");
     cluster.pod("demo-0-2").silent();
     steps(cluster);
@@ -163,9 +162,9 @@ class ReplicationFactorPolicyTest {
         .noneMatch(Step.Delete.class::isInstance);
   }
 
-  /** Else a member that was not seen to run yet, and has another factor, freezes them all. */
+  /** An unobserved member with a different factor would stall the cluster. */
   @Test
-  void nobodyAgreesAnewWhileServersKnowOfAMemberThatWasNotAsked() {
+  void skipsReclusterWithUnqueriedMember() {
     TestCluster cluster = told(TestCluster.calm(4).wanting(THREE_COPIES));
     cluster.pod("demo-0-3").down("ContainerCreating");
     assertThat(steps(cluster))
@@ -175,7 +174,7 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void theClusterGoesByTheNewFactorOnceAllHaveIt() {
+  void reclustersOnceAllNodesHaveNewFactor() {
     TestCluster cluster = told(TestCluster.calm(3).wanting(THREE_COPIES));
     assertThat(steps(cluster))
         .filteredOn(Step.SendInfoCommands.class::isInstance)

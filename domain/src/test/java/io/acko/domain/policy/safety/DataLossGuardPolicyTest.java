@@ -19,7 +19,7 @@ class DataLossGuardPolicyTest {
   private static final String OTHER = "{type: device, file: /data/b.dat, filesize: 4294967296}";
 
   @Test
-  void aNamespaceWithRecordsLeavesNoFileUntilTheyAreGivenUp() {
+  void blocksRemovalOfNonEmptyNamespaceUntilOverridden() {
     TestCluster cluster = running(MEMORY).wantingOnly(spec("tset", MEMORY, false));
     assertThat(cluster.pass().plan().steps()).isEmpty();
     assertThat(cluster.status().phaseReason())
@@ -33,19 +33,19 @@ class DataLossGuardPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {MEMORY, OTHER})
-  void recordsMoveToAnotherPlaceByARollAndNeverInTheirSleep(String before) {
+  void blocksStorageMoveDuringHibernation(String before) {
     assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, false)))).isFalse();
     assertThat(isHeld(running(before).wantingOnly(spec("test", FILE, true)))).isTrue();
   }
 
   @Test
-  void whateverLeavesThemWhereTheyAreMayBeChangedWithHibernation() {
+  void allowsOtherChangesDuringHibernation() {
     assertThat(isHeld(running(FILE).wantingOnly(TestCluster.changed(spec("test", FILE, true)))))
         .isFalse();
   }
 
   @Test
-  void nobodySleepsWhileAServerRunsWithAChangeThatWasTakenBack() {
+  void blocksHibernationWhilePodRunsRevertedConfig() {
     TestCluster cluster = running(FILE).wanting(spec("test", OTHER, false));
     cluster.born("demo-0-2", 0, "A1");
 

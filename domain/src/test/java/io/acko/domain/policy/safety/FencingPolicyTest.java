@@ -36,7 +36,7 @@ class FencingPolicyTest {
     return ClusterSpec.read(spec.document().with(flag, JsonValue.of(true)));
   }
 
-  /** What a few passes revoke and take, in their order. */
+  /** Returns the fences and disruptions of the next few reconciles, in order. */
   private static List<String> deeds(TestCluster cluster) {
     return IntStream.range(0, 6)
         .mapToObj(_ -> cluster.later(LONG).pass().plan().steps())
@@ -48,7 +48,7 @@ class FencingPolicyTest {
   }
 
   @Test
-  void aRestartThatGivesWayToARemovalIsRevokedFirst() {
+  void fencesRestartBeforeScaleDown() {
     TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
 
     assertThat(deeds(cluster)).containsExactly("revoke " + POD, "take " + SET);
@@ -56,13 +56,13 @@ class FencingPolicyTest {
   }
 
   @Test
-  void aRemovalThatGivesWayToARestartIsRevokedFirst() {
+  void fencesScaleDownBeforeRestart() {
     assertThat(deeds(announcing(TestCluster.spec(2)).wanting(CHANGED)))
         .containsExactly("revoke " + SET, "take " + POD);
   }
 
   @Test
-  void whatAPauseGaveUpIsRevokedAfterIt() {
+  void fencesAfterPauseEnds() {
     TestCluster cluster = announcing(CHANGED).wantingOnly(with(CHANGED, "paused"));
 
     assertThat(deeds(cluster)).isEmpty();
@@ -70,7 +70,7 @@ class FencingPolicyTest {
   }
 
   @Test
-  void nothingIsTakenWhileTheRevocationDoesNotComeThrough() {
+  void blocksDisruptionsUntilFenced() {
     TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(2));
 
     for (int pass = 0; pass < 6; pass++) {
@@ -81,12 +81,12 @@ class FencingPolicyTest {
   }
 
   @Test
-  void whatIsOnlyAnnouncedAgainUnderAnotherKeyCostsNoWrite() {
+  void newClusterKeyNeedsNoFence() {
     assertThat(deeds(announcing(CHANGED).joined("5EEE"))).containsExactly("take " + POD);
   }
 
   @Test
-  void whatHasGoneByItselfIsForgotten() {
+  void skipsTargetsThatAreGone() {
     TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
     cluster.pass();
     assertThat(cluster.ledger().disruption().cancelled()).isNotEmpty();
@@ -96,7 +96,7 @@ class FencingPolicyTest {
   }
 
   @Test
-  void untilThenNobodyEvictsAndNothingIsCalledCompleted() {
+  void blocksEvictionsAndCompletionUntilFenced() {
     TestCluster cluster = announcing(CHANGED).wanting(TestCluster.spec(3));
     cluster.pass();
 
@@ -106,7 +106,7 @@ class FencingPolicyTest {
   }
 
   @Test
-  void aShrinkThatArrivesBeforeItsRevocationIsFollowedLikeAnyOther() {
+  void tracksScaleDownThatPrecedesItsFence() {
     TestCluster cluster = announcing(TestCluster.spec(2));
     cluster.wantingOnly(with(cluster.spec(), "paused")).pass();
 

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** B001: nobody evicts a pod while data move, whoever drains a host. */
+/** Covers B001: no pod is evicted during migrations. */
 class PdbPolicyTest {
   private static final String NEW_KEY = "A1";
 
   @Test
   @Tag("B001")
-  void aClusterAtRestLetsAsManyBeEvictedAsItsSpecSaysAndThatCostsNoWrite() {
+  void stableClusterAllowsConfiguredEvictionsWithoutWrites() {
     assertThat(allowed(TestCluster.calm(3))).contains("1");
     assertThat(allowed(TestCluster.calm(TestCluster.withCopies(wanting(3, 2), 3)))).contains("2");
     TestCluster cluster = TestCluster.calm(3);
@@ -38,7 +38,7 @@ class PdbPolicyTest {
 
   @ParameterizedTest
   @CsvSource({"2, 2, 1", "25%, 2, 1", "10%, 2, 10%", "100%, 3, 2", "25%, 3, 25%", "3, 1, 1"})
-  void noDrainMayTakeAllCopiesOfARecordWhateverTheSpecSays(String asked, int copies, String most) {
+  void replicationFactorLimitsMaxUnavailable(String asked, int copies, String most) {
     JsonValue share =
         asked.endsWith("%") ? JsonValue.of(asked) : JsonValue.of(Integer.parseInt(asked));
     ClusterSpec six =
@@ -71,7 +71,7 @@ class PdbPolicyTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unrest")
-  void nobodyIsEvictedWhile(String what, Consumer<TestCluster> change) {
+  void blocksEvictionsWhileUnstable(String what, Consumer<TestCluster> change) {
     TestCluster cluster = TestCluster.calm(3);
     change.accept(cluster);
 
@@ -79,14 +79,14 @@ class PdbPolicyTest {
 
     assertThat(allowed(cluster)).as(what).contains("0");
     cluster.later(Duration.ofHours(3));
-    assertThat(budgets(cluster, Duration.ofMinutes(10))).as("nothing is said twice").isEmpty();
+    assertThat(budgets(cluster, Duration.ofMinutes(10))).as("no repeated write").isEmpty();
     assertThat(allowed(cluster)).contains("0");
   }
 
-  /** The peer's budget counts ready pods, and the second drain takes the last copy. */
+  /** ACKO's PDB only counts ready pods, so a second drain removes the last replica. */
   @Test
   @Tag("B001")
-  void aSecondDrainWaitsUntilWhatTheFirstTookIsWholeAgain() {
+  void secondDrainWaitsForMigrations() {
     TestCluster cluster = TestCluster.calm(5);
     cluster.pod("demo-0-4").terminating();
     cluster.pass();
@@ -109,7 +109,7 @@ class PdbPolicyTest {
   }
 
   @Test
-  void othersAreKeptOffBeforeAPodIsTakenAndOnceForAWholeRoll() {
+  void blocksEvictionsOnceForWholeRollout() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
     List<String> told = new ArrayList<>();
     int taken = 0;
@@ -142,7 +142,7 @@ class PdbPolicyTest {
   }
 
   @Test
-  void anAnnouncementThatIsTakenBackOpensTheBudgetAgain() {
+  void cancelledDisruptionAllowsEvictionsAgain() {
     TestCluster cluster = TestCluster.calm(3).wanting(TestCluster.changed(TestCluster.spec(3)));
     cluster.pass();
     cluster.later(Duration.ofSeconds(1)).pass();
@@ -154,9 +154,9 @@ class PdbPolicyTest {
     assertThat(allowed(cluster)).contains("1");
   }
 
-  /** No record can be in a cluster that never was, and its first hour costs no write for that. */
+  /** A cluster that never formed has no data. */
   @Test
-  void aNewClusterIsMadeWithItsBudgetOpen() {
+  void newClusterAllowsEvictions() {
     TestCluster cluster = TestCluster.fresh(TestCluster.spec(3)).ledger(OperatorState.EMPTY);
     cluster.podNames().forEach(name -> cluster.pod(name).server(ServerContainerState.ABSENT));
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
@@ -164,7 +164,7 @@ class PdbPolicyTest {
   }
 
   @Test
-  void aBudgetThatSomebodyChangedBackIsMendedWhileDataMove() {
+  void restoresEditedPdbDuringMigrations() {
     TestCluster cluster = TestCluster.calm(3);
     tell(cluster, "migrate_partitions_remaining", "7");
     cluster.withoutObject(budget());
@@ -173,7 +173,7 @@ class PdbPolicyTest {
   }
 
   @Test
-  void withoutABudgetOfItsOwnNoneIsMade() {
+  void createsNoPdbWhenDisabled() {
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster cluster = TestCluster.calm(spec);
@@ -183,7 +183,7 @@ class PdbPolicyTest {
   }
 
   @Test
-  void theBudgetIsRemovedOnlyWhenToldTo() {
+  void deletesPdbOnlyWhenDisabled() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(
         ClusterSpec.read(cluster.spec().document().with("disablePDB", JsonValue.of(true))));

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SpecValidationPolicyTest {
 
   @Test
-  void tellsOfThousandsOfMistakesInATextThatAStatusCanHold() {
+  void truncatesLongErrorList() {
     var service = JsonObject.build();
     for (int i = 0; i < 6000; i++) {
       service.put("name-" + i, "#" + "x".repeat(5000));
@@ -48,7 +48,7 @@ class SpecValidationPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"xdr", "service/feature-key-file", "network/tls", "namespaces/rack-id"})
-  void refusesWhatOnlyTheEnterpriseServerKnows(String path) {
+  void rejectsEnterpriseSettings(String path) {
     String[] names = path.split("/", -1);
     JsonObject config =
         switch (names[0]) {
@@ -72,7 +72,7 @@ class SpecValidationPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"demo\nxdr { }", "demo # hidden", "a { b", "tab\tinside", "a}"})
-  void refusesAValueThatWouldBreakOutOfItsLine(String value) {
+  void rejectsConfigInjection(String value) {
     JsonObject config =
         Clusters.config().with("service", JsonObject.build().put("cluster-name", value).build());
     Failure failure = rejection(withConfig(config));
@@ -83,7 +83,7 @@ class SpecValidationPolicyTest {
   }
 
   @Test
-  void refusesAThirdNamespace() {
+  void rejectsThirdNamespace() {
     JsonObject one = Clusters.config().list("namespaces").maps().getFirst();
     JsonObject config =
         Clusters.config()
@@ -96,7 +96,7 @@ class SpecValidationPolicyTest {
 
   @Test
   @Tag("F008")
-  void refusesASizeAnImageOrAVolumeThatNoStatefulSetCanBeMadeOf() {
+  void rejectsInvalidSizeImageAndVolume() {
     JsonObject document =
         Clusters.specDocument(9)
             .without("image")
@@ -110,7 +110,7 @@ class SpecValidationPolicyTest {
   }
 
   @Test
-  void refusesANameWithWhichNoPodCouldBeCreated() {
+  void rejectsTooLongName() {
     assertThat(examine(named("a".repeat(50)))).isInstanceOf(PolicyResult.InSync.class);
     PolicyResult result = examine(named("a".repeat(51)));
     assertThat(((PolicyResult.Fail) result).failure().message())
@@ -118,9 +118,9 @@ class SpecValidationPolicyTest {
         .contains("by at least 1 character");
   }
 
-  /** What works until the data has grown is no reason to leave a running cluster alone. */
+  /** A limit that works for now must not stop the reconciliation of a running cluster. */
   @Test
-  void refusesATightMemoryLimitUntilTheClusterRuns() {
+  void rejectsLowMemoryLimitOnlyForNewCluster() {
     JsonObject tight =
         Doc.of("{podSpec: {aerospikeContainer: {resources: {limits: {memory: 512Mi}}}}}");
     ClusterSpec spec = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(tight));

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** F121, B099, B100: what servers tell clients, and what a pod that cannot know it is told. */
+/** Covers F121, B099 and B100. */
 class AccessAddressPolicyTest {
   private static final String POD = "demo-0-1";
   private static final String OUTSIDE = "203.0.113.7";
@@ -57,7 +57,7 @@ class AccessAddressPolicyTest {
         "configuredIP | ClusterIP    | MY_ACCESS_ADDRESS | -",
         "configuredIP | NodePort     | MY_ACCESS_ADDRESS | MY_ACCESS_PORT",
       })
-  void theFileNamesWhatIsToBeFilledIn(String type, String via, String address, String port) {
+  void configContainsPlaceholders(String type, String via, String address, String port) {
     String file = file(spec(wish(type, via)));
 
     assertThat(file).contains("\taccess-address " + address + "\n");
@@ -75,7 +75,7 @@ class AccessAddressPolicyTest {
   @Tag("B099")
   @Tag("B100")
   @Tag("F121")
-  void whoeverWritesAnAddressIntoTheConfigurationKeepsIt() {
+  void keepsExplicitAccessAddress() {
     ClusterSpec spec =
         spec(
             "{aerospikeNetworkPolicy: {accessType: configuredIP}, aerospikeConfig: {network:"
@@ -85,7 +85,7 @@ class AccessAddressPolicyTest {
     assertThat(ServerConfig.of(spec, spec.racks().getFirst()).told(spec)).isEmpty();
   }
 
-  /** A takeover restarts nobody, and a pod that needs nothing gets nothing. */
+  /** A takeover must not restart pods. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -94,7 +94,7 @@ class AccessAddressPolicyTest {
         "{aerospikeNetworkPolicy: {accessType: hostInternal}}",
         "{podService: {serviceType: NodePort}}"
       })
-  void podsThatKnowTheirAddressesAreMadeAsBefore(String desired) {
+  void podTemplateIsUnchangedWithoutExternalAddresses(String desired) {
     JsonObject template = template(spec(desired));
 
     assertThat(template.list("volumes").maps())
@@ -102,7 +102,7 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void aPodThatDoesNotHasAVolumeInWhichItSeesWhatItIsTold() {
+  void addsDownwardApiVolumeForAddresses() {
     JsonObject template = template(spec(EXTERNAL));
 
     assertThat(template.list("volumes").maps())
@@ -115,14 +115,14 @@ class AccessAddressPolicyTest {
 
   @Test
   @Tag("B100")
-  void aWaitingPodIsToldTheAddressOfItsHostForTheOutside() {
+  void annotatesPodWithExternalIp() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
 
     assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + OUTSIDE);
   }
 
   @Test
-  void anEarlierWaitDoesNotKeepAPodFromItsAddress() {
+  void earlierWaitDoesNotBlockAnnotation() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
     cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
     JsonObject renamed =
@@ -142,7 +142,7 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void anAdministratorsWordStandsInForAHostWithoutOne() {
+  void fallsBackToNodeAnnotation() {
     TestCluster cluster =
         waiting(EXTERNAL)
             .hosted(POD, host(Optional.empty(), Map.of("acko.io/access-address", "db.example")));
@@ -150,10 +150,10 @@ class AccessAddressPolicyTest {
     assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=db.example");
   }
 
-  /** Never silently the internal one. */
+  /** It must not fall back to the internal address. */
   @Test
   @Tag("B100")
-  void aHostWithoutAnAddressForTheOutsideIsWaitedForAndNamed() {
+  void reportsNodeWithoutExternalIp() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
     assertThat(told(cluster)).isEmpty();
@@ -163,7 +163,7 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void aHostThatDoesNotAnswerIsWaitedFor() {
+  void waitsForUnreadableNode() {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, new Reading.Unknown<>("forbidden"));
 
     assertThat(told(cluster)).isEmpty();
@@ -171,7 +171,7 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void bothChannelsAreToldTogetherOrNotAtAll() {
+  void setsBothAccessTypesTogether() {
     String desired =
         "{aerospikeNetworkPolicy: {accessType: configuredIP, alternateAccessType: hostExternal}}";
     TestCluster half = waiting(desired).hosted(POD, host(Optional.of(OUTSIDE), Map.of()));
@@ -186,7 +186,7 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void aPortOfTheHostsIsWhatThePodsServiceWasGiven() {
+  void usesNodePortOfPodService() {
     TestCluster cluster = waiting(wish("hostInternal", "NodePort"));
     assertThat(told(cluster)).as("nobody has allotted one").isEmpty();
 
@@ -197,7 +197,7 @@ class AccessAddressPolicyTest {
 
   @ParameterizedTest
   @CsvSource({"ip, 198.51.100.4", "hostname, lb.example"})
-  void aBalancerIsWaitedForUntilItHasAnAddress(String form, String address) {
+  void waitsForLoadBalancerAddress(String form, String address) {
     TestCluster cluster = waiting(wish("hostExternal", "LoadBalancer"));
     assertThat(told(cluster)).isEmpty();
 
@@ -207,18 +207,18 @@ class AccessAddressPolicyTest {
     assertThat(told(cluster)).containsExactly(POD + " MY_ACCESS_ADDRESS=" + address);
   }
 
-  /** It goes into a file and through a shell. */
+  /** The value passes through a shell into aerospike.conf. */
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "1.2.3.4\n}", "$(id)", "x;y", "*"})
   @Tag("B168")
-  void whatIsNoAddressIsUnknown(String address) {
+  void invalidAddressIsUnknown(String address) {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.of(address), Map.of()));
 
     assertThat(told(cluster)).isEmpty();
   }
 
   @Test
-  void aPodThatWasToldIsLeftAloneAndAChangeIsTold() {
+  void reportsChangedAddressWithoutUpdatingPod() {
     TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
     cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31000"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
@@ -230,14 +230,14 @@ class AccessAddressPolicyTest {
   }
 
   @Test
-  void theConditionIsGoneWithTheWish() {
+  void removesConditionWhenNoLongerNeeded() {
     TestCluster cluster = TestCluster.calm(3);
     cluster.pass();
     assertThat(cluster.status().condition(ConditionType.ADDRESSES_KNOWN)).isEmpty();
   }
 
   @Test
-  void theStatusTellsThePortAtWhichAPodIsReached() {
+  void statusReportsNodePort() {
     TestCluster cluster = TestCluster.calm(spec(wish("hostInternal", "NodePort")));
     cluster.podNames().forEach(name -> cluster.pod(name).told("MY_ACCESS_PORT=31234"));
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));

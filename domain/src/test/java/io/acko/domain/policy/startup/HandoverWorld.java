@@ -14,12 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One claim, the pods that have it one after the other, their kubelet, and operators that see both
- * as they once were.
+ * A model of one PVC, its successive pods, the kubelet, and operators with stale caches.
  *
- * @param emptied whether the volume was emptied since it was due
- * @param records whether a server may have written what nobody gave up
- * @param harmed what went wrong, if anything did
+ * @param emptied whether the volume was erased since it became pending
+ * @param records whether the volume may hold data that must be kept
+ * @param harmed the violated invariant, if any
  */
 record HandoverWorld(
     Claim claim, Pod pod, List<View> views, boolean emptied, boolean records, String harmed) {
@@ -29,17 +28,17 @@ record HandoverWorld(
   private static final int CLAIMS = 2;
   private static final int DISCARDS = 1;
 
-  /** A claim; what says the same is the same version, since no decision could differ. */
+  /** A PVC. Equal values count as the same version, because they lead to the same decision. */
   record Claim(int made, String state, int discards) {}
 
-  /** Where the init containers stand. */
+  /** The progress of the init containers. */
   enum Phase {
     PREPARING,
     WAITING,
     RUNNING
   }
 
-  /** What the API server has of a pod; there is none before number 1. */
+  /** A pod in the API server. Pods are numbered from 1. */
   record Told(int number, boolean exists, String mark, String order, boolean carriedOut) {
     static final Told NONE = new Told(0, false, FIRST_MARK, "", false);
   }
@@ -47,8 +46,8 @@ record HandoverWorld(
   /**
    * A pod and its kubelet.
    *
-   * @param heard the order as its kubelet shows it, which may be an earlier one
-   * @param done whether the directory that lives as long as the pod says so
+   * @param heard the command that the kubelet exposes, which may be stale
+   * @param done whether the completion file exists
    */
   record Pod(Told told, String heard, Phase phase, boolean done) {
     static final Pod NONE = new Pod(Told.NONE, "", Phase.PREPARING, false);
@@ -77,14 +76,14 @@ record HandoverWorld(
     }
   }
 
-  /** What one operator sees. */
+  /** The cache of one operator. */
   record View(Claim claim, Told pod) {}
 
   HandoverWorld {
     views = List.copyOf(views);
   }
 
-  /** A claim without a pod; one that was taken over says nothing and has records. */
+  /** Starts with a PVC and no pod. A PVC taken over from ACKO has data and no state. */
   static HandoverWorld start(boolean takenOver, int operators) {
     Claim claim =
         new Claim(
@@ -103,9 +102,9 @@ record HandoverWorld(
   }
 
   /**
-   * Everything that may happen next.
+   * Returns all successor states.
    *
-   * @param guarded whether a claim is written only in the version that was seen
+   * @param guarded whether PVC writes have a version precondition
    */
   List<HandoverWorld> next(VolumeInitMethod method, boolean guarded) {
     List<HandoverWorld> next = new ArrayList<>();
@@ -120,14 +119,14 @@ record HandoverWorld(
     return next.stream().filter(cluster -> !cluster.equals(this)).distinct().toList();
   }
 
-  /** What the kubelet, the controller of the StatefulSet and people do. */
+  /** Returns the actions of the kubelet, the StatefulSet controller and the user. */
   private List<HandoverWorld> surroundings() {
     List<HandoverWorld> next = new ArrayList<>();
     if (pod.told().exists()) {
       next.add(with(pod.hearing()));
       next.add(goingOn());
       next.add(interrupted());
-      next.add(with(pod.at(Phase.PREPARING, false, pod.done()))); // Its containers run anew.
+      next.add(with(pod.at(Phase.PREPARING, false, pod.done()))); // The init containers run again.
       next.add(with(pod.gone()));
     } else {
       if (pod.told().number() < PODS + (views.size() == 1 ? 1 : 0)) {
@@ -146,7 +145,7 @@ record HandoverWorld(
     return next;
   }
 
-  /** The set is made anew at most once, and claims have the mark of the set of their time. */
+  /** The StatefulSet is recreated at most once, with a new marker. */
   private String mark() {
     return pod.told().mark();
   }
@@ -169,7 +168,7 @@ record HandoverWorld(
         : this;
   }
 
-  /** A person lets another pod have what an earlier one left, and it has gone. */
+  /** The user approves the reuse of a removed pod's PVC. */
   private HandoverWorld discarding(View view) {
     boolean may =
         !pod.told().exists()
@@ -203,7 +202,7 @@ record HandoverWorld(
     };
   }
 
-  /** The container ends while it empties the volume, and is run again. */
+  /** The container is restarted while erasing the volume. */
   private HandoverWorld interrupted() {
     return pod.phase() == Phase.PREPARING && pod.heard().startsWith("prepare") && !pod.done()
         ? emptying()
@@ -242,7 +241,7 @@ record HandoverWorld(
     return new HandoverWorld(claim, other, views, emptied, records, harmed);
   }
 
-  /** The world a while later, if everybody sees and does what there is to do. */
+  /** Returns the state that is reached without further faults. */
   HandoverWorld settled(VolumeInitMethod method) {
     HandoverWorld cluster =
         pod.told().exists() ? this : with(Pod.made(pod.told().number() + 1, mark()));
@@ -272,7 +271,7 @@ record HandoverWorld(
         new ObservedVolumeInit(pod.mark(), pod.order(), pod.carriedOut()));
   }
 
-  /** Pods of which nothing matters but their volumes. */
+  /** Builds pods that differ only in their volume state. */
   static final class Pods {
     private static final ObservedPod POD = Clusters.pod("demo-0-0", false, Clusters.spec(1));
 

@@ -22,12 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When pods may be called ready. */
 class ReadinessGatePolicyTest {
   private static final String FIRST = "demo-0-0";
   private static final String OTHER = "0DD";
 
-  /** A cluster at rest whose pods all wait for the operator's word, and have it or not. */
+  /** Returns a stable cluster whose pods have the readiness gate. */
   private static TestCluster gated(int size, boolean opened) {
     TestCluster cluster = TestCluster.calm(gatedSpec(size));
     cluster.podNames().forEach(name -> cluster.pod(name).gated(opened));
@@ -39,7 +38,7 @@ class ReadinessGatePolicyTest {
         Clusters.specDocument(size).overlaidBy(Doc.of("{podSpec: {readinessGateEnabled: true}}")));
   }
 
-  /** The words that are given, as {@code pod=true}. */
+  /** Returns the gate updates as {@code pod=true}. */
   private static List<String> words(ReconcileDecision decision) {
     return decision.plan().steps().stream()
         .filter(Step.SetReadinessGate.class::isInstance)
@@ -49,7 +48,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void whoIsOneOfTheClusterMayBeCalledReadyAndIsToldSoOnce() {
+  void setsGateOnceForMembers() {
     TestCluster cluster = gated(3, false);
     assertThat(words(cluster.pass()))
         .containsExactly("demo-0-0=true", "demo-0-1=true", "demo-0-2=true");
@@ -59,7 +58,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void aClusterThatAsksForNoGateHasNone() {
+  void doesNothingWithoutReadinessGate() {
     assertThat(words(TestCluster.calm(3).pass())).isEmpty();
   }
 
@@ -73,7 +72,7 @@ class ReadinessGatePolicyTest {
         "statistics/migrate_partitions_remaining=4096",
         "partition-generation=-1"
       })
-  void whoHasNotJoinedOrHasNotItsRecordsYetWaits(String fact) {
+  void waitsUntilJoinedAndMigrated(String fact) {
     TestCluster cluster = gated(3, false);
     String[] parts = fact.split("=", 2);
     cluster.pod(FIRST).answers().set(parts[0], parts[1]);
@@ -90,7 +89,7 @@ class ReadinessGatePolicyTest {
         "partition-generation"
       })
   @Tag("F115")
-  void whatAServerLeavesOpenChangesNothing(String fact) {
+  void unknownValueChangesNothing(String fact) {
     for (boolean before : List.of(true, false)) {
       TestCluster cluster = gated(3, before);
       cluster.pod(FIRST).answers().forget(fact);
@@ -99,7 +98,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void whoDoesNotAnswerKeepsWhatItHad() {
+  void unreachableNodeKeepsCondition() {
     for (boolean before : List.of(true, false)) {
       TestCluster cluster = gated(3, before);
       cluster.pod(FIRST).silent();
@@ -107,10 +106,10 @@ class ReadinessGatePolicyTest {
     }
   }
 
-  /** A migration of the whole cluster would empty its Service. */
+  /** A cluster-wide migration would empty the Service. */
   @Test
   @Tag("F118")
-  void noMigrationTakesTheWordBack() {
+  void migrationsDoNotClearGate() {
     TestCluster cluster = gated(3, true);
     cluster
         .podNames()
@@ -125,14 +124,14 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void whoIsAloneWhileMostAreTogetherIsNotCalledReadyAnyMore() {
+  void clearsGateOfIsolatedNode() {
     TestCluster cluster = gated(3, true);
     apart(cluster);
     assertThat(words(cluster.pass())).containsExactly("demo-0-0=false");
   }
 
   @Test
-  void whoIsInNoClusterWhileMostAreTogetherIsNotCalledReadyAnyMore() {
+  void clearsGateOfNonMember() {
     TestCluster cluster = gated(3, true);
     apart(cluster);
     cluster
@@ -155,21 +154,20 @@ class ReadinessGatePolicyTest {
     }
   }
 
-  /** Servers tell of a new cluster at different moments. */
+  /** Nodes report a new cluster at different times. */
   @Test
-  void whoStillTellsOfTheClusterFromBeforeKeepsTheWord() {
+  void keepsGateDuringClusterChange() {
     TestCluster cluster = gated(3, true);
     cluster.pod(FIRST).answers().set("statistics/cluster_key", OTHER);
     assertThat(words(cluster.pass())).isEmpty();
   }
 
   /**
-   * Whatever servers say, the word is never taken from most of those that serve: all ways in which
-   * four servers answer, hold a key, count the members of their cluster and belong to it, of which
-   * every 81st is tried, a number that has no factor in common with that of the ways.
+   * The gate is never cleared for a majority. Samples every 81st combination of the responses of
+   * four nodes; 81 is coprime to the number of combinations.
    */
   @Test
-  void theServiceIsNeverEmptied() {
+  void neverEmptiesService() {
     List<String> keys = List.of(TestCluster.KEY, OTHER, "0");
     List<String> sizes = List.of("0", "1", "2", "3", "4");
     int ways = keys.size() * sizes.size() + 1;
@@ -204,25 +202,25 @@ class ReadinessGatePolicyTest {
     }
   }
 
-  /** A set that makes one pod after the other waits for the first before there is a second. */
+  /** The second pod is created only after the first is ready. */
   @Test
-  void theFirstOfASetThatMakesOnePodAfterTheOtherIsReadyAlone() {
+  void firstOrderedReadyPodBecomesReadyAlone() {
     TestCluster cluster = gated(3, false);
     cluster.without("demo-0-1").without("demo-0-2").joined(TestCluster.KEY);
     assertThat(words(cluster.pass())).containsExactly("demo-0-0=true");
   }
 
   @Test
-  void whoseServerDoesNotServeOrIsToGoGetsNoWord() {
+  void skipsUnreadyAndTerminatingPods() {
     TestCluster cluster = gated(3, false);
     cluster.pod(FIRST).server(ServerContainerState.RUNNING);
     cluster.pod("demo-0-1").terminating();
     assertThat(words(cluster.pass())).noneMatch(word -> !word.startsWith("demo-0-2"));
   }
 
-  /** Otherwise nobody would ask the servers again: no watch tells that they came together. */
+  /** No watch event signals that the nodes have formed a cluster. */
   @Test
-  void serversBehindShutGatesAreAskedAgainSoon() {
+  void requeuesWhileGatesAreUnsatisfied() {
     TestCluster cluster = gated(3, false);
     cluster.podNames().forEach(name -> apartFromAll(cluster, name));
     cluster.pass();
@@ -239,7 +237,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void aPodThatCameBackIsCalledReadyWhileTheClusterIsPaused() {
+  void setsGateWhilePaused() {
     TestCluster cluster = gated(3, true);
     cluster.wanting(ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{paused: true}"))));
     cluster.pod(FIRST).gated(false);
@@ -247,9 +245,9 @@ class ReadinessGatePolicyTest {
     assertThat(cluster.settled().requeue()).isNotEqualTo(Requeue.ON_CHANGE);
   }
 
-  /** Whatever is wrong with the spec is not wrong with the pod. */
+  /** An invalid spec does not affect a healthy pod. */
   @Test
-  void aPodThatCameBackIsCalledReadyWhileTheBreakerIsOpen() {
+  void setsGateWhileCircuitBreakerIsOpen() {
     TestCluster cluster = gated(3, true);
     cluster.wantingOnly(
         ClusterSpec.read(gatedSpec(3).document().overlaidBy(Doc.of("{image: ''}"))));
@@ -266,9 +264,9 @@ class ReadinessGatePolicyTest {
         .isBefore(cluster.now().plus(Duration.ofMinutes(2)));
   }
 
-  /** Optional parts never block core parts: where the role lacks pods/status a roll goes on. */
+  /** A rollout must continue without RBAC permission for pods/status. */
   @Test
-  void aWordThatNeverComesThroughKeepsNobodyElseWaiting() {
+  void failedGateUpdateBlocksNothingElse() {
     TestCluster cluster = gated(3, false);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     boolean taken = false;
@@ -282,7 +280,7 @@ class ReadinessGatePolicyTest {
   }
 
   @Test
-  void aRollWithGatesIsNotHeldByThemAndEachPodComesToBeCalledReady() {
+  void rolloutCompletesWithReadinessGates() {
     TestCluster cluster = gated(3, true);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     List<String> taken = new ArrayList<>();

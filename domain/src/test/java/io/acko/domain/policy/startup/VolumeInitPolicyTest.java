@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a pod with volumes that may have to be emptied is told, and when. */
 class VolumeInitPolicyTest {
   private static final ObjectRef SET = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
   private static final ObjectRef CLAIM = ObjectNames.claim("data", "demo-0-2");
@@ -35,7 +34,7 @@ class VolumeInitPolicyTest {
   private static final Uid UID = new Uid("uid-demo-0-2");
 
   @Test
-  void aClusterThatNeverEmptiesVolumesHasNothingOfIt() {
+  void addsNothingWithoutInitOrWipeMethod() {
     TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
     assertThat(steps(cluster)).isEmpty();
     JsonObject template = template(cluster);
@@ -46,7 +45,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void aNewClaimIsWrittenDownForItsPodBeforeThePodIsToldAnything() {
+  void assignsNewPvcBeforeSendingCommand() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
     cluster.pod("demo-0-2").server(ServerContainerState.ABSENT).waiting(mark(cluster), "", false);
@@ -59,7 +58,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void thePodIsToldToEmptyItsVolumeThenToStartAndNothingAfterThat() {
+  void sendsPrepareThenStart() {
     TestCluster cluster = world("deleteFiles", "none");
     String mark = mark(cluster);
     VolumeInitState underWay = new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark, UID);
@@ -82,11 +81,11 @@ class VolumeInitPolicyTest {
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** The peer does it at every start. */
+  /** ACKO erases volumes at every start. */
   @Test
   @Tag("B029")
   @Tag("F060")
-  void aPodThatIsMadeAnewGetsItsVolumeAsItIs() {
+  void recreatedPodKeepsData() {
     TestCluster cluster = world("deleteFiles", "deleteFiles");
     bearing(cluster, new VolumeInitState.InUse(new Uid("an earlier one")));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -96,7 +95,7 @@ class VolumeInitPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "garbage", "new", "new a b c", "initialising", "wiping x", "NEW x"})
-  void aClaimThatSaysNothingThatCanBeUnderstoodIsNotEmptied(String text) {
+  void doesNotErasePvcWithUnreadableState(String text) {
     TestCluster cluster = world("deleteFiles", "deleteFiles");
     bearing(cluster, text);
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -105,7 +104,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void aClaimOfAnotherStatefulSetsMarkIsNotEmptied() {
+  void doesNotErasePvcWithDifferentMarker() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, "another"));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -113,9 +112,9 @@ class VolumeInitPolicyTest {
     assertThat(steps(cluster)).containsExactly(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
-  /** As after a takeover from the peer, or where the wish came later. */
+  /** As after a takeover from ACKO, or when the method was added later. */
   @Test
-  void aStatefulSetThatWasMadeWithoutAMarkStaysWithoutOneAndRollsNothing() {
+  void unmarkedStatefulSetStaysUnmarked() {
     TestCluster cluster = TestCluster.calm(spec("none", "none")).claimed();
     JsonObject before = template(cluster);
     cluster.wanting(spec("deleteFiles", "deleteFiles"));
@@ -125,7 +124,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void aStatefulSetThatWasMadeWithAMarkKeepsItWhenNothingIsToBeEmptiedAnyMore() {
+  void markedStatefulSetKeepsMarker() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.Pending(VolumeInitState.Task.INIT, mark(cluster)));
     JsonObject before = template(cluster);
@@ -137,14 +136,14 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void aServerThatStartedWithoutAWordIsWrittenDownAtOnce() {
+  void marksPvcInUseIfPodStartedWithoutCommand() {
     TestCluster cluster = world("deleteFiles", "none");
 
     assertThat(steps(cluster)).contains(state(cluster, new VolumeInitState.InUse(UID)));
   }
 
   @Test
-  void anotherWayToEmptyItIsToldAsLongAsItIsNotDone() {
+  void updatesMethodUntilErased() {
     TestCluster cluster = TestCluster.calm(block("dd")).claimed();
     bearing(cluster, new VolumeInitState.InProgress(VolumeInitState.Task.INIT, mark(cluster), UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "prepare 1 data=blkdiscard", false);
@@ -153,7 +152,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void aPodIsToldNothingWhileOneOfItsClaimsIsMissing() {
+  void waitsForAllPvcs() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.InUse(UID));
     cluster.withoutObject(CLAIM);
@@ -162,9 +161,9 @@ class VolumeInitPolicyTest {
     assertThat(steps(cluster)).isEmpty();
   }
 
-  /** Kubernetes makes pods anew whatever the operator does, and they must come up. */
+  /** Kubernetes recreates pods during a pause too, and they must start. */
   @Test
-  void podsAreToldAlsoWhileTheClusterIsPaused() {
+  void runsWhilePaused() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -175,7 +174,7 @@ class VolumeInitPolicyTest {
   }
 
   @Test
-  void podsAreToldAlsoWhileTheBreakerIsOpen() {
+  void runsWhileCircuitBreakerIsOpen() {
     TestCluster cluster = world("deleteFiles", "none");
     bearing(cluster, new VolumeInitState.InUse(UID));
     cluster.pod("demo-0-2").waiting(mark(cluster), "", false);
@@ -191,7 +190,7 @@ class VolumeInitPolicyTest {
 
   @Test
   @Tag("F061")
-  void theContainersSeeTheMarkedVolumesAndMayDoWhatTheServerMay() {
+  void initContainersGetMarkedVolumesAndSecurityContext() {
     JsonObject secured =
         JsonObject.EMPTY.with(
             "aerospikeContainer",
@@ -246,7 +245,7 @@ class VolumeInitPolicyTest {
     bearing(cluster, state.text());
   }
 
-  /** All pods but the last have what they are to have. */
+  /** Sets the state of the last PVC and marks the others as in use. */
   private static void bearing(TestCluster cluster, String state) {
     for (String pod : List.of("demo-0-0", "demo-0-1")) {
       put(cluster, ObjectNames.claim("data", pod), "used uid-" + pod);

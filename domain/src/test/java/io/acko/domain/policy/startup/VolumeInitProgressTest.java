@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every world to which a volume, some pods, a kubelet that hears late and starts containers anew,
- * and operators that crash at any point and whose views are behind can come.
+ * Explores all reachable states of a volume under kubelet delays, container restarts, operator
+ * crashes and stale caches.
  */
 class VolumeInitProgressTest {
 
@@ -23,8 +23,7 @@ class VolumeInitProgressTest {
   @CsvSource({"false,DD,1", "false,DD,2", "true,DD,2", "false,NONE,2"})
   @Tag("B029")
   @Tag("F060")
-  void recordsAreNeverEmptiedAndEveryPodStarts(
-      boolean takenOver, VolumeInitMethod method, int operators) {
+  void neverErasesDataAndEveryPodStarts(boolean takenOver, VolumeInitMethod method, int operators) {
     Set<HandoverWorld> known = new HashSet<>();
     Deque<HandoverWorld> open = new ArrayDeque<>();
     open.add(HandoverWorld.start(takenOver, operators));
@@ -40,9 +39,9 @@ class VolumeInitProgressTest {
     assertThat(known).hasSizeGreaterThan(1_000);
   }
 
-  /** That the test above can fail. */
+  /** Shows that the test above can fail. */
   @Test
-  void whoeverWritesAClaimThatHeDidNotSeeLosesRecords() {
+  void losesDataWithoutVersionPrecondition() {
     assertThat(harm(new HashSet<>(), HandoverWorld.start(false, 2))).isPresent();
   }
 

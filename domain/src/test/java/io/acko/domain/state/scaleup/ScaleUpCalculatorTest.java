@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Growing waits for nobody's health, and for room among eight nodes. */
 class ScaleUpCalculatorTest {
 
   @Test
-  void noSetEverLosesAPodByGrowingAndNoNinthIsEverTold() {
+  void neverScalesDownOrExceedsEightNodes() {
     for (int from = 2; from <= 8; from++) {
       for (int racks = 1; racks <= 3; racks++) {
         for (int to = Math.max(2, racks); to <= 8; to++) {
@@ -33,7 +32,7 @@ class ScaleUpCalculatorTest {
   }
 
   @Test
-  void aPodThatIsStillGoingTakesARoom() {
+  void terminatingPodCountsTowardLimit() {
     TestCluster cluster = TestCluster.calm(8).replicas("demo-0", 7).wantingOnly(racks(8, 1));
     assertThat(ScaleUpCalculator.replicas(cluster.view())).containsExactly(0);
     cluster.without("demo-0-7");
@@ -41,7 +40,7 @@ class ScaleUpCalculatorTest {
   }
 
   @Test
-  void aSetKeepsWhatItHasAndGetsWhatItLacks() {
+  void addsOnlyMissingReplicas() {
     assertThat(
             ScaleUpCalculator.replicas(TestCluster.calm(5).wantingOnly(TestCluster.spec(3)).view()))
         .containsExactly(5);
@@ -50,9 +49,9 @@ class ScaleUpCalculatorTest {
         .containsExactly(5);
   }
 
-  /** Its pods run on without it, and nobody sees them: whatever is less would stop the others. */
+  /** Its orphaned pods keep running, and a smaller StatefulSet would delete some. */
   @Test
-  void aSetThatSomebodyDeletedComesBackForAllThatItHad() {
+  void recreatesDeletedStatefulSetAtPreviousSize() {
     JsonObject asleep = JsonObject.build().put("hibernated", true).build();
     for (ClusterSpec desired :
         List.of(
@@ -69,9 +68,9 @@ class ScaleUpCalculatorTest {
     }
   }
 
-  /** Another may have been made by a write that timed out. */
+  /** A timed-out write may have created another StatefulSet. */
   @Test
-  void theOnlyRackThatIsSeenMayShareItsRoomWithOneThatIsNot() {
+  void scaleUpOfOnlyVisibleRackNeedsFreshRead() {
     TestCluster cluster = TestCluster.calm(3);
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
 

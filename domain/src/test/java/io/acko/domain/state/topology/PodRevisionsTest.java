@@ -38,7 +38,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which pods count as wanted otherwise, and which do not. */
 class PodRevisionsTest {
   private static final String PEERS = "9f86d081884c7d65";
 
@@ -54,7 +53,7 @@ class PodRevisionsTest {
   @Test
   @Tag("B046")
   @Tag("B115")
-  void aPodIsSupersededByAnotherImageConfigurationOrPod() {
+  void imageConfigOrPodSpecChangeOutdatesPod() {
     assertThat(superseded(document())).isEmpty();
     assertThat(superseded(document().with("image", JsonValue.of("aerospike:ce-8.1.2.0"))))
         .containsEntry("demo-0-0", RestartReason.IMAGE_CHANGED);
@@ -69,7 +68,7 @@ class PodRevisionsTest {
   }
 
   @Test
-  void whatIsNoPartOfThePodSupersedesNone() {
+  void unrelatedChangeOutdatesNoPod() {
     JsonObject order = JsonObject.build().put("podManagementPolicy", "OrderedReady").build();
     assertThat(superseded(document().with("podSpec", order))).isEmpty();
     assertThat(superseded(document().with("disablePDB", JsonValue.of(true)))).isEmpty();
@@ -78,7 +77,7 @@ class PodRevisionsTest {
   }
 
   @Test
-  void aPodWithTheFileOfAnotherWishIsSupersededOnlyOnceItsSetAndTheFileAgree() {
+  void mismatchedFileOutdatesPodOnlyWhenConfigMapMatches() {
     TestCluster first = TestCluster.calm(1);
     String madeFor = ServerConfig.of(first.spec(), Rack.IMPLICIT).hash();
     ClusterSpec changed = TestCluster.changed(first.spec());
@@ -96,7 +95,7 @@ class PodRevisionsTest {
   }
 
   @Test
-  void aLargerClaimRestartsNobody() {
+  void largerPvcCausesNoRestart() {
     assertThat(PodSpecHash.digest(claim("10Gi"), Rack.IMPLICIT))
         .isEqualTo(PodSpecHash.digest(claim("20Gi"), Rack.IMPLICIT))
         .isNotEqualTo(PodSpecHash.digest(TestCluster.spec(1), Rack.IMPLICIT));
@@ -112,25 +111,24 @@ class PodRevisionsTest {
     return ClusterSpec.read(document().with("storage", storage));
   }
 
-  /** Frozen: another digest of the same wish would restart every cluster at an upgrade. */
+  /** A different hash of the same spec would restart every cluster at an upgrade. */
   @Test
-  void theDigestOfAWishStaysAsItIs() {
+  void podSpecHashIsFrozen() {
     assertThat(PodSpecHash.digest(Clusters.spec(3), Rack.IMPLICIT)).isEqualTo("71249cfe0f18c141");
     assertThat(PodSpecHash.digest(claim("10Gi"), Rack.IMPLICIT)).isEqualTo("0623de89c9388134");
   }
 
   @Test
-  void aTemplateMadeByANewerRecipeOfTheSameWishIsPendingAndNoReasonToRestart() {
+  void operatorUpgradeIsPendingWithoutRestart() {
     TestCluster cluster = TestCluster.calm(2);
     PodRevisions revisions = PodRevisions.of(cluster.view());
     assertThat(revisions.superseded()).isEmpty();
-    // The pods bear another revision than the set's controller names now.
+    // The pods have an older revision than the StatefulSet.
     assertThat(revisions.pending()).containsExactly("demo-0-0", "demo-0-1");
   }
 
-  /** A cluster of the peer is taken over: nobody restarts for that. */
   @Test
-  void aTakeoverRestartsNobodyAndALaterChangeDoes() {
+  void takeoverCausesNoRestartButLaterChangeDoes() {
     ObservedCluster peers = ofThePeer(ClusterStatus.NONE);
     ObservedCluster ours = taken(peers);
     assertThat(PodRevisions.of(ours).superseded()).isEmpty();
@@ -147,7 +145,7 @@ class PodRevisionsTest {
   }
 
   @Test
-  void aWishThatChangedSinceThePeerBroughtOneAboutIsCarriedOut() {
+  void appliesChangeMadeBeforeTakeover() {
     JsonObject pod = JsonObject.build().put("serviceAccountName", "db").build();
     JsonObject last = Clusters.specDocument(2).with("podSpec", pod);
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
@@ -156,7 +154,7 @@ class PodRevisionsTest {
   }
 
   @Test
-  void soIsOneThatConcernsARackAlone() {
+  void appliesRackChangeMadeBeforeTakeover() {
     JsonObject last =
         Clusters.specDocument(2).overlaidBy(Doc.of("{rackConfig: {racks: [{id: 0, zone: a}]}}"));
     ClusterStatus applied = Statuses.applied(ClusterStatus.NONE, last);
@@ -164,9 +162,9 @@ class PodRevisionsTest {
         .containsOnlyKeys("demo-0-0", "demo-0-1");
   }
 
-  /** It keeps the spec as it is written, without what came from the template. */
+  /** ACKO stores the applied spec without the template's values. */
   @Test
-  void aTakeoverOfAClusterThatIsBuiltOnATemplateRestartsNobody() {
+  void takeoverWithTemplateCausesNoRestart() {
     JsonObject whole = Clusters.specDocument(2);
     JsonObject written =
         whole
@@ -187,7 +185,7 @@ class PodRevisionsTest {
     assertThat(resource.with(new TemplateResolution.Applied(copy))).isEqualTo(resource);
   }
 
-  /** The view after the operator's own writes. */
+  /** Returns the observation after the operator's writes. */
   private static ObservedCluster taken(ObservedCluster before) {
     List<Step> steps =
         new Reconciler("test", CircuitBreakerConfig.DEFAULT)
