@@ -54,7 +54,7 @@ class DisruptionStateTrackerTest {
 
     cluster.born("demo-0-1", 0, TestCluster.KEY);
     assertThat(follow(cluster).disruption().lostNodes())
-        .as("an old answer")
+        .as("stale response")
         .containsOnlyKeys("demo-0-1");
     cluster.joined("5EEE");
     cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "7");

@@ -53,7 +53,7 @@ class StalledMigrationsTest {
     assertThat(taken(cluster, Duration.ofSeconds(110))).isEmpty();
     cluster.joined(TestCluster.KEY);
     assertThat(taken(cluster, LONG)).isEmpty();
-    assertThat(taken(frozen(cluster), Duration.ofSeconds(110))).as("anew").isEmpty();
+    assertThat(taken(frozen(cluster), Duration.ofSeconds(110))).as("restarted").isEmpty();
   }
 
   /** In each case it is unknown whether all replicas exist or the cluster is stalled. */

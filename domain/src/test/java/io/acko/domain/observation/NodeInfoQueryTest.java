@@ -105,7 +105,7 @@ class NodeInfoQueryTest {
       server.put(command, before);
     }
     server.put(command, before + ";" + key.replace(";", "") + "=1");
-    assertThat(unknown(observe())).as("told twice").containsOnlyKeys(fact);
+    assertThat(unknown(observe())).as("duplicate key").containsOnlyKeys(fact);
   }
 
   @ParameterizedTest

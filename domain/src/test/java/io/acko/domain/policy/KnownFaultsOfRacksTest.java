@@ -91,9 +91,7 @@ class KnownFaultsOfRacksTest {
     assertThat(disruptions(threeCopies(cluster))).as("the first shows that it works").hasSize(1);
     cluster.born("demo-1-5", 1, "0");
     cluster.joined("A1");
-    assertThat(disruptions(threeCopies(cluster)))
-        .as("of three, two are copies to spare")
-        .hasSize(2);
+    assertThat(disruptions(threeCopies(cluster))).as("replication factor 3 allows two").hasSize(2);
   }
 
   private static TestCluster threeCopies(TestCluster cluster) {

@@ -136,7 +136,7 @@ class KnownFaultsOfViewsTest {
     cluster.pass();
     List<PodStatus> first = List.copyOf(cluster.status().pods().values());
     assertThat(first.get(2).lastRestart()).isPresent();
-    assertThat(first.get(0).lastRestart()).as("that it is not known of").isEmpty();
+    assertThat(first.get(0).lastRestart()).as("no restart is known").isEmpty();
     cluster.joined("A1");
     for (int i = 0; i < 5; i++) {
       cluster.later(Duration.ofSeconds(3)).pass();
@@ -151,9 +151,9 @@ class KnownFaultsOfViewsTest {
     TestCluster cluster = TestCluster.calm(3);
     cluster.wanting(TestCluster.changed(cluster.spec()));
     cluster.pass();
-    assertThat(cluster.settled().status()).as("it announces").isPresent();
+    assertThat(cluster.settled().status()).as("the disruption is recorded").isPresent();
     assertThat(plan(cluster.view()).steps())
-        .as("only others are kept off")
+        .as("only evictions are blocked")
         .extracting(step -> step.target().kind())
         .containsExactly(ObjectKind.POD_DISRUPTION_BUDGET);
   }

@@ -124,7 +124,7 @@ class KnownFaultsTest {
   @Test
   @Tag("F026")
   void respectsUserPdb() {
-    assertThat(manner(changed(3))).as("the budget is its own").isEqualTo(Step.Method.DELETED);
+    assertThat(manner(changed(3))).as("the operator owns the PDB").isEqualTo(Step.Method.DELETED);
     ClusterSpec spec =
         ClusterSpec.read(TestCluster.spec(3).document().with("disablePDB", JsonValue.of(true)));
     TestCluster guardedByOthers = TestCluster.calm(spec).wanting(TestCluster.changed(spec));
@@ -150,7 +150,7 @@ class KnownFaultsTest {
     TestCluster cluster = TestCluster.calm(racks(4, 1)).wanting(racks(4, 1, 2));
     assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
-    assertThat(disruptions(cluster, LONG)).as("while the new ones do not serve").isEmpty();
+    assertThat(disruptions(cluster, LONG)).as("while the new pods are unready").isEmpty();
     cluster.born("demo-2-0", 2, "0");
     cluster.born("demo-2-1", 2, "0");
     cluster.joined("A0");

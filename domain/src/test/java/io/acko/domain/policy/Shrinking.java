@@ -46,7 +46,7 @@ public final class Shrinking {
     String pod = set + "-" + step.replicas();
     cluster.replicas(set, step.replicas());
     cluster.pod(pod).terminating();
-    assertThat(next(cluster, Duration.ofMinutes(1))).as("while it goes").isEmpty();
+    assertThat(next(cluster, Duration.ofMinutes(1))).as("while terminating").isEmpty();
     cluster.without(pod);
     assertThat(next(cluster, Duration.ofMinutes(1))).as("before others notice").isEmpty();
     cluster.joined(key);

@@ -36,7 +36,7 @@ class HibernationPolicyTest {
     assertThat(((Step.SendInfoCommands) steps.getFirst()).nodes()).hasSize(3);
     assertThat(((Step.Scale) steps.getLast()).replicas()).isZero();
     assertThat(cluster.ledger().hibernation().orElseThrow().replicasOf("demo-0"))
-        .as("written down before a pod is taken")
+        .as("recorded before any pod stops")
         .isEqualTo(3);
   }
 
@@ -109,7 +109,7 @@ class HibernationPolicyTest {
     assertThat(Shrinking.next(cluster, WHILE)).noneMatch(Step::disrupts);
     assertThat(Shrinking.next(cluster, WHILE)).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.status().restarts()).as("nobody was restarted").isEmpty();
+    assertThat(cluster.status().restarts()).as("no restarts").isEmpty();
   }
 
   /** Resumes the cluster and creates its three pods. */
@@ -149,7 +149,7 @@ class HibernationPolicyTest {
   void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
-    assertThat(Shrinking.next(cluster, WHILE)).as("nobody has consented").isEmpty();
+    assertThat(Shrinking.next(cluster, WHILE)).as("no override").isEmpty();
 
     cluster.annotate("acko.io/allow-data-loss", "test");
     List<Step> steps = Shrinking.next(cluster, WHILE);
@@ -167,7 +167,7 @@ class HibernationPolicyTest {
                     && annotation.equals(ObjectNames.CHANGED_IN)
                     && !process.equals("run-1"));
     assertThat(cluster.settled().notices())
-        .as("what is told of it")
+        .as("its event")
         .filteredOn(notice -> notice.message().contains("demo-0-1"))
         .singleElement()
         .satisfies(notice -> assertThat(notice.message()).contains("is not ready"));
@@ -210,7 +210,7 @@ class HibernationPolicyTest {
   @Test
   void completesInterruptedHibernation() {
     TestCluster cluster = TestCluster.calm(twoRacks(false)).wanting(twoRacks(true));
-    assertThat(Shrinking.next(cluster, WHILE)).as("an order and two StatefulSets").hasSize(3);
+    assertThat(Shrinking.next(cluster, WHILE)).as("one command and two StatefulSets").hasSize(3);
     cluster.replicas("demo-1", 0).without("demo-1-0").without("demo-1-1");
     cluster.pod("demo-2-0").silent();
 

@@ -26,7 +26,7 @@ class HibernationRecoveryPolicyTest {
     Shrinking.next(cluster, WHILE);
 
     cluster.status(ClusterStatus.NONE).wantingOnly(Clusters.kept(5)).pass();
-    assertThat(cluster.replicasOf("demo-0")).as("first it is written down again").isZero();
+    assertThat(cluster.replicasOf("demo-0")).as("the status is restored first").isZero();
     assertThat(cluster.ledger().hibernation().orElseThrow().served()).hasSize(3);
     cluster.pass();
 

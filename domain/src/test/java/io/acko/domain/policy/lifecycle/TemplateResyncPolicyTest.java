@@ -137,7 +137,7 @@ class TemplateResyncPolicyTest {
     assertThat(refused.course()).isInstanceOf(ReconcileMode.Invalid.class);
     ClusterStatus open = settled(refused).status().orElseThrow();
     assertThat(decided(resource(open, false, live(SMALL))).course())
-        .as("the copy is the same")
+        .as("same snapshot")
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);
 
     assertThat(decided(resource(open, true, live(SMALL))).course())

@@ -120,7 +120,7 @@ class MonitoringPolicyTest {
     assertThat(told.reason()).isEqualTo("CRDNotInstalled");
     assertThat(told.message()).contains("ServiceMonitor", "CRDs");
     assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().truth())
-        .as("what only watches is no part of the database")
+        .as("monitoring does not affect readiness")
         .isEqualTo(Status.TRUE);
   }
 

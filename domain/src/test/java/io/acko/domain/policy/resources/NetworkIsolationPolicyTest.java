@@ -54,7 +54,7 @@ class NetworkIsolationPolicyTest {
                     .isEqualTo(spec.map("podSelector").map("matchLabels").texts()));
     JsonObject anybody = spec.list("ingress").maps().getLast();
     assertThat(anybody.get("from")).isEmpty();
-    assertThat(ports(anybody)).as("clients, and the operator that asks").containsExactly("3000");
+    assertThat(ports(anybody)).as("clients and the operator").containsExactly("3000");
   }
 
   @Test

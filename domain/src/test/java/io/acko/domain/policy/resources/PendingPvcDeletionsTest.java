@@ -53,7 +53,7 @@ class PendingPvcDeletionsTest {
   @Test
   void deletesLocalPvcsWhileRestartedPodTerminates() {
     TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
-    assertThat(steps(cluster)).as("before it is taken").isEmpty();
+    assertThat(steps(cluster)).as("before the restart").isEmpty();
 
     cluster.pod("demo-0-2").terminating();
 

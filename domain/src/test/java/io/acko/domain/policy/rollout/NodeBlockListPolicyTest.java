@@ -93,7 +93,7 @@ class NodeBlockListPolicyTest {
     assertThat(cluster.ledger().disruption().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
     cluster.later(SOON);
-    assertThat(taken(cluster.pass())).as("others are kept off first").isEmpty();
+    assertThat(taken(cluster.pass())).as("evictions are blocked first").isEmpty();
     assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
   }
 

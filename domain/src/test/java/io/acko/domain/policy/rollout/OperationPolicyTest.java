@@ -113,13 +113,13 @@ class OperationPolicyTest {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
     cluster.pod("demo-0-2").terminating();
-    assertThat(takenWithin(cluster, LONG)).as("while it goes").isEmpty();
+    assertThat(takenWithin(cluster, LONG)).as("while terminating").isEmpty();
     cluster.born("demo-0-2", 0, "0").server(ServerContainerState.RUNNING);
     assertThat(takenWithin(cluster, LONG)).as("while it loads").isEmpty();
     cluster.joined("A1");
     comesBack(cluster, "demo-0-2", "A1");
     cluster.pod("demo-0-0").answers().set("statistics/migrate_partitions_remaining", "90");
-    assertThat(takenWithin(cluster, LONG)).as("while records move").isEmpty();
+    assertThat(takenWithin(cluster, LONG)).as("during migrations").isEmpty();
     cluster.joined("A1");
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-1");
   }
@@ -187,7 +187,7 @@ class OperationPolicyTest {
 
     cluster.wanting(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, LONG))
-        .as("a rollout mends it")
+        .as("a rollout repairs it")
         .isEqualTo(removedFirst(cluster));
   }
 

@@ -189,7 +189,9 @@ class RollingRestartPolicyTest {
         .contains("acko.io/approve-canary=");
 
     cluster.annotate("acko.io/approve-canary", "0123456789abcdef");
-    assertThat(takenWithin(cluster, Duration.ofHours(1))).as("a word for another roll").isEmpty();
+    assertThat(takenWithin(cluster, Duration.ofHours(1)))
+        .as("approval of a different rollout")
+        .isEmpty();
     cluster.annotate("acko.io/approve-canary", word(cluster));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-1");
     assertThat(comesBack(cluster, "demo-0-1", "A2")).isEmpty();
@@ -513,7 +515,7 @@ class RollingRestartPolicyTest {
         .hasValueSatisfying(at -> assertThat(at).isBeforeOrEqualTo(cluster.now().plus(pause)));
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_HELD).orElseThrow().message())
         .contains("demo-pdb");
-    assertThat(cluster.ledger().disruption().current()).as("still announced").isPresent();
+    assertThat(cluster.ledger().disruption().current()).as("still pending").isPresent();
   }
 
   @Test

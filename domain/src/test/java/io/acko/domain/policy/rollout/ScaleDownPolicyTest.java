@@ -87,7 +87,7 @@ class ScaleDownPolicyTest {
                     .set("namespace/test/effective_replication_factor", "3"));
     copies.wanting(TestCluster.spec(2));
     assertThat(next(copies, Duration.ofMinutes(5)))
-        .as("servers are told to keep fewer copies first")
+        .as("the replication factor is lowered first")
         .hasOnlyElementsOfType(Step.SendInfoCommands.class);
 
     JsonObject config = Clusters.config();
@@ -145,7 +145,7 @@ class ScaleDownPolicyTest {
     TestCluster cluster = TestCluster.calm(racks(4, 1, 2)).wanting(racks(4, 1));
     // Scale-up comes first: rack 1 gets the two pods of rack 2.
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
-    assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new ones serve").isEmpty();
+    assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new pods are ready").isEmpty();
     cluster.born("demo-1-2", 1, "0");
     cluster.born("demo-1-3", 1, "0");
     cluster.joined("A0");

@@ -81,7 +81,7 @@ class ScaleDownVerificationPolicyTest {
         .isEqualTo("ScaleDownRolledBack");
 
     cluster.wanting(TestCluster.spec(4));
-    assertThat(rescale(cluster).replicas()).as("another wish is another try").isEqualTo(4);
+    assertThat(rescale(cluster).replicas()).as("a spec change allows a retry").isEqualTo(4);
   }
 
   @Test

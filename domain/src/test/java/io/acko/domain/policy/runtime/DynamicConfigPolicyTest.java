@@ -118,7 +118,7 @@ class DynamicConfigPolicyTest {
     assertThat(told(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
     cluster.pod("demo-0-1").startedAgain();
     cluster.pass();
-    assertThat(told(cluster).get(1)).as("it has its file's settings again").isEmpty();
+    assertThat(told(cluster).get(1)).as("dynamic settings are lost").isEmpty();
   }
 
   @Test

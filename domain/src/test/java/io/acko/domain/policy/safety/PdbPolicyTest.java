@@ -95,16 +95,16 @@ class PdbPolicyTest {
     cluster.joined(NEW_KEY);
     cluster.pod("demo-0-4").answers().set("statistics/migrate_partitions_remaining", "90");
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
-    assertThat(allowed(cluster)).as("all are ready, and one fills").contains("0");
+    assertThat(allowed(cluster)).as("all ready, one still migrating").contains("0");
 
     cluster.joined(NEW_KEY);
     cluster.pass();
-    assertThat(allowed(cluster)).as("seen at rest once").contains("0");
+    assertThat(allowed(cluster)).as("stable once").contains("0");
     assertThat(cluster.settled().requeue().at().orElseThrow())
         .isBeforeOrEqualTo(cluster.now().plusSeconds(5));
     cluster.later(Duration.ofSeconds(5));
     cluster.pass();
-    assertThat(allowed(cluster)).as("seen at rest twice").contains("1");
+    assertThat(allowed(cluster)).as("stable twice").contains("1");
     assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
   }
 

@@ -188,7 +188,7 @@ class AccessAddressPolicyTest {
   @Test
   void usesNodePortOfPodService() {
     TestCluster cluster = waiting(wish("hostInternal", "NodePort"));
-    assertThat(told(cluster)).as("nobody has allotted one").isEmpty();
+    assertThat(told(cluster)).as("no node port is allocated").isEmpty();
 
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 

@@ -69,10 +69,10 @@ class VolumeInitPolicyTest {
     assertThat(steps(cluster)).containsExactly(order("prepare 1 data=deleteFiles"));
 
     cluster.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", false);
-    assertThat(steps(cluster)).as("it is at work").isEmpty();
+    assertThat(steps(cluster)).as("erasing is in progress").isEmpty();
 
     cluster.pod("demo-0-2").waiting(mark, "prepare 1 data=deleteFiles", true);
-    assertThat(steps(cluster)).as("written down first").containsExactly(state(cluster, used));
+    assertThat(steps(cluster)).as("recorded first").containsExactly(state(cluster, used));
 
     bearing(cluster, used);
     assertThat(steps(cluster)).containsExactly(order("start"));

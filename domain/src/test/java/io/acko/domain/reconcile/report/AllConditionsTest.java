@@ -379,7 +379,7 @@ class AllConditionsTest {
         .satisfies(
             condition -> {
               assertThat(condition.since()).isEqualTo(since);
-              assertThat(condition.message()).contains("demo-0-0 does not answer");
+              assertThat(condition.message()).contains("demo-0-0 does not respond");
             });
   }
 

@@ -64,7 +64,7 @@ class ScaleUpCalculatorTest {
 
       cluster.pass();
 
-      assertThat(cluster.replicasOf("demo-0")).as("wanted are %d", desired.size()).isEqualTo(5);
+      assertThat(cluster.replicasOf("demo-0")).as("desired size %d", desired.size()).isEqualTo(5);
     }
   }
 
