@@ -11,8 +11,8 @@
   <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
 
   <properties>
-    <!-- Worlds make megabytes that live for a moment: with room for them the collector rarely runs.
-         Large pages, which only Linux knows, make that room faster. -->
+    <!-- Simulations allocate many short-lived objects. A large young generation keeps collections rare,
+         and transparent huge pages (Linux only) speed up allocation. -->
     <test.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvmArgs>
   </properties>
 
@@ -81,7 +81,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- A failing seed is told with its commit. Nothing else is noted, so that two builds are alike. -->
+        <!-- Records the commit for failure reports, and nothing else, to keep the build reproducible. -->
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
         <executions>

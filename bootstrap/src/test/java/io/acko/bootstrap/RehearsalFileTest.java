@@ -23,7 +23,7 @@ class RehearsalFileTest {
 
   private static List<Path> samples() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("samples"))) {
-      return files.filter(file -> file.toString().contains("rehearse-")).sorted().toList();
+      return files.filter(file -> file.toString().contains("scenario-")).sorted().toList();
     }
   }
 
@@ -37,7 +37,7 @@ class RehearsalFileTest {
     Acko.Result second = new Acko().run("simulate", sample.toString(), "--html", other.toString());
 
     assertThat(first.code()).as(first.out() + first.err()).isZero();
-    assertThat(first.out()).contains("records missing in the end: 0", "✓ Nothing that was");
+    assertThat(first.out()).contains("missing records: 0", "✓ Passed: no acknowledged");
     assertThat(second.out().replace("other.html", "one.html")).isEqualTo(first.out());
     assertThat(Files.readString(other)).isEqualTo(Files.readString(one));
   }
@@ -48,14 +48,14 @@ class RehearsalFileTest {
         simulate(
             CLUSTER
                 + "events:\n"
-                + "  - {at: 1m, lose: memory-3-0-1}\n"
-                + "  - {at: 61s, lose: memory-3-0-2}\n");
+                + "  - {at: 1m, failNode: memory-3-0-1}\n"
+                + "  - {at: 61s, failNode: memory-3-0-2}\n");
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out())
         .containsPattern(
-            "✗ 0:\\d\\d:\\d\\d\\.\\d \\d+ of \\d+ acknowledged records of namespace test")
-        .containsPattern("⚡ \\d+ acknowledged records are not found");
+            "✗ 0:\\d\\d:\\d\\d\\.\\d \\d+ of \\d+ acknowledged records in namespace test")
+        .containsPattern("⚡ \\d+ acknowledged records are missing");
   }
 
   @Test
@@ -64,17 +64,17 @@ class RehearsalFileTest {
         simulate(
             CLUSTER
                 + "nodes: 3\nlimit: 3m\nevents:\n"
-                + "  - {at: 10s, lose: host-a}\n"
-                + "  - {at: 10s, lose: host-b}\n"
-                + "  - {at: 1m, lose: host-c}\n");
+                + "  - {at: 10s, failNode: host-a}\n"
+                + "  - {at: 10s, failNode: host-b}\n"
+                + "  - {at: 1m, failNode: host-c}\n");
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out())
-        .contains("records missing in the end: unknown, no server takes clients")
-        .containsPattern("⚡ \\d+ acknowledged records are not found")
-        .doesNotContain("every acknowledged record is found");
+        .contains("missing records: unknown (no Aerospike node is available)")
+        .containsPattern("⚡ \\d+ acknowledged records are missing")
+        .doesNotContain("all acknowledged records are readable");
     assertThat(Files.readString(folder.resolve("report.html")))
-        .contains("records missing: unknown in the end");
+        .contains("missing records: unknown at the end");
   }
 
   @Test
@@ -101,8 +101,8 @@ class RehearsalFileTest {
             .run("simulate", "-", "--seeds", "3");
 
     assertThat(result.code()).isZero();
-    assertThat(result.out()).isEqualTo("3 seeds from 1: 0 not as promised\n");
-    assertThat(result.err()).contains("1 of 3 seeds, 0 not as promised");
+    assertThat(result.out()).isEqualTo("3 seeds from 1: 0 failed\n");
+    assertThat(result.err()).contains("1 of 3 seeds, 0 failed");
   }
 
   @Test
@@ -126,36 +126,36 @@ class RehearsalFileTest {
       quoteCharacter = '^',
       textBlock =
           """
-          evnts: []                                      | <stdin>:2: evnts: is not known here; did you mean events?
-          nodes: 99                                      | <stdin>:2: nodes: '99' is no whole number from 1 to 26; write one
-          limit: 10                                      | <stdin>:2: limit: '10' is no length of time; write a length such as 30s
-          limit: 99h                                     | <stdin>:2: limit: '99h' is more than 72h; write less
-          webhook: maybe                                 | <stdin>:2: webhook: 'maybe' is none of the words; write true, false
-          load: [{namespace: tset}]                      | <stdin>:2: load[0].namespace: 'tset' is none of the words; did you mean test?
-          load: [{keys: 5}]                              | <stdin>:2: load[0]: has no namespace; write one of test
-          load: [{namespace: test}, {namespace: test}]   | <stdin>:2: load: names a namespace twice
-          events: {at: 5m}                               | <stdin>:2: events: is no list; begin each of its items with a dash
-          events: [drain]                                | <stdin>:2: events[0]: 'drain' is no object; write at or when
-          events: [{drain: host-a}]                      | <stdin>:2: events[0]: has neither at nor when; write one of
+          evnts: []                                      | <stdin>:2: evnts: is an unknown field; did you mean events?
+          nodes: 99                                      | <stdin>:2: nodes: '99' is not a valid value; use an integer from 1 to 26
+          limit: 10                                      | <stdin>:2: limit: '10' is not a duration; use a value such as 30s
+          limit: 99h                                     | <stdin>:2: limit: '99h' exceeds 72h; use a lower limit
+          webhook: maybe                                 | <stdin>:2: webhook: 'maybe' is not an allowed value; use one of true, false
+          load: [{namespace: tset}]                      | <stdin>:2: load[0].namespace: 'tset' is not an allowed value; did you mean test?
+          load: [{keys: 5}]                              | <stdin>:2: load[0]: is missing the field namespace; use one of test
+          load: [{namespace: test}, {namespace: test}]   | <stdin>:2: load: lists a namespace twice
+          events: {at: 5m}                               | <stdin>:2: events: is not a list; start each item with a dash
+          events: [drain]                                | <stdin>:2: events[0]: 'drain' is not an object; specify at or when
+          events: [{drain: host-a}]                      | <stdin>:2: events[0]: has neither at nor when; use one of
           events: [{at: 1m, when: settled, drain: host-a}] | <stdin>:2: events[0]: has both at and when
-          events: [{at: 1m}]                             | <stdin>:2: events[0]: says nothing that happens; write one of change
-          events: [{at: 1m, drain: host-a, back: host-a}] | <stdin>:2: events[0]: says drain and back
-          events: [{at: soon, drain: host-a}]            | <stdin>:2: events[0].at: 'soon' is no length of time
-          events: [{at: 9h, drain: host-a}]              | <stdin>:2: events[0].at: '9h' comes after the limit of 240m
-          events: [{at: 5m, lose: host-a}, {at: 1m, lose: host-b}] | <stdin>:2: events[1].at: '1m' is earlier than an event above it; write them in the order of time
-          events: [{when: settle, drain: host-a}]        | <stdin>:2: events[0].when: 'settle' is none of the words; did you mean settled?
-          events: [{at: 1m, drain: host-z}]              | <stdin>:2: events[0].drain: 'host-z' is no node and no pod of the cluster; write a node (host-a to host-d)
-          events: [{at: 1m, crash: other-0-1}]           | <stdin>:2: events[0].crash: 'other-0-1' is no pod of the cluster; write the name of a pod, such as memory-3-0-1
-          events: [{at: 1m, do: stop}]                   | <stdin>:2: events[0].do: 'stop' is none of the words
-          events: [{at: 1m, api: 503}]                   | <stdin>:2: events[0].api: '503' is no object; write {answer: 503
-          events: [{at: 1m, api: {answer: 200, for: 1m}}] | <stdin>:2: events[0].api.answer: '200' is none of the words
-          events: [{at: 1m, api: {answer: 503}}]         | <stdin>:2: events[0].api: has no for; write {answer: 503
-          events: [{at: 1m, api: {answer: 503, for: 1m, share: half}}] | <stdin>:2: events[0].api.share: 'half' is no share; write one such as 50%
-          events: [{at: 1m, slow: {pod: memory-3-0-1, by: 3s}}] | <stdin>:2: events[0].slow: has no for
-          events: [{at: 1m, change: {size: 4}}]          | <stdin>:2: events[0].change.size: '4' is not known here
+          events: [{at: 1m}]                             | <stdin>:2: events[0]: has no action; use exactly one of change
+          events: [{at: 1m, drain: host-a, restoreNode: host-a}] | <stdin>:2: events[0]: has the actions drain and restoreNode
+          events: [{at: soon, drain: host-a}]            | <stdin>:2: events[0].at: 'soon' is not a duration
+          events: [{at: 9h, drain: host-a}]              | <stdin>:2: events[0].at: '9h' is after the limit of 240m
+          events: [{at: 5m, failNode: host-a}, {at: 1m, failNode: host-b}] | <stdin>:2: events[1].at: '1m' is earlier than a previous event; list events in chronological order
+          events: [{when: settle, drain: host-a}]        | <stdin>:2: events[0].when: 'settle' is not an allowed value; did you mean settled?
+          events: [{at: 1m, drain: host-z}]              | <stdin>:2: events[0].drain: 'host-z' is neither a Kubernetes node nor a pod of the cluster; use a node name (host-a to host-d)
+          events: [{at: 1m, crash: other-0-1}]           | <stdin>:2: events[0].crash: 'other-0-1' is not a pod of the cluster; use a pod name such as memory-3-0-1
+          events: [{at: 1m, do: stop}]                   | <stdin>:2: events[0].do: 'stop' is not an allowed value
+          events: [{at: 1m, api: 503}]                   | <stdin>:2: events[0].api: '503' is not an object; use {response: 503
+          events: [{at: 1m, api: {response: 200, for: 1m}}] | <stdin>:2: events[0].api.response: '200' is not an allowed value
+          events: [{at: 1m, api: {response: 503}}]         | <stdin>:2: events[0].api: is missing the field for; use {response: 503
+          events: [{at: 1m, api: {response: 503, for: 1m, rate: half}}] | <stdin>:2: events[0].api.rate: 'half' is not a percentage; use a value such as 50%
+          events: [{at: 1m, slow: {pod: memory-3-0-1, by: 3s}}] | <stdin>:2: events[0].slow: is missing the field for
+          events: [{at: 1m, change: {size: 4}}]          | <stdin>:2: events[0].change.size: '4' is an unknown field
           events: [{at: 1m, change: {spec: {size: 9}}}]  | <stdin>:2: spec.size
-          events: [{at: 1m, apply: none.yaml}]           | <stdin>:2: events[0].apply: 'none.yaml' cannot be used; none.yaml does not exist
-          events: [{at: 1m, apply: samples/file-3.yaml}] | <stdin>:2: events[0].apply: 'samples/file-3.yaml' has the cluster 'file-3'; give it the name 'memory-3'
+          events: [{at: 1m, apply: none.yaml}]           | <stdin>:2: events[0].apply: 'none.yaml' cannot be loaded; none.yaml does not exist
+          events: [{at: 1m, apply: samples/file-3.yaml}] | <stdin>:2: events[0].apply: 'samples/file-3.yaml' defines the cluster 'file-3'; rename it to 'memory-3'
           """)
   void reportsErrorWithLocationValueAndFix(String line, String told) {
     Acko.Result result = simulate(CLUSTER + line + "\n");
@@ -183,12 +183,12 @@ class RehearsalFileTest {
       quoteCharacter = '^',
       textBlock =
           """
-          events: []                          | <stdin>:1: there is no cluster; write `cluster: FILE`
-          cluster: [a]                        | <stdin>:1: cluster: is no word; write `cluster: FILE`
-          cluster: "a\\0b"                    | cannot be the name of a file
-          cluster: no.yaml                    | <stdin>:1: cluster: 'no.yaml' cannot be used; no.yaml does not exist
-          cluster: samples/rehearse-drain.yaml | <stdin>:1: cluster: 'samples/rehearse-drain.yaml' cannot be used; samples/rehearse-drain.yaml:
-          cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: a rehearsal reads no template
+          events: []                          | <stdin>:1: cluster is missing; set `cluster: FILE`
+          cluster: [a]                        | <stdin>:1: cluster: is not a string; set `cluster: FILE`
+          cluster: "a\\0b"                    | invalid file name
+          cluster: no.yaml                    | <stdin>:1: cluster: 'no.yaml' cannot be loaded; no.yaml does not exist
+          cluster: samples/scenario-drain.yaml | <stdin>:1: cluster: 'samples/scenario-drain.yaml' cannot be loaded; samples/scenario-drain.yaml:
+          cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: templates are not supported in scenarios
           """)
   void reportsInvalidCluster(String text, String told) {
     Acko.Result result = simulate(text);

@@ -11,7 +11,7 @@ class SampleRehearsalTest {
   void drainSampleLosesNoRecords(@TempDir Path folder) {
     String html = "--html=" + folder.resolve("timeline.html");
 
-    assertThat(Wiring.run("simulate", "samples/rehearse-drain.yaml", html))
-        .contains("records missing in the end: 0");
+    assertThat(Wiring.run("simulate", "samples/scenario-drain.yaml", html))
+        .contains("missing records: 0");
   }
 }

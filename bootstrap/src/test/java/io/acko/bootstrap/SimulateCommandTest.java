@@ -44,55 +44,55 @@ class SimulateCommandTest {
   @Test
   void replaysSeedAsTimeline() throws IOException {
     Path report = folder.resolve("world.html");
-    for (String world : new String[] {"promise", "SWARM"}) {
-      String text = run(0, "--world", world, "--seed", "2", "--html", report.toString());
+    for (String world : new String[] {"durability", "SWARM"}) {
+      String text = run(0, "--profile", world, "--seed", "2", "--html", report.toString());
       assertThat(text)
-          .contains("servers", "moving", "goes to host-a", "✓ ")
-          .containsPattern("\\d+ decisions, in the order in which they came:\n  00:00:0");
-      assertThat(Files.readString(report)).contains("the world " + world.toLowerCase(Locale.ROOT));
+          .contains("nodes", "migr.", "is scheduled on host-a", "✓ ")
+          .containsPattern("\\d+ random choices, in chronological order:\n  00:00:0");
+      assertThat(Files.readString(report)).contains("profile " + world.toLowerCase(Locale.ROOT));
     }
   }
 
   @Test
   void reportsProgressForMultipleSeeds() {
-    Acko.Result result = new Acko().run("simulate", "--world", "swarm", "--seeds", "20");
+    Acko.Result result = new Acko().run("simulate", "--profile", "swarm", "--seeds", "20");
     assertThat(result.out())
-        .startsWith("20 seeds from 1: 0 not as promised\n")
+        .startsWith("20 seeds from 1: 0 failed\n")
         .contains(" seeds/s, virtual:real ", "  swarm ");
     assertThat(result.err().lines())
         .hasSize(9)
         .first(InstanceOfAssertFactories.STRING)
-        .isEqualTo("2 of 20 seeds, 0 not as promised");
+        .isEqualTo("2 of 20 seeds, 0 failed");
   }
 
   @Test
   void runsMixedProfileFromGivenSeed() {
     Acko.Result result =
-        new Acko().run("simulate", "--world", "mixture", "--seeds", "3", "--from", "19");
+        new Acko().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
     assertThat(result.code()).isZero();
-    assertThat(result.out()).startsWith("3 seeds from 19: 0 not").contains("  basic", "  promise");
+    assertThat(result.out()).startsWith("3 seeds from 19: 0 failed").contains("  basic", "  durability");
   }
 
   @Test
   void doesNotShrinkPassingSeed() {
-    Acko.Result result = new Acko().run("simulate", "--world", "basic", "--seed", "2", "--shrink");
+    Acko.Result result = new Acko().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");
     assertThat(result.code()).isZero();
-    assertThat(result.out()).contains("Nothing is found in this seed");
+    assertThat(result.out()).contains("This seed passes");
   }
 
   @Test
   void shrinkRequiresSingleSeedAndProfile() {
     Acko.Result result = new Acko().run("simulate", "--shrink");
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).contains("--shrink is for one --seed of a --world");
+    assertThat(result.err()).contains("--shrink requires --profile");
   }
 
   @ParameterizedTest
   @CsvSource({
     "--seeds -5, --seeds is -5",
     "--seeds 0, --seeds is 0",
-    "--from 7, --from is the first of --seeds",
-    "--seeds 5 --from 9223372036854775806, beyond the last seed"
+    "--from 7, --from requires --seeds",
+    "--seeds 5 --from 9223372036854775806, exceed the largest possible seed"
   })
   void rejectsInvalidSeedRanges(String options, String told) {
     Acko.Result result = new Acko().run(("simulate " + options).split(" ", -1));
@@ -102,9 +102,9 @@ class SimulateCommandTest {
 
   @Test
   void rejectsScenarioFileCombinedWithProfile() {
-    Acko.Result result = new Acko().run("simulate", "file.yaml", "--world", "promise");
+    Acko.Result result = new Acko().run("simulate", "file.yaml", "--profile", "durability");
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).contains("give one of them");
+    assertThat(result.err()).hasLineCount(1).contains("mutually exclusive");
   }
 
   private static String run(int expected, String... args) {

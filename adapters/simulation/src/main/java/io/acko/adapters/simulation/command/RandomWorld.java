@@ -2,33 +2,48 @@ package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.campaign.ProfileMix;
+import java.util.Locale;
 
-/** The worlds in which everything follows from a seed. */
+/**
+ * The values of {@code acko simulate --profile}.
+ */
 public enum RandomWorld {
-  /** A cluster in use of which nothing may be lost. */
-  PROMISE,
-  /** Everything by chance. */
+  /**
+   * Client writes with one Aerospike node failing at a time. No write may be lost.
+   */
+  DURABILITY,
+  /**
+   * Random user actions and a random subset of all fault types.
+   */
   SWARM,
-  /** The same within a minute. */
-  BRIEF,
-  /** The same while clients write: several nodes fail at once. */
+  /**
+   * A one-minute version of {@link #SWARM}.
+   */
+  SHORT,
+  /**
+   * {@link #SWARM} with client writes. Several Aerospike nodes may fail at once.
+   */
   CHAOS,
-  /** Whatever a user can write, right and wrong. */
-  DRIVER,
-  /** One fixed course of events. */
+  /**
+   * Random valid and invalid spec changes.
+   */
+  SPEC_FUZZ,
+  /**
+   * A fixed sequence of changes without faults.
+   */
   BASIC,
-  /** What every build plays. */
-  MIXTURE;
+  /**
+   * The mix of profiles that the build runs.
+   */
+  MIXED;
 
   Scenario scenario(long seed) {
     return switch (this) {
-      case PROMISE -> Scenario.promise(seed);
+      case DURABILITY -> Scenario.promise(seed);
       case SWARM -> Scenario.of(seed);
-      case BRIEF -> Scenario.brief(seed);
+      case SHORT -> Scenario.brief(seed);
       case CHAOS -> Scenario.chaos(seed);
-      case DRIVER -> Scenario.driver(seed);
+      case SPEC_FUZZ -> Scenario.driver(seed);
       case BASIC -> Scenario.basic(seed);
-      case MIXTURE -> ProfileMix.of(seed);
-    };
-  }
+      case MIXED -> ProfileMix.of(seed); }; } @Override public String toString() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
 }

@@ -20,41 +20,44 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** Plays random worlds: one to be looked at, many to be counted, a failing one to be made small. */
+/**
+ * Runs {@code acko simulate --profile}: replays one seed, runs a range, or shrinks a failure.
+ */
 final class RandomWorlds {
-  private static final int TELLINGS = 10;
-  private static final int RUNS_BETWEEN_TELLINGS = 5;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int PROGRESS_REPORTS = 10;
+  private static final int RUNS_PER_REPORT = 5;
+  private static final Duration MAX_REPORT_INTERVAL = Duration.ofSeconds(30);
 
   private final PrintWriter out;
   private final PrintWriter err;
-  private final ToIntFunction<RunRecording> stage;
+  private final ToIntFunction<RunRecording> presenter;
   private final OperatorWiring wiring;
-  private Duration lastTold = Duration.ZERO;
+  private Duration lastReport = Duration.ZERO;
 
   /**
-   * Worlds told of on two streams.
-   *
-   * @param stage shows one performance, and says what to exit with
+   * Creates a runner.
+   * @param presenter prints one run and returns the exit code
    */
   RandomWorlds(
-      PrintWriter out, PrintWriter err, ToIntFunction<RunRecording> stage, OperatorWiring wiring) {
+      PrintWriter out, PrintWriter err, ToIntFunction<RunRecording> presenter, OperatorWiring wiring) {
     this.out = out;
     this.err = err;
-    this.stage = stage;
+    this.presenter = presenter;
     this.wiring = wiring;
   }
 
-  /** Shows a run, and what in it was left to chance. */
+  /**
+   * Replays one run and lists its random choices.
+   */
   int one(Scenario scenario) {
-    return shown(scenario, "the world " + scenario.profile().text());
+    return replay(scenario, "profile " + scenario.profile().text());
   }
 
-  private int shown(Scenario scenario, String title) {
+  private int replay(Scenario scenario, String title) {
     SeedReplay replay = new SeedReplay(scenario);
-    int code = stage.applyAsInt(replay.performance(title));
+    int code = presenter.applyAsInt(replay.performance(title));
     out.println();
-    out.println(replay.outcome().decided().size() + " decisions, in the order in which they came:");
+    out.println(replay.outcome().decided().size() + " random choices, in chronological order:");
     ShrinkReport.lines(replay.outcome()).forEach(out::println);
     CounterfactualRun.of(replay.outcome(), scenario)
         .map(CounterfactualRun::text)
@@ -63,38 +66,42 @@ final class RandomWorlds {
     return code;
   }
 
-  /** Plays a range of seeds on all cores, and reports the first that fail. */
+  /**
+   * Runs a range of seeds on all cores and reports the first failures.
+   */
   int many(RandomWorld world, long from, long count) {
     SeedRunSummary summary =
-        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::tell).play(from, count);
+        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::printProgress).play(from, count);
     String report =
         FailureReport.of(
             summary,
             failed -> Scenario.of(failed.profile(), failed.seed()).wiredBy(wiring),
-            new Shrinker(Shrinker.MOST_RUNS, this::tell),
+            new Shrinker(Shrinker.MOST_RUNS, this::printProgress),
             LocalDate.now(ZoneId.systemDefault()));
     out.print(report);
-    out.println(count + " seeds from " + from + ": " + summary.failures() + " not as promised");
+    out.println(count + " seeds from " + from + ": " + summary.failures() + " failed");
     out.print(summary.text());
     out.flush();
     return summary.failures() == 0 ? 0 : 1;
   }
 
-  /** Makes a run small, and shows what is left of it. */
+  /**
+   * Shrinks a failing run and prints the result.
+   */
   int shrunk(Supplier<Scenario> scenario) {
-    Optional<ShrinkResult> small = new Shrinker(Shrinker.MOST_RUNS, this::tell).shrink(scenario);
+    Optional<ShrinkResult> small = new Shrinker(Shrinker.MOST_RUNS, this::printProgress).shrink(scenario);
     if (small.isEmpty()) {
-      out.println("Nothing is found in this seed, so there is nothing to make smaller.");
+      out.println("This seed passes, so there is nothing to shrink.");
       out.flush();
       return 0;
     }
     Scenario left = scenario.get().deciding(small.get().decisions());
-    int code = shown(left, "the world " + left.profile().text() + ", made small");
+    int code = replay(left, "profile " + left.profile().text() + ", shrunk");
     ScenarioSource source = new ScenarioSource(small.get());
     out.println();
     out.println(ShrinkReport.of(small.get()));
     out.println(
-        "As a test, adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"
+        "Regression test for " + "adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"
             + source.className()
             + ".java:");
     out.println();
@@ -103,18 +110,18 @@ final class RandomWorlds {
     return code;
   }
 
-  private void tell(long done, long all, long failed, Duration took) {
-    boolean another = done * TELLINGS / all > (done - 1) * TELLINGS / all;
-    if (done < all && (another || took.minus(lastTold).compareTo(PATIENCE) >= 0)) {
-      lastTold = took;
-      err.println(done + " of " + all + " seeds, " + failed + " not as promised");
+  private void printProgress(long done, long all, long failed, Duration took) {
+    boolean another = done * PROGRESS_REPORTS / all > (done - 1) * PROGRESS_REPORTS / all;
+    if (done < all && (another || took.minus(lastReport).compareTo(MAX_REPORT_INTERVAL) >= 0)) {
+      lastReport = took;
+      err.println(done + " of " + all + " seeds, " + failed + " failed");
       err.flush();
     }
   }
 
-  private void tell(int runs, int mostRuns, int left) {
-    if (runs % RUNS_BETWEEN_TELLINGS == 0) {
-      err.println(runs + " of at most " + mostRuns + " runs, " + left + " decisions left");
+  private void printProgress(int runs, int mostRuns, int left) {
+    if (runs % RUNS_PER_REPORT == 0) {
+      err.println(runs + " of at most " + mostRuns + " runs, " + left + " choices left");
       err.flush();
     }
   }

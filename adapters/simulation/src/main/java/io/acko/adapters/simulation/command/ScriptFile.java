@@ -18,23 +18,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The file of a rehearsal; files that it names are looked for beside it. */
+/**
+ * A scenario file. The files that it references are resolved relative to it.
+ */
 final class ScriptFile implements Clusters {
   private final String name;
   private final InputStream input;
-  private final OfflineValidator judging = new OfflineValidator(List.of());
+  private final OfflineValidator validator = new OfflineValidator(List.of());
 
   private ScriptFile(String name, InputStream input) {
     this.name = name;
     this.input = input;
   }
 
-  /** The script in a file; {@code -} is what comes in. */
+  /**
+   * Reads a scenario file, or standard input if the name is {@code -}.
+   */
   static Script read(String name, InputStream input) {
     List<ParsedResource> documents = InputFiles.documents(name, input);
     if (documents.size() != 1) {
       throw new UsageException(
-          name + " has " + documents.size() + " documents; a rehearsal is one, with its cluster");
+          name + " has " + documents.size() + " YAML documents. A scenario file must have exactly one.");
     }
     try {
       return ScriptReader.read(documents.getFirst(), new ScriptFile(name, input));
@@ -50,24 +54,24 @@ final class ScriptFile implements Clusters {
       List<InputCluster> all =
           InputCluster.all(InputFiles.read(List.of(beside), input), "default", beside);
       if (all.size() > 1) {
-        throw new UsageException(beside + " has " + all.size() + " clusters; name a file with one");
+        throw new UsageException(beside + " has " + all.size() + " clusters. Use a file with exactly one.");
       }
       return all.getFirst().given();
     } catch (InvalidPathException noName) {
       throw new UnusableScriptException(
-          List.of("it cannot be the name of a file: " + noName.getReason()));
-    } catch (UsageException unusable) { // told where the file is named
+          List.of("invalid file name: " + noName.getReason()));
+    } catch (UsageException unusable) { // Reported at the line that references the file.
       throw new UnusableScriptException(List.of(String.valueOf(unusable.getMessage())));
     }
   }
 
   @Override
   public ValidationResult judge(ParsedResource cluster, Optional<JsonObject> before) {
-    return judging.judge(cluster, ResourceKind.CLUSTER, before);
+    return validator.judge(cluster, ResourceKind.CLUSTER, before);
   }
 
   @Override
   public JsonObject completed(ParsedResource cluster, Optional<JsonObject> before) {
-    return judging.completed(cluster, ResourceKind.CLUSTER, before);
+    return validator.completed(cluster, ResourceKind.CLUSTER, before);
   }
 }

@@ -3,9 +3,11 @@ package io.acko.adapters.simulation.command;
 import java.io.PrintWriter;
 import java.util.Optional;
 
-/** Counts seeds as they are run, and tells ten times how far it has come. */
+/**
+ * Counts finished seeds and prints the progress every ten percent.
+ */
 final class SeedCount {
-  private static final int TIMES = 10;
+  private static final int PROGRESS_REPORTS = 10;
 
   private final long all;
   private final PrintWriter err;
@@ -17,15 +19,17 @@ final class SeedCount {
     this.err = err;
   }
 
-  /** One more, and what was wrong with it. */
+  /**
+   * Records a finished seed and its failure, if any.
+   */
   void done(long seed, Optional<String> problem) {
     done++;
     if (problem.isPresent()) {
       broken++;
       err.println("seed " + seed + ": " + problem.get());
     }
-    if (done < all && done * TIMES / all > (done - 1) * TIMES / all) {
-      err.println(done + " of " + all + " seeds, " + broken + " not as promised");
+    if (done < all && done * PROGRESS_REPORTS / all > (done - 1) * PROGRESS_REPORTS / all) {
+      err.println(done + " of " + all + " seeds, " + broken + " failed");
       err.flush();
     }
   }

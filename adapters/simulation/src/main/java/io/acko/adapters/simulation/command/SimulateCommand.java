@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
-import io.acko.adapters.simulation.scenario.story.DemoScenario;
+import io.acko.adapters.simulation.scenario.demo.DemoScenario;
 import io.acko.adapters.ui.file.OutputFile;
 import io.acko.adapters.ui.file.UsageException;
 import java.io.Console;
@@ -29,32 +29,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs the operator on an embedded world and shows what happened. */
+/**
+ * Runs the operator against the simulator and prints a timeline.
+ */
 @Command(
     name = "simulate",
     description = {
-      "Run the operator against an embedded, simulated Kubernetes in virtual time.",
-      "Without a file it plays a story: a cluster of three becomes ready, an Enterprise-only "
-          + "setting opens the breaker at once, ten transient failures open it again, and both "
-          + "times it closes.",
-      "With a FILE it rehearses a cluster of your own: changes, drains and mishaps while clients "
-          + "write (see samples/rehearse-drain.yaml). It went well if no acknowledged write was "
-          + "lost and everything came to rest.",
-      "With --world it plays one of the random worlds that the tests are made of, and lists what "
-          + "of all that is left to chance came about. With --seeds it plays many of them on all "
-          + "cores. A seed that fails is made as small as it can be with --shrink: it prints the "
-          + "timeline of what is left and the source of a test of it.",
-      "What every build plays: acko simulate --world mixture --seeds 5000"
+      "Run the operator against simulated Kubernetes and Aerospike in virtual time.",
+      "Without arguments, runs a demo: a cluster of three pods becomes ready, an " + "Enterprise-only setting opens the circuit breaker, ten transient failures " + "open it again, and it recovers both times.",
+      "With FILE, runs your own scenario of spec changes, node drains and faults " + "while clients write (see samples/scenario-drain.yaml). The scenario passes " + "if no acknowledged write is lost and the cluster becomes stable.",
+      "With --profile, runs a randomized test and lists its random choices. Add " + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed" + " to a minimal timeline and a regression test.",
+      "Example: acko simulate --profile mixed --seeds 5000"
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:all went as promised",
-      "1:something was lost, did not come to rest or was not as promised",
-      "2:the file or an option cannot be used"
+      "0:the simulation passed",
+      "1:data was lost, the cluster did not become stable, or another check failed",
+      "2:invalid file or option"
     })
 public final class SimulateCommand implements Callable<Integer> {
-  private static final int USUAL_WIDTH = 110;
+  private static final int DEFAULT_WIDTH = 110;
 
   private final Map<String, String> environment;
   private final InputStream input;
@@ -65,46 +60,44 @@ public final class SimulateCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "A rehearsal; - is the standard input.")
+      description = "Scenario file, or - for standard input.")
   private Optional<String> file = Optional.empty();
 
   @Option(
-      names = "--world",
-      paramLabel = "WORLD",
+      names = "--profile",
+      paramLabel = "PROFILE",
       description =
-          "${COMPLETION-CANDIDATES}: a cluster in use of which nothing may be lost, everything by "
-              + "chance, the same within a minute, the same while clients write, whatever a user can "
-              + "write, one fixed course, or what every build plays.")
-  private Optional<RandomWorld> world = Optional.empty();
+          "Randomized test to run: durability (client writes, one failure at a time), " + "swarm (all fault types), short (one minute of swarm), chaos (swarm with " + "client writes), spec-fuzz (valid and invalid spec changes), basic (fixed " + "changes, no faults) or mixed (a mix of all).")
+  private Optional<RandomWorld> profile = Optional.empty();
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "What all delays and chances follow from (that of the FILE, or 1).")
+      description = "Random seed (default: the seed in FILE, or 1).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "Where the report is written (${DEFAULT-VALUE}).")
+      description = "Path of the HTML report (default: ${DEFAULT-VALUE}).")
   private String html = "acko-simulation.html";
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Run N seeds and only say whether all were as promised; of the story, each" + " twice.")
+          "Run N seeds and print only the result. The demo runs each seed twice to " + "check determinism.")
   private long seeds = 0;
 
   @Option(
       names = "--from",
       paramLabel = "N",
-      description = "The first of the --seeds (that of --seed, or 1).")
+      description = "First seed for --seeds (default: --seed, or 1).")
   private Optional<Long> from = Optional.empty();
 
   @Option(
       names = "--shrink",
-      description = "Make a failing seed of a --world as small as it can be.")
+      description = "Reduce a failing --seed of a --profile to a minimal run.")
   private boolean shrink = false;
 
   public SimulateCommand(
@@ -116,43 +109,45 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (file.isPresent() && world.isPresent()) {
-      throw new UsageException("a FILE and --world are two things; give one of them");
+    if (file.isPresent() && profile.isPresent()) {
+      throw new UsageException("FILE and --profile are mutually exclusive. Specify only one.");
     }
-    if (shrink && (world.isEmpty() || seeds > 0)) {
-      throw new UsageException("--shrink is for one --seed of a --world");
+    if (shrink && (profile.isEmpty() || seeds > 0)) {
+      throw new UsageException("--shrink requires --profile and cannot be used with --seeds.");
     }
     requireSeeds();
     if (file.isPresent()) {
       Script script = ScriptFile.read(file.get(), input);
-      String title = file.get().equals("-") ? "a rehearsal" : file.get();
+      String title = file.get().equals("-") ? "scenario" : file.get();
       return seeded(
           seed.orElse(script.seed()), at -> ScriptRunner.play(script.withSeed(at), title, wiring));
     }
-    if (world.isPresent()) {
-      RandomWorlds worlds =
+    if (profile.isPresent()) {
+      RandomWorlds runner =
           new RandomWorlds(
               spec.commandLine().getOut(), spec.commandLine().getErr(), this::one, wiring);
       if (seeds > 0) {
-        return worlds.many(world.get(), from.or(() -> seed).orElse(1L), seeds);
+        return runner.many(profile.get(), from.or(() -> seed).orElse(1L), seeds);
       }
-      Supplier<Scenario> scenario = () -> world.get().scenario(seed.orElse(1L)).wiredBy(wiring);
-      return shrink ? worlds.shrunk(scenario) : worlds.one(scenario.get());
+      Supplier<Scenario> scenario = () -> profile.get().scenario(seed.orElse(1L)).wiredBy(wiring);
+      return shrink ? runner.shrunk(scenario) : runner.one(scenario.get());
     }
-    return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::story) : story();
+    return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::demo) : demo();
   }
 
-  /** A range that is passed over, or is empty, would end as if all of it had gone well. */
+  /**
+   * Rejects an empty or ignored range, which would otherwise be reported as passed.
+   */
   private void requireSeeds() {
     boolean given = spec.commandLine().getParseResult().hasMatchedOption("--seeds");
     if (given && seeds < 1) {
-      throw new UsageException("--seeds is " + seeds + "; it has to be 1 or more");
+      throw new UsageException("--seeds is " + seeds + ". It must be at least 1.");
     }
     if (!given && from.isPresent()) {
-      throw new UsageException("--from is the first of --seeds; one alone is played by --seed");
+      throw new UsageException("--from requires --seeds. Use --seed to run a single seed.");
     }
     if (from.or(() -> seed).orElse(1L) > Long.MAX_VALUE - seeds) {
-      throw new UsageException(seeds + " seeds from there go beyond the last seed; begin earlier");
+      throw new UsageException(seeds + " seeds would exceed the largest possible seed. Use a lower --from.");
     }
   }
 
@@ -175,13 +170,13 @@ public final class SimulateCommand implements Callable<Integer> {
     return performance.holds() ? written : 1;
   }
 
-  private int story() {
+  private int demo() {
     long number = seed.orElse(1L);
     RunRecording run;
     try {
       run = new DemoScenario(number, wiring).run();
     } catch (IllegalStateException broken) {
-      return failed("The story of seed " + number + " went wrong: " + broken.getMessage());
+      return failed("The demo failed with seed " + number + ": " + broken.getMessage());
     }
     return one(run);
   }
@@ -191,20 +186,20 @@ public final class SimulateCommand implements Callable<Integer> {
       Path path = Path.of(html);
       OutputFile.PAGE.requireRoom(path);
       Files.writeString(path, page);
-      spec.commandLine().getOut().println("The same, drawn: " + path.toAbsolutePath().normalize());
+      spec.commandLine().getOut().println("HTML report: " + path.toAbsolutePath().normalize());
       spec.commandLine().getOut().flush();
       return 0;
     } catch (IOException | InvalidPathException unwritable) {
       return failed(
-          "Cannot write " + html + " (" + unwritable + "); name another file with --html.");
+          "Cannot write " + html + " (" + unwritable + "). Choose a different path with --html.");
     }
   }
 
-  private Optional<String> story(long number) {
+  private Optional<String> demo(long number) {
     try {
       return new DemoScenario(number, wiring).run().equals(new DemoScenario(number, wiring).run())
           ? Optional.empty()
-          : Optional.of("two runs differ");
+          : Optional.of("two runs with the same seed differ");
     } catch (IllegalStateException broken) {
       return Optional.of(String.valueOf(broken.getMessage()));
     }
@@ -216,7 +211,7 @@ public final class SimulateCommand implements Callable<Integer> {
       count.done(number, trial.apply(number));
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.println(seeds + " seeds from " + first + ": " + count.broken() + " not as promised");
+    out.println(seeds + " seeds from " + first + ": " + count.broken() + " failed");
     out.flush();
     return count.broken() == 0 ? 0 : 1;
   }
@@ -236,7 +231,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int columns() {
     String width = environment.getOrDefault("COLUMNS", "");
-    return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : USUAL_WIDTH;
+    return width.matches("[1-9]\\d{1,3}") ? Integer.parseInt(width) : DEFAULT_WIDTH;
   }
 
   private static boolean isTerminal() {

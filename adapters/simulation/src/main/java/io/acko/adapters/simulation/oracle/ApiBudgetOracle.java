@@ -29,30 +29,30 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the API server is asked for, per cluster and hour of the world: while the breaker is open at
- * most two looks that neither a change of the last minute, a broken watch, a clock that was set,
- * nor a due trial brought about; while something is to be done at most 60 writes for each pod, and
- * as many again for each time that the operator died or the user spoke; and who was told when to
- * come again writes no object before that unless the user speaks, whether or not a status could be
- * written that tells of it; taking a force that was asked for off the resource answers the user. A
- * clock that is set meanwhile cannot know how long that was. What a pass writes after it was told
- * so in it is not judged: a rehearsal that is refused for a while is left to the write.
+ * Limits the operator's API server load per cluster and hour. <ul> <li>While the breaker is open,
+ * at most two reconciles may run without a trigger (a change in the last minute, a dropped watch,
+ * a clock change or a due trial). <li>At most 60 writes per pod are allowed, plus as many for each
+ * operator crash or user edit. <li>After a {@code Retry-After}, later reconciles must not write
+ * before the deadline, unless the user edits the cluster or the clock changes. Status writes,
+ * events and removal of the force-reconcile annotation are exempt. </ul>
  *
- * <p>A look reads from caches and costs no request here; it stands for the requests that a resync
- * would cost. That an open breaker and a stable cluster cost no write is judged by {@link
- * PermanentFailureOracle} and {@link IdempotenceOracle}. A status and an event that tell of the
- * refusal are allowed.
+ * <p>{@link PermanentFailureOracle} and {@link IdempotenceOracle} check that an open breaker and a
+ * stable cluster cause no writes.
  */
 public final class ApiBudgetOracle implements Oracle {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** What a change brings about may wait so long, such as a status that is written later. */
-  private static final Duration NEWS = Duration.ofMinutes(1);
+  /**
+   * How long a change may still trigger reconciles, such as for a debounced status write.
+   */
+  private static final Duration TRIGGER_WINDOW = Duration.ofMinutes(1);
 
-  /** It is told in whole seconds, and a pass counts them from its beginning. */
-  private static final Duration PASS = Duration.ofSeconds(1);
+  /**
+   * Tolerance: Retry-After is in whole seconds and counts from the start of the reconcile.
+   */
+  private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-  private static final int MOST_LOOKS = 2;
+  private static final int MAX_RECONCILES = 2;
   private static final int MOST_WRITES = 60;
 
   private final World world;
@@ -62,18 +62,20 @@ public final class ApiBudgetOracle implements Oracle {
   private final OracleViolations findings;
   private final Deque<Instant> writes = new ArrayDeque<>();
   private final Deque<Instant> occasions = new ArrayDeque<>();
-  private final Map<ClusterKey, Deque<Instant>> looks = new TreeMap<>();
+  private final Map<ClusterKey, Deque<Instant>> reconciles = new TreeMap<>();
   private Instant changed = Instant.MIN;
-  private Instant told = Instant.MIN;
-  private Instant patience = Instant.MIN;
+  private Instant pendingRetryAfter = Instant.MIN;
+  private Instant retryAfter = Instant.MIN;
   private int mostPods = 1;
-  private int upheavalsAtLook;
-  private int settingsWhenTold;
+  private int lastDisturbances;
+  private int clockChangesAtRetryAfter;
 
-  /** An overtaken process has not heard what the next one was told. */
+  /**
+   * A former leader does not know the Retry-After that its successor received.
+   */
   private final DelayedWriteDetector late;
 
-  private final Map<ClusterKey, Said> said = new TreeMap<>();
+  private final Map<ClusterKey, UserInput> inputs = new TreeMap<>();
 
   public ApiBudgetOracle(
       World world,
@@ -96,93 +98,97 @@ public final class ApiBudgetOracle implements Oracle {
       mostPods = Math.max(mostPods, store.list(Kinds.POD).size());
     }
     if (change.isOf(Kinds.CLUSTER) && change.by() == StoreWriter.USER) {
-      keep(occasions);
-      patience = Instant.MIN;
+      countWithinHour(occasions);
+      retryAfter = Instant.MIN;
     }
   }
 
   @Override
   public void died() {
-    keep(occasions);
-    looks.clear();
+    countWithinHour(occasions);
+    reconciles.clear();
     changed = world.now();
-    patience = Instant.MIN;
+    retryAfter = Instant.MIN;
   }
 
   @Override
   public void passEnded(ClusterKey key, ReconcileRunResult end) {
-    patience = told.isAfter(patience) ? told : patience;
+    retryAfter = pendingRetryAfter.isAfter(retryAfter) ? pendingRetryAfter : retryAfter;
   }
 
   @Override
   public void passBegan(ClusterKey key) {
-    told = Instant.MIN;
-    int upheavals = watches.drops() + clock.settings();
-    if (upheavals != upheavalsAtLook) {
+    pendingRetryAfter = Instant.MIN;
+    int disturbances = watches.drops() + clock.settings();
+    if (disturbances != lastDisturbances) {
       changed = world.now();
-      upheavalsAtLook = upheavals;
+      lastDisturbances = disturbances;
     }
-    boolean news = world.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(NEWS));
+    boolean triggered = world.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(TRIGGER_WINDOW));
     boolean open =
         store
             .get(ObjectKey.of(key))
-            .filter(cluster -> isShut(cluster.clusterStatus().breaker().state()))
+            .filter(cluster -> isBlocking(cluster.clusterStatus().breaker().state()))
             .isPresent();
-    if (!open || news) {
+    if (!open || triggered) {
       return;
     }
-    Deque<Instant> times = looks.computeIfAbsent(key, _ -> new ArrayDeque<>());
-    if (keep(times) > MOST_LOOKS) {
-      findings.report(this, times.size() + " looks within an hour at " + key + ", which is open");
+    Deque<Instant> times = reconciles.computeIfAbsent(key, _ -> new ArrayDeque<>());
+    if (countWithinHour(times) > MAX_RECONCILES) {
+      findings.report(this, times.size() + " reconciles within an hour for " + key + " while its breaker is open");
     }
   }
 
   @Override
   public void called(Verb verb, ObjectKey key, WriteResponse answer) {
-    boolean tells = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
-    boolean answers = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
-    boolean sameClock = clock.settings() == settingsWhenTold;
+    boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
+    boolean patchesCluster = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
+    boolean sameClock = clock.settings() == clockChangesAtRetryAfter;
     if (!late.isUnderWay()
-        && !tells
-        && !answers
+        && !reportsState
+        && !patchesCluster
         && sameClock
-        && world.now().plus(PASS).isBefore(patience)) {
-      findings.report(this, verb + " of " + key + " although it was to wait until " + patience);
+        && world.now().plus(TOLERANCE).isBefore(retryAfter)) {
+      findings.report(this, verb + " of " + key + " before the Retry-After deadline " + retryAfter);
     }
-    if (answer instanceof WriteResponse.Rejected refused && !tells && !late.isUnderWay()) {
-      refused.retryAfter().ifPresent(this::told);
+    if (answer instanceof WriteResponse.Rejected refused && !reportsState && !late.isUnderWay()) {
+      refused.retryAfter().ifPresent(this::onRetryAfter);
     }
     int allowed = MOST_WRITES * mostPods * (1 + occasions.size());
-    if (keep(writes) > allowed) {
+    if (countWithinHour(writes) > allowed) {
       findings.report(
-          this, writes.size() + " writes within an hour, where " + allowed + " will do");
+          this, writes.size() + " writes within an hour; the limit is " + allowed );
     }
   }
 
-  private void told(Duration wait) {
-    told = world.now().plus(wait);
-    settingsWhenTold = clock.settings();
+  private void onRetryAfter(Duration wait) {
+    pendingRetryAfter = world.now().plus(wait);
+    clockChangesAtRetryAfter = clock.settings();
   }
 
-  /** What the user said before, and the operator sees only now, is news as well. */
+  /**
+   * A user edit also counts when the operator observes it late.
+   */
   @Override
   public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
     if (answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
-      Said now = Said.in(view.resource());
-      Said before = said.put(key, now);
-      // A force that could not be taken off is not to be told from one that was put there again.
-      if ((before != null && now.isNewsTo(before)) || view.resource().retryToken().isPresent()) {
-        patience = Instant.MIN;
+      UserInput now = UserInput.in(view.resource());
+      UserInput before = inputs.put(key, now);
+      // A force-reconcile annotation that could not be removed looks the same as a new one.
+      if ((before != null && now.differsFrom(before)) || view.resource().retryToken().isPresent()) {
+        retryAfter = Instant.MIN;
       }
     }
   }
 
-  private boolean isShut(CircuitBreakerState state) {
+  private boolean isBlocking(CircuitBreakerState state) {
     return state instanceof Open open && clock.now().isBefore(open.nextTrial());
   }
 
-  /** Adds the present to what was within an hour, and says how often it was. */
-  private int keep(Deque<Instant> times) {
+  /**
+   * Records the current time and returns the count within the last hour.
+   */
+  private int countWithinHour(Deque<Instant> times) {
     times.addLast(world.now());
     while (times.getFirst().plus(HOUR).isBefore(world.now())) {
       times.removeFirst();
@@ -190,14 +196,18 @@ public final class ApiBudgetOracle implements Oracle {
     return times.size();
   }
 
-  /** What a user says by a resource. */
-  private record Said(long generation, boolean deleting, SortedMap<String, String> annotations) {
-    static Said in(ClusterResource resource) {
-      return new Said(resource.generation(), resource.deleting(), resource.annotations());
+  /**
+   * The parts of the resource that the user controls.
+   */
+  private record UserInput(long generation, boolean deleting, SortedMap<String, String> annotations) {
+    static UserInput in(ClusterResource resource) {
+      return new UserInput(resource.generation(), resource.deleting(), resource.annotations());
     }
 
-    /** A wish that is taken off again because it was heard is no news. */
-    boolean isNewsTo(Said before) {
+    /**
+     * Removing an annotation does not count, since the operator does that itself.
+     */
+    boolean differsFrom(UserInput before) {
       return generation != before.generation
           || deleting != before.deleting
           || !before.annotations.entrySet().containsAll(annotations.entrySet());

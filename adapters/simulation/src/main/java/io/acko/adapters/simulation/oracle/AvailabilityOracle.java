@@ -17,13 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * At every instant at most one node is away by the operator's hand, from when it is taken until its
- * pod is ready again, its server has joined and no record waits to be moved; and none is taken
- * while another is away for whatever reason.
+ * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:
+ * ready, joined and not migrating.
  *
- * <p>What went wrong only after servers were asked for the last time is nobody's fault: another
- * counts as away if it was so then and still is when the next is taken. Which racks they are in
- * does not matter where it may be only one.
+ * <p>A failure after the operator's last info query is excused. A node counts only if it was
+ * unavailable both then and at the disruption.
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
@@ -51,7 +49,7 @@ public final class AvailabilityOracle implements Oracle {
   @Override
   public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
     if (answer instanceof PortResponse.Probed) {
-      asked.put(key, look());
+      asked.put(key, snapshot());
     }
   }
 
@@ -63,7 +61,7 @@ public final class AvailabilityOracle implements Oracle {
     if (change.isOf(Kinds.POD)) {
       boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
       if (goes && !change.before().terminating() && change.before().pod().ready()) {
-        taken(change.before());
+        disrupted(change.before());
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
       int before = replicas(change.before());
@@ -71,13 +69,13 @@ public final class AvailabilityOracle implements Oracle {
         store
             .get(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)))
             .filter(pod -> pod.pod().ready())
-            .ifPresent(this::taken);
+            .ifPresent(this::disrupted);
       }
     }
   }
 
   /**
-   * Who is announced together was approved together, on a look from before the first of them went.
+   * A batch is approved as a whole, before its first pod is disrupted.
    */
   private boolean isOfABatch(StoredObject pod) {
     return store.list(Kinds.CLUSTER).stream()
@@ -85,58 +83,57 @@ public final class AvailabilityOracle implements Oracle {
         .anyMatch(one -> one.pods().size() > 1 && one.pods().containsValue(pod.uid()));
   }
 
-  private void taken(StoredObject pod) {
+  private void disrupted(StoredObject pod) {
     if (asked.isEmpty() || (late.isUnderWay() && isOfABatch(pod))) {
       return;
     }
     String name = pod.key().toString();
-    Map<String, String> still = away(look(), name);
-    asked.values().forEach(then -> still.keySet().retainAll(away(then, name).keySet()));
+    Map<String, String> still = unavailable(snapshot(), name);
+    asked.values().forEach(then -> still.keySet().retainAll(unavailable(then, name).keySet()));
     if (!still.isEmpty()) {
-      findings.report(this, name + " was taken although " + still);
+      findings.report(this, name + " was disrupted while other nodes were unavailable: " + still);
     }
   }
 
-  /** Everybody who is to be there, at this moment. */
-  private Map<String, Node> look() {
+  private Map<String, Node> snapshot() {
     Map<String, Node> nodes = new TreeMap<>();
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
       for (int i = 0; i < replicas(set); i++) {
         ObjectKey pod = set.key().beside(Kinds.POD, set.key().name() + "-" + i);
-        nodes.put(pod.toString(), new Node(amiss(pod), fabric.server(pod).map(Standing::of)));
+        nodes.put(pod.toString(), new Node(podProblem(pod), fabric.server(pod).map(Membership::of)));
       }
     }
     return nodes;
   }
 
   /**
-   * Who is away, and why. A node that is in no cluster with any other is away by itself: taking it
-   * takes nothing from them, and what it alone may hold is for {@link LastReplicaOracle} to judge.
+   * Returns the unavailable nodes with the reason. Disrupting an isolated node does not affect the
+   * others; {@link LastReplicaOracle} checks its data.
    */
-  private static Map<String, String> away(Map<String, Node> nodes, String taken) {
-    Optional<Node> own = Optional.ofNullable(nodes.get(taken));
+  private static Map<String, String> unavailable(Map<String, Node> nodes, String disrupted) {
+    Optional<Node> own = Optional.ofNullable(nodes.get(disrupted));
     Map<String, Node> others = new TreeMap<>(nodes);
-    others.keySet().remove(taken);
+    others.keySet().remove(disrupted);
     boolean apart =
         own.filter(node -> others.values().stream().noneMatch(other -> other.isWith(node)))
             .isPresent();
-    Map<String, String> away = new TreeMap<>();
+    Map<String, String> unavailable = new TreeMap<>();
     if (!apart) {
-      others.forEach((pod, node) -> node.away(nodes.size()).ifPresent(why -> away.put(pod, why)));
+      others.forEach((pod, node) -> node.unavailable(nodes.size()).ifPresent(why -> unavailable.put(pod, why)));
     }
-    return away;
+    return unavailable;
   }
 
-  private Optional<String> amiss(ObjectKey pod) {
+  private Optional<String> podProblem(ObjectKey pod) {
     Optional<StoredObject> found = store.get(pod);
     if (found.isEmpty()) {
-      return Optional.of("it is not there");
+      return Optional.of("missing");
     }
     if (found.get().terminating() || !found.get().pod().ready()) {
-      return Optional.of("it is not ready");
+      return Optional.of("not ready");
     }
     return fabric.server(pod).filter(Server::isOpen).isEmpty()
-        ? Optional.of("its server does not run")
+        ? Optional.of("server not running")
         : Optional.empty();
   }
 
@@ -144,23 +141,23 @@ public final class AvailabilityOracle implements Oracle {
     return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
   }
 
-  /** One node: what is wrong with its pod, and how its server stands. */
-  private record Node(Optional<String> amiss, Optional<Standing> standing) {
-    /** Whoever is in no cluster yet is with nobody, and all such have the same key. */
+  private record Node(Optional<String> podProblem, Optional<Membership> standing) {
+    /**
+     * Nodes that have not joined any cluster share a key but are not in the same cluster.
+     */
     boolean isWith(Node other) {
       return standing.filter(own -> own.size() > 0).isPresent()
-          && standing.map(Standing::key).equals(other.standing.map(Standing::key));
+          && standing.map(Membership::key).equals(other.standing.map(Membership::key));
     }
 
-    Optional<String> away(int members) {
-      return amiss.or(() -> standing.flatMap(server -> server.unsettled(members)));
+    Optional<String> unavailable(int members) {
+      return podProblem.or(() -> standing.flatMap(server -> server.unsettled(members)));
     }
   }
 
-  /** Which cluster a server is in, how many are, and whether it moves records. */
-  private record Standing(String key, boolean member, int size, boolean moving) {
-    static Standing of(Server server) {
-      return new Standing(
+  private record Membership(String key, boolean member, int size, boolean moving) {
+    static Membership of(Server server) {
+      return new Membership(
           server.standing().key(),
           server.standing().isMember(),
           server.standing().size(),
@@ -169,9 +166,9 @@ public final class AvailabilityOracle implements Oracle {
 
     Optional<String> unsettled(int members) {
       if (!member || size < members) {
-        return Optional.of("its server has not joined all others");
+        return Optional.of("not joined");
       }
-      return moving ? Optional.of("its records are being moved") : Optional.empty();
+      return moving ? Optional.of("migrating") : Optional.empty();
     }
   }
 }

@@ -15,8 +15,8 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 
 /**
- * A change of the input, a force, or the time of the trial ends an open breaker within the pass
- * that sees it; no breaker is left open once its cause is gone.
+ * Checks that a changed input, a force-reconcile or a due trial ends an open breaker in the
+ * reconcile that observes it, and that no breaker is open at the end.
  */
 public final class BreakerExitOracle implements Oracle {
   private final World world;
@@ -47,7 +47,7 @@ public final class BreakerExitOracle implements Oracle {
       return;
     }
     if (decision.course() instanceof ReconcileMode.BreakerBlocked) {
-      findings.report(this, "refused although there is a way out, at " + decision.at());
+      findings.report(this, "the breaker blocked a reconcile despite an exit condition, at " + decision.at());
     }
     CircuitBreaker before = resource.status().breaker();
     report
@@ -55,10 +55,12 @@ public final class BreakerExitOracle implements Oracle {
         .flatMap(settlement -> settlement.status())
         .map(ClusterStatus::breaker)
         .filter(after -> after.state() instanceof Open && after.openings() <= before.openings())
-        .ifPresent(_ -> findings.report(this, "stays open although there was a way out"));
+        .ifPresent(_ -> findings.report(this, "the breaker stayed open despite an exit condition"));
   }
 
-  /** A force that had its trial, and could not be taken away yet, is no way out a second time. */
+  /**
+   * A handled force-reconcile annotation that is not yet removed does not count again.
+   */
   private static ClusterResource withoutHandled(
       ClusterResource resource, ReconcileDecision decision) {
     ClusterResource rest = resource;
@@ -77,6 +79,6 @@ public final class BreakerExitOracle implements Oracle {
         .forEach(
             cluster ->
                 findings.report(
-                    this, cluster.key() + " is left open at " + world.now() + " without a cause"));
+                    this, cluster.key() + " still has an open breaker at " + world.now() + " without a cause"));
   }
 }

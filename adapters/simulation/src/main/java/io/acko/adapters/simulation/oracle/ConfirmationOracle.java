@@ -25,31 +25,33 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Whoever is taken was named in the stored status before, and between the answers of servers that
- * the word rested on and those that the deed rests on is as long as servers may go on giving old
- * ones, whatever the status itself says of the time. Whose clock is set meanwhile cannot know how
- * long that was.
- *
- * <p>How long the writes of the word and of the deed take does not matter: neither makes a look any
- * older or younger.
+ * Checks that every disruption was recorded in the status first, and that the two observations it
+ * is based on are further apart than Aerospike can return stale data. Skipped if the operator's
+ * clock changed in between.
  */
 public final class ConfirmationOracle implements Oracle {
-  /** Measured on 8.1.2. */
-  private static final Duration LEAST = Duration.ofMillis(2_900);
+  /**
+   * How long Aerospike can return stale data, measured on 8.1.2.
+   */
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(2_900);
 
   private final World world;
   private final ObjectStore store;
   private final OperatorClock clock;
   private final OracleViolations findings;
   private int settings;
-  private final Map<String, Instant> named = new TreeMap<>();
-  private Instant looked;
+  private final Map<String, Instant> recorded = new TreeMap<>();
+  private Instant observedAt;
 
-  /** Its looks were those of another process; what comes of it is for the other oracles. */
+  /**
+   * Delayed writes are based on a former leader's observations; other oracles check them.
+   */
   private final DelayedWriteDetector late;
 
-  /** How often the clock had been set at the last look: the word rests on that look. */
-  private int settingsAtLook;
+  /**
+   * The number of clock changes at the last observation.
+   */
+  private int clockChangesAtObservation;
 
   public ConfirmationOracle(
       World world,
@@ -62,37 +64,37 @@ public final class ConfirmationOracle implements Oracle {
     this.clock = clock;
     this.late = late;
     this.findings = findings;
-    this.looked = world.now();
+    this.observedAt = world.now();
   }
 
   @Override
   public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    // Where there is no server to be asked the view is all there is to look at.
+    // Without Aerospike nodes to query, the Kubernetes read is the only observation.
     if (answer instanceof PortResponse.Probed || answer instanceof PortResponse.Sighted) {
-      looked = world.now();
-      settingsAtLook = clock.settings();
+      observedAt = world.now();
+      clockChangesAtObservation = clock.settings();
     }
   }
 
   @Override
   public void changed(StoreChange change) {
-    // A new cluster of the same name takes nothing back that was said of the former's pods.
+    // Recreating the cluster does not cancel what was recorded for the old pods.
     if (change.isOf(Kinds.CLUSTER) && change.kind() != StoreChange.Kind.ADDED) {
-      named(change.after().clusterStatus().ledger());
+      recorded(change.after().clusterStatus().ledger());
     } else if (change.by() == StoreWriter.OPERATOR && change.kind() != StoreChange.Kind.ADDED) {
       if (change.isOf(Kinds.POD)) {
         boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
         if (goes && !change.before().terminating()) {
-          taken(change.after());
+          disrupted(change.after());
         }
       } else if (change.isOf(Kinds.STATEFUL_SET)) {
-        leaving(change).ifPresent(this::taken);
+        leaving(change).ifPresent(this::disrupted);
       }
     }
   }
 
-  private void named(OperatorState ledger) {
-    // Who is to sleep with all others is named first in an announcement and then as a sleeper.
+  private void recorded(OperatorState ledger) {
+    // A hibernating pod is listed first in the pending disruption, then in the hibernation state.
     List<String> now =
         Stream.concat(
                 ledger.disruption().current().map(PendingDisruption::pods).stream(),
@@ -101,13 +103,13 @@ public final class ConfirmationOracle implements Oracle {
             .flatMap(Collection::stream)
             .map(Uid::text)
             .toList();
-    named.keySet().retainAll(now);
-    if (named.isEmpty()) {
-      settings = settingsAtLook;
+    recorded.keySet().retainAll(now);
+    if (recorded.isEmpty()) {
+      settings = clockChangesAtObservation;
     }
-    // A late word rests on a look from before its process stood still for a whole lease.
-    Instant since = late.isUnderWay() ? world.now().minus(LEAST) : looked;
-    now.forEach(uid -> named.putIfAbsent(uid, since));
+    // A delayed write is based on an observation that is at least one lease duration old.
+    Instant since = late.isUnderWay() ? world.now().minus(MIN_INTERVAL) : observedAt;
+    now.forEach(uid -> recorded.putIfAbsent(uid, since));
   }
 
   private Optional<StoredObject> leaving(StoreChange change) {
@@ -117,11 +119,11 @@ public final class ConfirmationOracle implements Oracle {
         : Optional.empty();
   }
 
-  private void taken(StoredObject pod) {
-    Instant since = named.getOrDefault(pod.uid().text(), looked);
-    if (!late.isUnderWay() && looked.isBefore(since.plus(LEAST)) && clock.settings() == settings) {
+  private void disrupted(StoredObject pod) {
+    Instant since = recorded.getOrDefault(pod.uid().text(), observedAt);
+    if (!late.isUnderWay() && observedAt.isBefore(since.plus(MIN_INTERVAL)) && clock.settings() == settings) {
       findings.report(
-          this, pod.key() + " was taken with looks " + Duration.between(since, looked) + " apart");
+          this, pod.key() + " was disrupted with observations only " + Duration.between(since, observedAt) + " apart");
     }
   }
 

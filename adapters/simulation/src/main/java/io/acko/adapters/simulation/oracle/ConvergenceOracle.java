@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Once the faults stop and the spec rests, everything is as wanted within a bound, and stays so.
+ * Checks that the cluster reaches and keeps the desired state once faults and edits stop.
  */
 public final class ConvergenceOracle implements Oracle {
   private final World world;
   private final ObjectStore store;
   private final OracleViolations findings;
-  private long judged = -1;
-  private Optional<String> lacking = Optional.of("nothing was judged yet");
+  private long evaluatedVersion = -1;
+  private Optional<String> lacking = Optional.of("not evaluated yet");
 
   public ConvergenceOracle(World world, ObjectStore store, OracleViolations findings) {
     this.world = world;
@@ -23,21 +23,25 @@ public final class ConvergenceOracle implements Oracle {
     this.findings = findings;
   }
 
-  /** Lets the world go on until all is as wanted, and reports it if that takes too long. */
+  /**
+   * Advances time until the desired state is reached. Reports a violation on timeout.
+   */
   public void requireWithin(Duration bound) {
     if (!world.runUntil(() -> lacking().isEmpty(), bound)) {
       findings.report(this, "not stable within " + bound + ": " + lacking().orElse(""));
     }
   }
 
-  /** Reports it if all is not as wanted any more. */
+  /**
+   * Reports a violation if the cluster has left the desired state.
+   */
   public void requireStill() {
-    lacking().ifPresent(what -> findings.report(this, "does not stay stable: " + what));
+    lacking().ifPresent(what -> findings.report(this, "did not stay stable: " + what));
   }
 
   private Optional<String> lacking() {
-    if (judged != store.version()) {
-      judged = store.version();
+    if (evaluatedVersion != store.version()) {
+      evaluatedVersion = store.version();
       lacking = judge();
     }
     return lacking;

@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.domain.spec.ClusterKey;
 
-/** Whether what is written just now was decided long ago, by a process that was overtaken since. */
+/**
+ * Tracks whether the current write is a delayed write from a former leader.
+ */
 public final class DelayedWriteDetector implements OperatorListener {
 
   private boolean underWay;

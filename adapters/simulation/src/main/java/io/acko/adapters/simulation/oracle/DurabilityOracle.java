@@ -4,7 +4,9 @@ import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 
-/** Every acknowledged write is found once all is quiet. */
+/**
+ * Checks that every acknowledged write is readable at the end of a run.
+ */
 public final class DurabilityOracle implements Oracle {
   private final SimulatedClient client;
   private final OracleViolations findings;
@@ -14,17 +16,19 @@ public final class DurabilityOracle implements Oracle {
     this.findings = findings;
   }
 
-  /** Reads everything back. */
+  /**
+   * Reads back all acknowledged records.
+   */
   public void requireAll() {
     List<Verdict> missing =
         client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
     if (!missing.isEmpty()) {
       findings.report(
           this,
-          missing.size() + " of " + client.acknowledged() + " lost, as " + missing.getFirst());
+          missing.size() + " of " + client.acknowledged() + " records lost, for example " + missing.getFirst());
     }
     if (client.acknowledged() == 0) {
-      findings.report(this, "nothing was ever acknowledged, so that nothing is shown");
+      findings.report(this, "no write was acknowledged, so the run proves nothing");
     }
   }
 }

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * That retries stopped is told once for each time that they stop; nothing is told twice of one
- * state of the cluster; and of a cluster for which nobody does anything little is told in an hour.
+ * Checks that each breaker opening emits one event, that no event repeats for an unchanged state,
+ * and that events per reason and hour are bounded.
  */
 public final class EventDedupOracle implements Oracle {
   private static final List<String> OPENINGS = List.of("PermanentError", "CircuitBreakerActive");
@@ -33,10 +33,10 @@ public final class EventDedupOracle implements Oracle {
 
   private final World world;
   private final OracleViolations findings;
-  private final Map<String, Integer> told = new TreeMap<>();
+  private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
-  private final Map<String, Long> stateWhenTold = new TreeMap<>();
-  private final Map<String, Deque<Instant>> lately = new TreeMap<>();
+  private final Map<String, Long> stateAtLastEvent = new TreeMap<>();
+  private final Map<String, Deque<Instant>> recent = new TreeMap<>();
   private final Map<ClusterKey, ResourceVersion> newestSeen = new TreeMap<>();
   private long state;
   private long generation;
@@ -58,20 +58,22 @@ public final class EventDedupOracle implements Oracle {
     } else if (change.isOf(Kinds.EVENT)
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.ADDED) {
-      told(change.after());
+      emitted(change.after());
     }
   }
 
-  /** What the user said before, and the operator sees only now, is another state to it. */
+  /**
+   * A generation that the operator observes late is also a state change.
+   */
   @Override
   public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
     if (answer instanceof PortResponse.Sighted(ReadResult.Found(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
-      lately.clear();
+      recent.clear();
       state++;
     }
-    // So is a further opening of the breaker, whose end is another transition.
+    // So is a new opening of the breaker.
     if (answer instanceof PortResponse.Sighted(ReadResult.Found(var view))
         && view.resource().status().breaker().openings() != openingsSeen) {
       openingsSeen = view.resource().status().breaker().openings();
@@ -98,39 +100,43 @@ public final class EventDedupOracle implements Oracle {
     return answer instanceof PortResponse.Rechecked(Unread _);
   }
 
-  /** What it told and did not come to write down, the next process tells again. */
+  /**
+   * After a crash, the operator may repeat an event whose status update was not written.
+   */
   @Override
   public void died() {
     state++;
   }
 
-  private void told(StoredObject event) {
+  private void emitted(StoredObject event) {
     String reason = event.written().text("reason").orElse("");
     String uid = about(event.written());
     String message = event.written().text("message").orElse("");
     if (OPENINGS.contains(reason)) {
-      int count = told.merge(uid, 1, Integer::sum);
-      // The event comes just before the status that counts it.
+      int count = emitted.merge(uid, 1, Integer::sum);
+      // The event precedes the status update that counts it.
       if (count > openings.getOrDefault(uid, 0) + 1) {
-        findings.report(this, count + " openings told, " + openings.get(uid) + " recorded");
+        findings.report(this, count + " breaker openings emitted as events, " + openings.get(uid) + " recorded in the status");
       }
     }
-    Deque<Instant> times = lately.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
+    Deque<Instant> times = recent.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
     times.addLast(world.now());
     while (times.getFirst().plus(HOUR).isBefore(world.now())) {
       times.removeFirst();
     }
-    // Events live for an hour: what happens again after that is news.
-    Long before = stateWhenTold.put(uid + reason + message, state);
+    // Events expire after an hour, so a later repetition is allowed.
+    Long before = stateAtLastEvent.put(uid + reason + message, state);
     if (before != null && before == state && times.size() > 1) {
-      findings.report(this, reason + " is told again of the same state: " + message);
+      findings.report(this, reason + " was emitted again for the same state: " + message);
     }
     if (times.size() > MOST_OF_ONE_REASON) {
-      findings.report(this, reason + " is told " + times.size() + " times within an hour");
+      findings.report(this, reason + " was emitted " + times.size() + " times within an hour");
     }
   }
 
-  /** Events that came over the wire tell whom they are about in the words of the API. */
+  /**
+   * Events received over HTTP use {@code involvedObject}.
+   */
   private static String about(JsonObject event) {
     return event.text("regarding").or(() -> event.text("involvedObject", "uid")).orElse("");
   }

@@ -28,7 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a cluster's spec wants, judged from the store without asking the operator's own rules. */
+/**
+ * Compares the store with a cluster's spec, independently of the operator's policies.
+ */
 final class ExpectedState {
   private static final List<ObjectKind> NETWORK =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
@@ -45,7 +47,9 @@ final class ExpectedState {
     this.names = names(cluster);
   }
 
-  /** The spec with what the cluster has of its template. */
+  /**
+   * Returns the spec merged with the template snapshot.
+   */
   static ClusterSpec spec(StoredObject cluster) {
     JsonObject template =
         cluster
@@ -60,16 +64,17 @@ final class ExpectedState {
     return new ObjectNames(new ClusterKey(cluster.key().namespace(), cluster.key().name()));
   }
 
-  /** Whether no pod is to run. */
-  private boolean isAsleep() {
+  private boolean isHibernated() {
     return LifecycleSettings.in(cluster.spec()).isHibernated();
   }
 
   private int size() {
-    return isAsleep() ? 0 : spec.size();
+    return isHibernated() ? 0 : spec.size();
   }
 
-  /** What is not as wanted, if anything. */
+  /**
+   * Returns the first difference from the desired state, if any.
+   */
   Optional<String> lacking() {
     return resource()
         .or(this::objects)
@@ -83,16 +88,16 @@ final class ExpectedState {
   private Optional<String> resource() {
     ClusterStatus status = cluster.clusterStatus();
     if (cluster.terminating()) {
-      return Optional.of("the resource is going");
+      return Optional.of("the cluster is being deleted");
     }
     if (status.observedGeneration() != cluster.generation()) {
       return Optional.of("generation " + cluster.generation() + " is not observed");
     }
     if (cluster.annotation("acko.io/force-reconcile").isPresent()) {
-      return Optional.of("a force is not handled");
+      return Optional.of("the force-reconcile annotation is not handled");
     }
     if (cluster.annotation(TemplateResolver.RESYNC).isPresent()) {
-      return Optional.of("a new copy of the template was not made");
+      return Optional.of("the template was not resynced");
     }
     return status.breaker().isClean()
         ? Optional.empty()
@@ -111,11 +116,13 @@ final class ExpectedState {
     return all.stream()
         .filter(ref -> find(ref).isEmpty())
         .findFirst()
-        .map(ref -> ref + " lacks")
+        .map(ref -> ref + " is missing")
         .or(this::remains);
   }
 
-  /** The Services and network policies that the spec asks for, and none besides. */
+  /**
+   * Requires exactly the Services and network policies that the spec specifies.
+   */
   private Optional<String> network() {
     TreeSet<String> wanted = new TreeSet<>(Set.of(names.headlessService().toString()));
     if (spec.networking().podService().isPresent()) {
@@ -141,10 +148,12 @@ final class ExpectedState {
             .collect(Collectors.toCollection(TreeSet::new));
     return there.equals(wanted)
         ? Optional.empty()
-        : Optional.of("services and policies are " + there + " and not " + wanted);
+        : Optional.of("services and policies are " + there + ", expected " + wanted);
   }
 
-  /** Others may evict pods again as the spec lets them. */
+  /**
+   * Requires that the PDB allows the evictions that the spec allows.
+   */
   private Optional<String> budget() {
     int tolerated = ReplicationFactors.of(spec).evictable();
     JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
@@ -152,14 +161,16 @@ final class ExpectedState {
         .filter(budget -> budget.owner().equals(Optional.of(cluster.uid())))
         .flatMap(budget -> budget.spec().get("maxUnavailable"))
         .filter(most -> !most.asText().equals(desired.asText()))
-        // Fewer, where so many could hold all copies.
+        // A lower value is correct if that many pods could hold all replicas.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
-        // Of a cluster that sleeps there is nobody to evict.
-        .filter(_ -> !spec.disruptionBudgetDisabled() && !isAsleep())
-        .map(most -> "the budget still lets " + most.asText().orElse("") + " be evicted");
+        // A hibernated cluster has no pods to evict.
+        .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
+        .map(most -> "the PDB has maxUnavailable " + most.asText().orElse("") );
   }
 
-  /** A set of a rack that is no longer listed. */
+  /**
+   * Finds a StatefulSet of a removed rack.
+   */
   private Optional<String> remains() {
     Set<String> listed =
         spec.racks().stream()
@@ -170,13 +181,13 @@ final class ExpectedState {
         .map(set -> set.key().name())
         .filter(name -> !listed.contains(name))
         .findFirst()
-        .map(name -> name + " is still there");
+        .map(name -> name + " still exists");
   }
 
   private Optional<String> workload() {
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<String> lacking =
-          workload(spec.racks().get(i).id(), isAsleep() ? 0 : spec.rackSizes().get(i));
+          workload(spec.racks().get(i).id(), isHibernated() ? 0 : spec.rackSizes().get(i));
       if (lacking.isPresent()) {
         return lacking;
       }
@@ -188,7 +199,7 @@ final class ExpectedState {
     JsonObject set = find(names.statefulSet(rack)).orElseThrow().spec();
     Optional<Integer> replicas = set.get("replicas").flatMap(JsonValue::asInteger);
     if (!replicas.equals(Optional.of(size))) {
-      return Optional.of("replicas of rack " + rack + " are " + replicas + " and not " + size);
+      return Optional.of("replicas of rack " + rack + " are " + replicas + ", expected " + size);
     }
     JsonObject template = set.map("template");
     boolean image =
@@ -206,7 +217,7 @@ final class ExpectedState {
             .isPresent();
     return image && labels && config
         ? Optional.empty()
-        : Optional.of("image, labels, config as wanted: " + image + labels + config);
+        : Optional.of("image, labels, config up to date: " + image + labels + config);
   }
 
   private String files() {
@@ -227,21 +238,21 @@ final class ExpectedState {
     long ready = pods.stream().filter(pod -> pod.pod().ready() && !pod.terminating()).count();
     return ready == size() && pods.size() == size()
         ? pods.stream().flatMap(pod -> outdated(pod).stream()).findFirst()
-        : Optional.of(ready + " of " + pods.size() + " pods are ready, wanted " + size());
+        : Optional.of(ready + " of " + pods.size() + " pods are ready, expected " + size());
   }
 
   private Optional<String> outdated(StoredObject pod) {
     return pod.spec().list("containers").maps().stream()
             .anyMatch(one -> one.text("image").equals(Optional.of(spec.image())))
         ? Optional.empty()
-        : Optional.of(pod.key().name() + " runs another image");
+        : Optional.of(pod.key().name() + " runs a different image");
   }
 
   private Optional<String> phase() {
     ClusterStatus status = cluster.clusterStatus();
     return status
             .phase()
-            .equals(Optional.of(isAsleep() ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED))
+            .equals(Optional.of(isHibernated() ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED))
         ? Optional.empty()
         : Optional.of("the phase is " + status.phase() + ": " + status.phaseReason());
   }

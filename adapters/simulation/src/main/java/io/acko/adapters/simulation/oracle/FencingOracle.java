@@ -8,9 +8,8 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.application.port.runtime.LeaderStatus;
 
 /**
- * Who knows that the lease is lost writes nothing. A process that was overtaken while it stood
- * still does not know, and no API server would refuse it; so no call that may take something away
- * is made without saying of which object and of which version of it.
+ * Checks that the operator does not write without the lease. A paused former leader cannot know
+ * that it lost the lease, so every destructive write also needs UID and version preconditions.
  */
 public final class FencingOracle implements Oracle {
   private final LeaderStatus lease;
@@ -29,7 +28,7 @@ public final class FencingOracle implements Oracle {
                 || (verb == FaultInjectingApi.Verb.APPLY && expected.uid().isPresent()));
     if ((verb == FaultInjectingApi.Verb.DELETE || scales)
         && (expected.uid().isEmpty() || expected.version().isEmpty())) {
-      findings.report(this, verb + " of " + key + ", whichever it is: " + expected);
+      findings.report(this, verb + " of " + key + " lacks a precondition: " + expected);
     }
   }
 

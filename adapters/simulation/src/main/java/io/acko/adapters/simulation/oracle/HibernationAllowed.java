@@ -8,11 +8,11 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.LifecycleSettings;
 
 /**
- * Whether all servers may stop together: the user asked for it, and the status says so. A pass may
- * follow a wish that was just taken back, so that counts until the operator begins to wake them.
+ * Tracks whether all pods may stop at once: the user requested hibernation and the status records
+ * it. After the request is reverted, this stays true until the operator starts to scale up.
  */
 final class HibernationAllowed {
-  private boolean wished;
+  private boolean requested;
   private boolean holds;
 
   boolean holds() {
@@ -21,11 +21,11 @@ final class HibernationAllowed {
 
   void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
-      wished = LifecycleSettings.in(change.after().spec()).isHibernated();
+      requested = LifecycleSettings.in(change.after().spec()).isHibernated();
       holds =
-          (holds || wished) && change.after().clusterStatus().ledger().hibernation().isPresent();
+          (holds || requested) && change.after().clusterStatus().ledger().hibernation().isPresent();
     } else if (holds
-        && !wished
+        && !requested
         && change.isOf(Kinds.STATEFUL_SET)
         && change.by() == StoreWriter.OPERATOR) {
       int before = change.kind() == StoreChange.Kind.ADDED ? 0 : replicas(change.before());

@@ -4,7 +4,9 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 
-/** In the quiet window there are no writes, no events and no changes of status. */
+/**
+ * Checks that an idle cluster causes no writes, events or status updates.
+ */
 public final class IdempotenceOracle implements Oracle {
   private final OracleViolations findings;
   private boolean quiet;
@@ -13,7 +15,9 @@ public final class IdempotenceOracle implements Oracle {
     this.findings = findings;
   }
 
-  /** Nothing changes any more, or something does again. */
+  /**
+   * Starts or ends the idle period.
+   */
   public void quiet(boolean now) {
     quiet = now;
   }

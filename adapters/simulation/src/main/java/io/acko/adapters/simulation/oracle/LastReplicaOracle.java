@@ -19,42 +19,42 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * When the operator takes a running server, every acknowledged record is on another that runs.
+ * Checks that every acknowledged record has a replica on a different running node whenever the
+ * operator disrupts a running node.
  *
- * <p>That is stricter than that nothing is lost: who takes the last copy of a record that comes
- * back with its file has been lucky.
- *
- * <p>Where anything may fail, several nodes at once included, records are lost whatever an operator
- * does. There it answers for what it takes itself: for each record that the taken server had, that
- * no other has, and that does not come back with its claim.
+ * <p>With concurrent failures, records can be lost regardless of the operator. Then only records
+ * that existed solely on the disrupted node and are not kept on a PVC count.
  */
 public final class LastReplicaOracle implements Oracle {
   private static final String NAMESPACE = "test";
-  private static final String CONSENT = "acko.io/allow-data-loss";
+  private static final String ALLOW_DATA_LOSS = "acko.io/allow-data-loss";
 
   private final ObjectStore store;
   private final SimulatedAerospike fabric;
   private final SimulatedClient client;
   private final OracleViolations findings;
-  private final boolean anythingFails;
+  private final boolean concurrentFailures;
 
-  /** Who is put to sleep keeps its copies, and is to come back with them. */
+  /**
+   * A hibernating pod keeps its data on its PVC.
+   */
   private final HibernationAllowed bedtime = new HibernationAllowed();
 
   /**
-   * @param anythingFails whether records may be lost without the operator
+   * Creates the oracle.
+   * @param concurrentFailures whether faults alone may lose records
    */
   public LastReplicaOracle(
       ObjectStore store,
       SimulatedAerospike fabric,
       SimulatedClient client,
       OracleViolations findings,
-      boolean anythingFails) {
+      boolean concurrentFailures) {
     this.store = store;
     this.fabric = fabric;
     this.client = client;
     this.findings = findings;
-    this.anythingFails = anythingFails;
+    this.concurrentFailures = concurrentFailures;
   }
 
   @Override
@@ -67,22 +67,22 @@ public final class LastReplicaOracle implements Oracle {
     }
     if (change.isOf(Kinds.POD)) {
       boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-      boolean comesBack = anythingFails && !change.before().claims().isEmpty();
+      boolean comesBack = concurrentFailures && !change.before().claims().isEmpty();
       if (goes && !change.before().terminating() && !comesBack) {
-        taken(change.key());
+        disrupted(change.key());
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
       int before = replicas(change.before());
       int after = replicas(change.after());
       if (after < before) {
-        taken(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)));
+        disrupted(change.key().beside(Kinds.POD, change.key().name() + "-" + (before - 1)));
       }
     }
   }
 
-  private void taken(ObjectKey pod) {
+  private void disrupted(ObjectKey pod) {
     Optional<Server> server = fabric.server(pod).filter(Server::isRunning);
-    if (server.isEmpty() || isConsentedTo()) {
+    if (server.isEmpty() || isDataLossAllowed()) {
       return;
     }
     List<Server> others =
@@ -90,27 +90,31 @@ public final class LastReplicaOracle implements Oracle {
             .flatMap(other -> fabric.server(other.key()).stream())
             .filter(other -> other != server.get() && other.isRunning())
             .toList();
-    Set<String> had = anythingFails ? held(server.get()) : Set.of();
+    Set<String> had = concurrentFailures ? held(server.get()) : Set.of();
     List<Verdict.Lost> missing =
         client.audit(key -> best(others, key)).stream()
             .filter(Verdict.Lost.class::isInstance)
             .map(Verdict.Lost.class::cast)
-            .filter(lost -> !anythingFails || had.contains(lost.key()))
+            .filter(lost -> !concurrentFailures || had.contains(lost.key()))
             .toList();
     if (!missing.isEmpty()) {
       findings.report(
           this,
-          pod + " was taken with the last copy of " + missing.size() + " records: " + missing);
+          pod + " was disrupted with the last replica of " + missing.size() + " records: " + missing);
     }
   }
 
-  /** Whether the user lets records go, as who has but one node must to restart it. */
-  private boolean isConsentedTo() {
+  /**
+   * Whether the user allows data loss, as needed to restart a single-node cluster.
+   */
+  private boolean isDataLossAllowed() {
     return store.list(Kinds.CLUSTER).stream()
-        .anyMatch(cluster -> cluster.annotation(CONSENT).filter(NAMESPACE::equals).isPresent());
+        .anyMatch(cluster -> cluster.annotation(ALLOW_DATA_LOSS).filter(NAMESPACE::equals).isPresent());
   }
 
-  /** The records that a server has as they were acknowledged. */
+  /**
+   * Returns the keys for which the server has the acknowledged value.
+   */
   private Set<String> held(Server server) {
     return client.audit(key -> best(List.of(server), key)).stream()
         .filter(Verdict.Kept.class::isInstance)

@@ -13,7 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Nothing is taken away in a pass in which any server left open how its cluster stands. */
+/**
+ * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown.
+ */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations findings;
   private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
@@ -40,7 +42,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   private void judge(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     if (nodes.isEmpty()) {
-      findings.report(this, step + " without having asked a server");
+      findings.report(this, step + " without querying any Aerospike node");
     }
     nodes.forEach(
         (pod, reading) ->

@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/** No pass ends by a mistake of the operator's own. */
+/**
+ * Checks that no reconcile ends with an unexpected exception.
+ */
 public final class NoExceptionOracle implements Oracle {
   private final OracleViolations findings;
 

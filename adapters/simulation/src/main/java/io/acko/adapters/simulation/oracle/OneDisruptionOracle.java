@@ -13,17 +13,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The operator takes no serving pod while another that it took is not ready again, or not gone for
- * good, or of a StatefulSet that was deleted; a cluster that is put to sleep is another matter.
- * Whoever asks for batches has as many away as leave a copy of every record.
+ * Checks that the operator disrupts a ready pod only after the previous one is ready again or
+ * permanently removed. Hibernation is exempt. A batch may be as large as the replication factor
+ * minus one.
  */
 public final class OneDisruptionOracle implements Oracle {
   private final OracleViolations findings;
-  private final Map<String, String> away = new TreeMap<>();
-  private final Set<String> there = new TreeSet<>();
+  private final Map<String, String> disrupted = new TreeMap<>();
+  private final Set<String> existing = new TreeSet<>();
 
-  /** The largest that was asked for so far: a pass may follow an earlier spec. */
-  private int most = 1;
+  /**
+   * The largest batch size so far, since a reconcile may act on an older spec.
+   */
+  private int maxBatch = 1;
 
   private final HibernationAllowed bedtime = new HibernationAllowed();
 
@@ -35,17 +37,17 @@ public final class OneDisruptionOracle implements Oracle {
   public void changed(StoreChange change) {
     bedtime.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
-      most = Math.max(most, batch(change.after().spec()));
+      maxBatch = Math.max(maxBatch, batch(change.after().spec()));
     } else if (change.isOf(Kinds.POD)) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
         && !bedtime.holds()
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.MODIFIED) {
-      shrunk(change);
+      scaledDown(change);
     } else if (change.isOf(Kinds.STATEFUL_SET) && change.kind() == StoreChange.Kind.DELETED) {
       String of = change.key().beside(Kinds.POD, change.key().name() + "-").toString();
-      away.keySet().removeIf(pod -> pod.startsWith(of) && pod.indexOf('-', of.length()) < 0);
+      disrupted.keySet().removeIf(pod -> pod.startsWith(of) && pod.indexOf('-', of.length()) < 0);
     }
   }
 
@@ -53,9 +55,9 @@ public final class OneDisruptionOracle implements Oracle {
     StoredObject pod = change.after();
     String name = pod.key().toString();
     if (change.kind() == StoreChange.Kind.DELETED) {
-      there.remove(name);
+      existing.remove(name);
     } else {
-      there.add(name);
+      existing.add(name);
     }
     boolean taken =
         change.by() == StoreWriter.OPERATOR
@@ -68,37 +70,37 @@ public final class OneDisruptionOracle implements Oracle {
     }
     boolean back = pod.pod().ready() && !pod.terminating();
     boolean gone =
-        change.kind() == StoreChange.Kind.DELETED && away.getOrDefault(name, "").isEmpty();
-    if ((back && !pod.uid().text().equals(away.get(name))) || gone) {
-      away.remove(name);
+        change.kind() == StoreChange.Kind.DELETED && disrupted.getOrDefault(name, "").isEmpty();
+    if ((back && !pod.uid().text().equals(disrupted.get(name))) || gone) {
+      disrupted.remove(name);
     }
   }
 
   /**
-   * A pod that is to leave for good is away until it is gone; one that a quota kept from being made
-   * is gone already.
+   * A scaled-down pod counts as disrupted until it is gone. A quota may have prevented its
+   * creation.
    */
-  private void shrunk(StoreChange change) {
+  private void scaledDown(StoreChange change) {
     Optional<Integer> before = replicas(change.before());
     Optional<Integer> after = replicas(change.after());
     if (before.isPresent() && after.isPresent() && after.get() < before.get()) {
       if (before.get() - after.get() > 1) {
-        findings.report(this, change.key() + " from " + before.get() + " to " + after.get());
+        findings.report(this, change.key() + " was scaled from " + before.get() + " to " + after.get());
       }
       String pod =
           change.key().beside(Kinds.POD, change.key().name() + "-" + after.get()).toString();
       take(pod, "");
-      if (!there.contains(pod)) {
-        away.remove(pod);
+      if (!existing.contains(pod)) {
+        disrupted.remove(pod);
       }
     }
   }
 
   private void take(String pod, String uid) {
-    if (away.size() >= most && !away.containsKey(pod)) {
-      findings.report(this, pod + " was taken while " + away.keySet() + " were away");
+    if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
+      findings.report(this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
     }
-    away.put(pod, uid);
+    disrupted.put(pod, uid);
   }
 
   private static int batch(JsonObject spec) {

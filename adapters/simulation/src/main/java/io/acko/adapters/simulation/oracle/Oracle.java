@@ -6,10 +6,14 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.OperatorListener;
 
-/** Judges a run while it goes on. */
+/**
+ * Checks an invariant during a simulation run.
+ */
 public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
 
-  /** The name that findings carry. */
+  /**
+   * The name shown in violations.
+   */
   default String name() {
     return getClass().getSimpleName();
   }
@@ -20,6 +24,8 @@ public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer
   @Override
   default void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {}
 
-  /** The run is over and everything has had its time. */
+  /**
+   * Called at the end of the run.
+   */
   default void ended() {}
 }

@@ -2,7 +2,9 @@ package io.acko.adapters.simulation.oracle;
 
 import java.time.Duration;
 
-/** One thing that an oracle saw and that must not be. */
+/**
+ * A violated invariant.
+ */
 public record OracleViolation(String oracle, Duration at, String message) {
   @Override
   public String toString() {

@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects what the oracles of one run find: of each as much as shows what it is about, so that one
- * that finds something every second silences no other.
+ * Collects the violations of one run. Keeps a few per oracle, so that one cannot hide the others.
  */
 public final class OracleViolations {
-  private static final int ENOUGH = 5;
+  private static final int MAX_PER_ORACLE = 5;
 
   private final World world;
   private final List<OracleViolation> all = new ArrayList<>();
@@ -19,7 +18,7 @@ public final class OracleViolations {
   }
 
   void report(Oracle oracle, String message) {
-    if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < ENOUGH) {
+    if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < MAX_PER_ORACLE) {
       world.note("oracle", oracle.name(), message);
       all.add(new OracleViolation(oracle.name(), world.clock().elapsed(), message));
     }

@@ -12,10 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The operator writes to nothing that no cluster owns, and leaves nothing behind. What a former
- * cluster of the name left may be marked as the present one's, and is not deleted before. Objects
- * may be made or changed for a cluster that is gone while an API server that is behind still tells
- * of it: Kubernetes collects them.
+ * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind.
+ * It may adopt the PVCs of a former cluster with the same name. A stale read may cause writes for
+ * a deleted cluster; garbage collection removes those objects.
  */
 public final class OwnershipOracle implements Oracle {
   private final ObjectStore store;
@@ -49,7 +48,9 @@ public final class OwnershipOracle implements Oracle {
         && change.after().owner().filter(clusters::contains).isPresent();
   }
 
-  /** Everything of a deleted cluster must be gone, except claims that are to stay. */
+  /**
+   * Requires that a deleted cluster leaves only the PVCs that are retained.
+   */
   public void requireNothingLeft() {
     store.everything().stream()
         .filter(object -> object.owner().isPresent())
@@ -60,22 +61,26 @@ public final class OwnershipOracle implements Oracle {
         .forEach(claim -> findings.report(this, claim.key() + " is left behind"));
     store
         .list(Kinds.CLUSTER)
-        .forEach(cluster -> findings.report(this, cluster.key() + " does not go"));
+        .forEach(cluster -> findings.report(this, cluster.key() + " was not deleted"));
   }
 
-  /** By the UID that it bears, or by its name as long as it bears none. */
+  /**
+   * Matches by the UID label, or by name if the PVC has no such label.
+   */
   private boolean isOfACluster(StoredObject claim) {
-    Optional<String> bears = claim.label(ObjectNames.CLUSTER_UID_LABEL);
+    Optional<String> uidLabel = claim.label(ObjectNames.CLUSTER_UID_LABEL);
     Optional<String> named = claim.label(ObjectNames.INSTANCE_LABEL);
     return store.list(Kinds.CLUSTER).stream()
         .anyMatch(
             one ->
-                bears
+                uidLabel
                     .map(uid -> uid.equals(one.uid().text()))
                     .orElse(named.equals(Optional.of(one.key().name()))));
   }
 
-  /** Of a former cluster before, and of the present one of that name afterwards. */
+  /**
+   * Whether the change adopts a PVC of a former cluster with the same name.
+   */
   private boolean isTakenOver(StoreChange change) {
     Optional<String> former = change.before().label(ObjectNames.CLUSTER_UID_LABEL);
     boolean isHad =

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A spec that can never work opens the breaker on its first attempt, and while the breaker is open
- * nothing is written and no server is asked, but for a pod that waits for its readiness gate and
- * the finalizer of a protection.
+ * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
+ * allows no writes or info queries, except for readiness gates and the deletion protection
+ * finalizer.
  */
 public final class PermanentFailureOracle implements Oracle {
   private final OperatorClock clock;
@@ -27,7 +27,9 @@ public final class PermanentFailureOracle implements Oracle {
   private final ReconcileObservations views;
   private final Map<String, Integer> attempts = new TreeMap<>();
 
-  /** A trial that was due stays one, if the clock is set back in its midst. */
+  /**
+   * A due trial remains valid if the clock is set back during the reconcile.
+   */
   private int settingsAtBeginning;
 
   public PermanentFailureOracle(
@@ -47,18 +49,18 @@ public final class PermanentFailureOracle implements Oracle {
     boolean shut =
         views
             .of(key)
-            .filter(resource -> views.isShut(resource, clock.now()) && !wantsOtherValues(resource))
+            .filter(resource -> views.isShut(resource, clock.now()) && !requestsResync(resource))
             .isPresent();
     if (shut
         && clock.settings() == settingsAtBeginning
-        && reachesOut(call)
+        && isRemoteCall(call)
         && !isForAGate(key, call)
         && !protects(call)) {
-      findings.report(this, "while open: " + call);
+      findings.report(this, "request while the breaker is open: " + call);
     }
     if (call instanceof PortRequest.Publish publish
         && answer instanceof PortResponse.Ran(StepOutcome.Done _)
-        && isHopeless(publish.resource())) {
+        && isInvalid(publish.resource())) {
       published(publish);
     }
   }
@@ -72,9 +74,9 @@ public final class PermanentFailureOracle implements Oracle {
         .ifPresent(
             decision -> {
               ClusterResource resource = decision.observed().resource();
-              if (views.isShut(resource, decision.at()) && !wantsOtherValues(resource)) {
+              if (views.isShut(resource, decision.at()) && !requestsResync(resource)) {
                 findings.report(
-                    this, "tried again while open, generation " + resource.generation());
+                    this, "retried while the breaker is open, generation " + resource.generation());
               }
             });
   }
@@ -88,23 +90,25 @@ public final class PermanentFailureOracle implements Oracle {
         this,
         "attempt "
             + attempts.merge(input, 1, Integer::sum)
-            + " at a hopeless spec left the breaker "
+            + " with an invalid spec left the breaker "
             + publish.status().breaker().state());
   }
 
-  /** Another copy of the template may change the input. */
-  private static boolean wantsOtherValues(ClusterResource resource) {
+  /**
+   * A template resync may change the input.
+   */
+  private static boolean requestsResync(ClusterResource resource) {
     return resource.annotations().containsKey(TemplateResolver.RESYNC);
   }
 
-  private static boolean isHopeless(ClusterResource resource) {
+  private static boolean isInvalid(ClusterResource resource) {
     return resource.spec().document().at("aerospikeConfig", "xdr").isPresent()
         && !resource.spec().paused()
         && !resource.deleting();
   }
 
   /**
-   * A pod that came back waits for a word that is about it alone, whatever is wrong with the spec.
+   * The readiness gate of a restarted pod is set even if the spec is invalid.
    */
   private boolean isForAGate(ClusterKey key, PortRequest call) {
     boolean waits =
@@ -127,7 +131,7 @@ public final class PermanentFailureOracle implements Oracle {
         && owner.lifecycle().isProtected();
   }
 
-  private static boolean reachesOut(PortRequest call) {
+  private static boolean isRemoteCall(PortRequest call) {
     return switch (call) {
       case PortRequest.Write _,
           PortRequest.Rehearse _,

@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What each pass under way was shown of its cluster, whatever it made of it. To be told before the
- * oracles that ask it.
+ * Stores the state that each running reconcile observed. Register it before the oracles that use
+ * it.
  */
 public final class ReconcileObservations implements OperatorListener {
-  /** A trial that is further away comes from a clock that was wrong when it was written. */
+  /**
+   * A later trial time must have been written with a wrong clock.
+   */
   private static final Duration LONGEST_OPEN = Duration.ofHours(4);
 
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
@@ -52,7 +54,9 @@ public final class ReconcileObservations implements OperatorListener {
     shown.clear();
   }
 
-  /** Whether a cluster's breaker is open and nothing has come that ends it. */
+  /**
+   * Whether the breaker is open and no exit condition applies.
+   */
   boolean isShut(ClusterResource resource, Instant now) {
     return isOpen(resource) && !hasExit(resource, now);
   }
@@ -63,7 +67,9 @@ public final class ReconcileObservations implements OperatorListener {
         && !resource.spec().paused();
   }
 
-  /** Whether the input changed, a trial was asked for, or its time has come. */
+  /**
+   * Whether the input changed, a force-reconcile is pending or the trial is due.
+   */
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || isOfAFormerBuild(resource)

@@ -4,11 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who wants something else and then the same as before has the same as before: every object of the
- * first end state is there again with the same content, and there is no other.
- *
- * <p>UIDs, versions, times and the names of revisions are not compared, nor are claims, which a
- * shrink leaves behind by design.
+ * Checks that changing the spec and reverting it restores the same objects. Ignores UIDs,
+ * versions, times, revision names and PVCs, which a scale-down retains by design.
  */
 public final class RevertOracle implements Oracle {
   private final OracleViolations findings;
@@ -18,15 +15,19 @@ public final class RevertOracle implements Oracle {
     this.findings = findings;
   }
 
-  /** How all looks before something else is wanted, one line for each object. */
+  /**
+   * Records the state before the change, one line per object.
+   */
   public void leave(List<String> picture) {
     before = List.copyOf(picture);
   }
 
-  /** Requires that all looks so again. */
+  /**
+   * Compares the state after the revert with the recorded one.
+   */
   public void requireBack(List<String> picture) {
-    without(picture, before).forEach(line -> findings.report(this, "was not before: " + line));
-    without(before, picture).forEach(line -> findings.report(this, "did not come back: " + line));
+    without(picture, before).forEach(line -> findings.report(this, "unexpected after revert: " + line));
+    without(before, picture).forEach(line -> findings.report(this, "missing after revert: " + line));
   }
 
   private static List<String> without(List<String> all, List<String> others) {

@@ -8,7 +8,9 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
-/** Every server runs with what the spec wants, whatever its file or its pod says. */
+/**
+ * Checks that every Aerospike node's runtime configuration matches the spec.
+ */
 public final class RuntimeConfigOracle implements Oracle {
   private static final String FILES = "proto-fd-max";
   private static final String COPIES = "replication-factor";
@@ -24,7 +26,6 @@ public final class RuntimeConfigOracle implements Oracle {
     this.findings = findings;
   }
 
-  /** Looks into every server. */
   public void requireWanted() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");
@@ -48,7 +49,7 @@ public final class RuntimeConfigOracle implements Oracle {
 
   private void require(StoredObject pod, Optional<String> wanted, Optional<String> has) {
     if (!has.equals(wanted)) {
-      findings.report(this, pod.key() + " runs with " + has + " and not with " + wanted);
+      findings.report(this, pod.key() + " runs with " + has + ", expected " + wanted);
     }
   }
 }

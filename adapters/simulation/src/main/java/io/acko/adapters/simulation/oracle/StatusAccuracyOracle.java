@@ -29,11 +29,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A cluster is called completed, ready or available only if the very view it was judged by shows it
- * so, and no status counts on a write of its pass that the store does not have yet. Completed also
- * takes that every server answered as one of the same cluster of all, and no status speaks of an
- * older spec than the one before it. That a status does not stay behind for long is for {@link
- * ConvergenceOracle}.
+ * Checks that the status reports Completed, Ready or Available only if the observed state supports
+ * it, never depends on a write that has not happened, and never returns to an older generation.
+ * {@link ConvergenceOracle} checks that it catches up.
  */
 public final class StatusAccuracyOracle implements Oracle {
   private final ObjectStore store;
@@ -65,7 +63,7 @@ public final class StatusAccuracyOracle implements Oracle {
       if (change.isOf(Kinds.CLUSTER)
           && change.after().clusterStatus().observedGeneration()
               < change.before().clusterStatus().observedGeneration()) {
-        findings.report(this, "the status went back to an older generation");
+        findings.report(this, "observedGeneration decreased");
       }
     }
   }
@@ -93,18 +91,18 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireShown(ClusterStatus status, ObservedCluster view) {
     if (status.observedGeneration() > view.resource().generation()) {
-      findings.report(this, "generation " + status.observedGeneration() + " was never seen");
+      findings.report(this, "generation " + status.observedGeneration() + " was never observed");
     }
-    // Of a cluster that goes, nothing is told but what it waits for.
+    // While deleting, the status reports only what the deletion waits for.
     if (view.resource().deleting() || view.resource().rests()) {
       return;
     }
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     if (holds(status, ConditionType.AVAILABLE) && ready == 0) {
-      findings.report(this, "called available without a pod that is ready");
+      findings.report(this, "Available without a ready pod");
     }
     if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
-      findings.report(this, "called ready with only " + ready + " pods that are");
+      findings.report(this, "Ready with only " + ready + " ready pods");
     }
   }
 
@@ -114,7 +112,7 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireWritten(ClusterKey key, ObjectKey object) {
     if (written.getOrDefault(object, -1L) <= began.getOrDefault(key, 0L)) {
-      findings.report(this, "a status counts on a write of " + object + " that is not there");
+      findings.report(this, "the status depends on a write of " + object + " that has not happened");
     }
   }
 
@@ -122,10 +120,10 @@ public final class StatusAccuracyOracle implements Oracle {
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     int wanted = view.resource().spec().size();
     if (ready != wanted) {
-      findings.report(this, "called completed with " + ready + " of " + wanted + " pods ready");
+      findings.report(this, "Completed with " + ready + " of " + wanted + " pods ready");
     }
     if (!areOneCluster(probed.getOrDefault(key, List.of()), wanted)) {
-      findings.report(this, "called completed although the servers did not answer as one cluster");
+      findings.report(this, "Completed although the Aerospike nodes do not form one cluster");
     }
     for (ObservedPod pod : view.pods()) {
       ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
@@ -134,12 +132,12 @@ public final class StatusAccuracyOracle implements Oracle {
           .filter(there -> there.uid().equals(pod.uid()))
           .filter(there -> !isAsTemplate(there, view))
           .ifPresent(
-              _ -> findings.report(this, "called completed although " + at + " is out of date"));
+              _ -> findings.report(this, "Completed although " + at + " is out of date"));
     }
   }
 
   /**
-   * Whether a pod bears what a template of the view says it must; where it runs it shows itself.
+   * Whether the pod has the labels and annotations of its template, ignoring blocked nodes.
    */
   private static boolean isAsTemplate(StoredObject pod, ObservedCluster view) {
     return view.objects().values().stream()
@@ -148,13 +146,13 @@ public final class StatusAccuracyOracle implements Oracle {
         .map(set -> set.body().map("spec").map("template").map("metadata"))
         .allMatch(
             wanted ->
-                bears(pod.metadata().map("labels"), wanted.map("labels"))
-                    && bears(
+                containsAll(pod.metadata().map("labels"), wanted.map("labels"))
+                    && containsAll(
                         pod.metadata().map("annotations"),
                         wanted.map("annotations").without(ObjectNames.KEEPS_OFF)));
   }
 
-  private static boolean bears(JsonObject all, JsonObject some) {
+  private static boolean containsAll(JsonObject all, JsonObject some) {
     return some.entries().entrySet().stream()
         .allMatch(entry -> all.get(entry.getKey()).equals(Optional.of(entry.getValue())));
   }

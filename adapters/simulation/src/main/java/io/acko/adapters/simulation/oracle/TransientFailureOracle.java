@@ -30,11 +30,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Transient failures wait 1, 2, 4 … s up to 5 min, or from and up to what the spec says, a tenth
- * more or less, and open the breaker at exactly the limit; what is no failure is never counted.
- *
- * <p>What an overtaken process writes late, it counted and timed when it fell asleep: of that only
- * the count is judged.
+ * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
+ * jitter), that the breaker opens exactly at the threshold, and that only failures are counted.
+ * For a delayed write from a former leader, only the count is checked.
  */
 public final class TransientFailureOracle implements Oracle {
   private static final int LIMIT = 10;
@@ -117,7 +115,7 @@ public final class TransientFailureOracle implements Oracle {
       case Open open when open.cause() == OpenCause.CONSECUTIVE_FAILURES ->
           check(
               open.failures() == limit && failures == limit - 1,
-              "opened after " + open.failures() + " failures, " + failures + " before it");
+              "opened after " + open.failures() + " failures, " + failures + " in the previous status");
       case Closed _, Open _, HalfOpen _ -> {}
     }
   }
@@ -135,7 +133,7 @@ public final class TransientFailureOracle implements Oracle {
     boolean asked = to.message().startsWith("429");
     check(
         otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),
-        "attempt " + (to.failures() + 1) + " at " + next + ", not " + earliest + " to " + latest);
+        "attempt " + (to.failures() + 1) + " at " + next + ", expected between " + earliest + " and " + latest);
   }
 
   @Override
@@ -154,14 +152,14 @@ public final class TransientFailureOracle implements Oracle {
         .status()
         .map(status -> status.breaker().state().failures())
         .filter(after -> !failed && after > before)
-        .ifPresent(after -> check(false, "nothing failed, yet " + before + " became " + after));
+        .ifPresent(after -> check(false, "nothing failed, but the failure count " + before + " became " + after));
     if (decision.course() instanceof ReconcileMode.Active
         && resource.status().breaker().state() instanceof Closed closed
         && !views.hasExit(resource, decision.at())) {
       closed
           .nextAttempt()
           .filter(decision.at()::isBefore)
-          // A longer wait comes from a clock that was wrong when it was written.
+          // A longer delay must have been written with a wrong clock.
           .filter(due -> !decision.at().plus(LONGEST_ASKED).isBefore(due))
           .ifPresent(due -> check(false, "tried at " + decision.at() + " before " + due));
     }

@@ -24,9 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts what the operator creates and deletes, to be held against a run in which nothing goes
- * wrong. It deletes nothing that the user did not ask to lose: no claim of a pod that is to stay,
- * and no object of a rack that is wanted.
+ * Counts the operator's creates and deletes for comparison with a fault-free run. Also checks that
+ * it never deletes the PVC of a remaining pod or an object of a desired rack.
  */
 public final class WriteBudgetOracle implements Oracle {
   private final ObjectStore store;
@@ -73,13 +72,15 @@ public final class WriteBudgetOracle implements Oracle {
       pods()
           .filter(pod -> key.name().endsWith("-" + pod))
           .filter(pod -> !isReleased(object, pod))
-          .forEach(pod -> findings.report(this, key + " is deleted, and " + pod + " is to stay"));
+          .forEach(pod -> findings.report(this, key + " was deleted although pod " + pod + " remains"));
     } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
-      findings.report(this, key + " is deleted, and its rack is wanted");
+      findings.report(this, key + " was deleted although its rack is in the spec");
     }
   }
 
-  /** Of a class whose claims the user lets go with a pod that is made anew, which is on its way. */
+  /**
+   * Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating.
+   */
   private boolean isReleased(StoredObject claim, String pod) {
     boolean asked =
         seen.values().stream()
@@ -95,7 +96,9 @@ public final class WriteBudgetOracle implements Oracle {
             .isPresent();
   }
 
-  /** The names of all pods that are to be: of a cluster that is being deleted none. */
+  /**
+   * Returns the desired pod names of all clusters that are not being deleted.
+   */
   private Stream<String> pods() {
     return store.list(Kinds.STATEFUL_SET).stream()
         .filter(set -> !set.terminating())
@@ -117,7 +120,9 @@ public final class WriteBudgetOracle implements Oracle {
             .anyMatch(ref -> ObjectKey.of(cluster.key().namespace(), ref).equals(key));
   }
 
-  /** How often each object was created and deleted so far. */
+  /**
+   * Returns how often each object was created and deleted.
+   */
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }

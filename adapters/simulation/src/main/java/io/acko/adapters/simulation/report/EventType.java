@@ -40,7 +40,7 @@ enum EventType {
   /** The entry's text, with a prefix if it is external. */
   static String describe(Entry entry) {
     return switch (entry.actor()) {
-      case USER -> "▶ the user " + entry.text();
+      case USER -> "▶ user " + entry.text();
       case FATE -> "⚡ " + entry.text();
       case OPERATOR, KUBERNETES, SERVERS -> entry.text();
     };

@@ -23,19 +23,19 @@ public record SimulationSummary(
     ClusterSample last = run.chart().last();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("virtual time", Elapsed.length(run.timeline().took()));
-    figures.put("fewest servers serving", run.chart().fewestServing() + " of " + maxDesired(run));
+    figures.put("minimum available nodes", run.chart().fewestServing() + " of " + maxDesired(run));
     figures.put("pods replaced", String.valueOf(replaced(run.chart().lanes())));
     if (last.tried() > 0) {
       figures.put("acknowledged writes", String.valueOf(last.acknowledged()));
-      figures.put("writes not acknowledged", String.valueOf(last.tried() - last.acknowledged()));
+      figures.put("unacknowledged writes", String.valueOf(last.tried() - last.acknowledged()));
       figures.put(
-          "records missing in the end",
+          "missing records",
           last.isOutOfReach()
-              ? "unknown, no server takes clients"
+              ? "unknown (no Aerospike node is available)"
               : String.valueOf(last.missing()));
     }
-    figures.put("breaker opened", openings(run) + " ×");
-    figures.put("writes to the API server", String.valueOf(run.timeline().writes()));
+    figures.put("circuit breaker opened", openings(run) + " ×");
+    figures.put("API server writes", String.valueOf(run.timeline().writes()));
     return new SimulationSummary(
         figures,
         verdict(run, last),
@@ -59,11 +59,11 @@ public record SimulationSummary(
 
   private static String verdict(RunRecording run, ClusterSample last) {
     if (!run.holds()) {
-      return "It did not go as promised.";
+      return "Failed.";
     }
     return last.tried() > 0
-        ? "Nothing that was acknowledged was lost, and everything came to rest."
-        : "Everything went as promised and came to rest.";
+        ? "Passed: no acknowledged write was lost and the cluster is stable."
+        : "Passed: the cluster is stable.";
   }
 
   private static int maxDesired(RunRecording run) {

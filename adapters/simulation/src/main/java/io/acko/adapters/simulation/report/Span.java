@@ -7,10 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** A time during which something stayed the same. */
+/**
+ * A time interval during which a value did not change.
+ */
 record Span(Duration from, Duration to, String value) {
 
-  /** The spans of one feature over the whole of a timeline, without gaps. */
+  /**
+   * Splits the timeline into contiguous spans of one property.
+   */
   static List<Span> of(EventLog timeline, Function<Entry, String> feature) {
     List<Span> spans = new ArrayList<>();
     Duration from = Duration.ZERO;

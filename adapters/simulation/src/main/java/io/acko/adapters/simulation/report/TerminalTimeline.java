@@ -35,8 +35,8 @@ public final class TerminalTimeline {
     EventLog timeline = run.timeline();
     out.printf(
         Locale.ROOT, "%-10s %-9s %5s %-12s %4s  ", "time", "breaker", "fails", "phase", "pods");
-    out.printf(Locale.ROOT, SERVERS, "servers", "moving");
-    out.println("what");
+    out.printf(Locale.ROOT, SERVERS, "nodes", "migr.");
+    out.println("event");
     Duration last = Duration.ZERO;
     for (Entry entry : timeline.entries()) {
       Duration gap = entry.at().minus(last);
@@ -48,7 +48,7 @@ public final class TerminalTimeline {
     }
     out.printf(
         Locale.ROOT,
-        "%n%d lines, %d writes reached the API server, %s of virtual time%n",
+        "%n%d entries, %d API server writes, %s of virtual time%n",
         timeline.entries().size(),
         timeline.writes(),
         Elapsed.length(timeline.took()));

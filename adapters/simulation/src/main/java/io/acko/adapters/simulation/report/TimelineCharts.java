@@ -67,13 +67,13 @@ final class TimelineCharts {
     long nodes = Math.max(max(ClusterSample::wanted), max(ClusterSample::serving));
     charts.add(
         areaChart(
-            "servers serving, of " + max(ClusterSample::wanted),
+            "available Aerospike nodes, of " + max(ClusterSample::wanted),
             "tall",
             steps("desired", ClusterSample::wanted, nodes),
             steps("serving", ClusterSample::serving, nodes)));
     charts.add(
         areaChart(
-            "partitions moving, " + max(ClusterSample::migrating) + " at most",
+            "migrating partitions, peak " + max(ClusterSample::migrating) ,
             "tall",
             steps("migrating", ClusterSample::migrating, max(ClusterSample::migrating))));
     ClusterSample last = samples.last();
@@ -84,15 +84,15 @@ final class TimelineCharts {
       // The acknowledged writes cover the attempted ones, so only the failed ones remain visible.
       charts.add(
           areaChart(
-              "writes: " + last.acknowledged() + " acknowledged, " + failed + " not",
+              "writes: " + last.acknowledged() + " acknowledged, " + failed + " failed",
               "tall",
               histogram("attempted", attempted, peak),
               histogram("acknowledged", rates(ClusterSample::acknowledged), peak)));
       charts.add(
           areaChart(
-              "records missing: "
+              "missing records: "
                   + (last.isOutOfReach() ? "unknown" : last.missing())
-                  + " in the end",
+                  + " at the end",
               "",
               steps("missing", ClusterSample::missing, max(ClusterSample::missing))));
     }
@@ -121,7 +121,7 @@ final class TimelineCharts {
   /** The periods that the axis compresses. */
   List<Bar> idlePeriods() {
     return axis.compressed().stream()
-        .map(span -> bar("idle", span.from(), span.to(), "quiet, shortened"))
+        .map(span -> bar("idle", span.from(), span.to(), "idle (compressed)"))
         .toList();
   }
 

@@ -41,7 +41,7 @@ final class ActionRunner {
 
   /** Plans so many acts at random times within a while. */
   void plan(int acts, Duration within) {
-    decider.plan("drama", acts, () -> drawn(within), this::play);
+    decider.plan("actions", acts, () -> drawn(within), this::play);
   }
 
   private Planned drawn(Duration within) {
@@ -52,7 +52,7 @@ final class ActionRunner {
   private void play(ScheduledAction turn) {
     turn.begins();
     ScenarioAction act = ScenarioAction.valueOf(turn.what());
-    world.note("drama", "act", act.name());
+    world.note("actions", "act", act.name());
     turns++;
     switch (act) {
       case GROW,
@@ -61,20 +61,20 @@ final class ActionRunner {
           CHANGE_CONFIG,
           CHANGE_IMAGE,
           BREAK_SPEC,
-          MEND_SPEC,
+          FIX_SPEC,
           PAUSE,
           RESUME ->
           rewrite(act);
       case FORCE -> user.force();
       case RECREATE -> recreate();
-      case REFUSE_STATEFUL_SETS ->
+      case FAIL_STATEFULSET_WRITES ->
           refusals.refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(turn, 14));
-      case REFUSE_STATUS -> refusals.refuse(Kinds.CLUSTER, ApiFault.unavailable(), writes(turn, 6));
+      case FAIL_STATUS_WRITES -> refusals.refuse(Kinds.CLUSTER, ApiFault.unavailable(), writes(turn, 6));
       case KILL_POD -> killPod(turn);
       case KILL_OPERATOR -> operator.crash();
       case LOSE_LEASE -> loseLease(turn);
-      case MEDDLE -> user.meddle(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
-      case DELETE_PART -> deletePart(turn);
+      case CORRUPT_CONFIGMAP -> user.meddle(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
+      case DELETE_OWNED_OBJECT -> deletePart(turn);
       case RESTART_STALE_POD -> user.restartOneStalePod();
     }
   }
@@ -92,7 +92,7 @@ final class ActionRunner {
       case CHANGE_CONFIG -> sheet.files(15_000 + turns);
       case CHANGE_IMAGE -> sheet.image("aerospike:ce-8.1.2." + turns);
       case BREAK_SPEC -> sheet.enterprise(true);
-      case MEND_SPEC -> sheet.enterprise(false);
+      case FIX_SPEC -> sheet.enterprise(false);
       case PAUSE -> sheet.paused(true);
       case RESUME -> sheet.paused(false);
       default -> throw new IllegalArgumentException(act.name());

@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run that lost records, played again with an operator that may take no pod. It points at who
- * lost them, and is no finding by itself: in the second run chance strikes other servers (ADR
- * 0043).
- *
- * @param lost how many the first run lost
- * @param spared those of them that the second run kept
+ * Repeats a run that lost records with all operator disruptions disabled. The result is only a
+ * hint about the cause, because random faults hit different nodes in the second run (ADR 0043).
+ * @param lost the number of records that the first run lost
+ * @param spared the lost keys that survived the second run
  */
 public record CounterfactualRun(int lost, List<String> spared) {
 
@@ -24,7 +22,9 @@ public record CounterfactualRun(int lost, List<String> spared) {
     spared = List.copyOf(spared);
   }
 
-  /** Plays the scenario of an outcome again; nothing if that lost no record. */
+  /**
+   * Repeats the scenario, or returns empty if no record was lost.
+   */
   public static Optional<CounterfactualRun> of(SimulationResult outcome, Scenario scenario) {
     if (outcome.lost().isEmpty()) {
       return Optional.empty();
@@ -36,23 +36,22 @@ public record CounterfactualRun(int lost, List<String> spared) {
             outcome.lost().stream().filter(key -> !anyway.contains(key)).toList()));
   }
 
-  /** In one sentence. */
   public String text() {
-    return "Of %d lost records %d are lost too where the operator may take no pod."
+    return "Of %d lost records, %d are also lost without operator disruptions."
         .formatted(lost, lost - spared.size());
   }
 
   private record NoDisruptionWriter() implements InjectedBug {
     @Override
     public Optional<PortResponse> madeUp(PortRequest call) {
-      return call instanceof PortRequest.Write(var _, Step step) && takesAPod(step)
+      return call instanceof PortRequest.Write(var _, Step step) && removesPod(step)
           ? Optional.of(
               new PortResponse.Ran(
-                  new StepOutcome.Deferred("no pod may be taken", Duration.ofMinutes(1))))
+                  new StepOutcome.Deferred("disruptions are disabled", Duration.ofMinutes(1))))
           : Optional.empty();
     }
 
-    private static boolean takesAPod(Step step) {
+    private static boolean removesPod(Step step) {
       return step.disrupts()
           || (step instanceof Step.Delete && step.target().kind() == ObjectKind.POD);
     }

@@ -72,7 +72,7 @@ final class DurabilityWorkload {
     surroundings.begin(HARMLESS);
     wishes.plan(1 + chance.below(MOST_WISHES), LENGTH.minusMinutes(1));
     mishaps.plan(chance.below(MOST_MISHAPS + 1), LENGTH);
-    world.run(decider.time("course", "length", LENGTH, LENGTH));
+    world.run(decider.time("workload", "length", LENGTH, LENGTH));
     unquiet = false;
     mishaps.end();
     wishes.end();
@@ -89,8 +89,8 @@ final class DurabilityWorkload {
         .sheet()
         .size(decider.number("cluster", "size", 2 + chance.below(MOST_PODS - 1), 2))
         .racks(decider.number("cluster", "racks", chance.happens(0.5) ? 0 : 1 + chance.below(3), 0))
-        .claims(decider.flag("cluster", "claims", chance.happens(0.4)))
-        .live(decider.flag("cluster", "live", chance.happens(0.5)))
+        .claims(decider.flag("cluster", "pvcs", chance.happens(0.4)))
+        .live(decider.flag("cluster", "dynamic config", chance.happens(0.5)))
         .podManagement(
             decider.flag("cluster", "ordered", chance.happens(0.3)) ? "OrderedReady" : "Parallel");
   }

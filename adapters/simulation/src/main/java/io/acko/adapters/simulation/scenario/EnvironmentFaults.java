@@ -109,7 +109,7 @@ final class EnvironmentFaults {
 
   private void begin(Family family) {
     RandomStream chance = world.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
-    boolean there = stage.decider().flag("surroundings", family.name(), chance.happens(SHARE));
+    boolean there = stage.decider().flag("environment", family.name(), chance.happens(SHARE));
     double seconds = chance.logarithmic(OFTENEST, RAREST);
     if (there) {
       FaultPoint exposure = stage.decider().exposure(family.name());

@@ -14,7 +14,7 @@ final class OperatorCrashes {
   /** It dies at so large a share of them, by chance or as it is decided, while it may. */
   static CrashPlan byChance(SimulationEnvironment stage, double rate, BooleanSupplier may) {
     RandomStream crashes = stage.world().seed().stream("crashes");
-    FaultPoint writes = stage.decider().exposure("operator at a write");
+    FaultPoint writes = stage.decider().exposure("operator crash");
     return _ ->
         writes
             .next(may.getAsBoolean(), () -> drawn(crashes, rate))

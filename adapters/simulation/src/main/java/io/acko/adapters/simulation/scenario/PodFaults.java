@@ -49,7 +49,7 @@ final class PodFaults {
     POD_DELETED,
     SERVER_CRASHED,
     HOST_LOST,
-    SERVER_SILENT,
+    SERVER_UNRESPONSIVE,
     POD_EVICTED
   }
 
@@ -69,7 +69,7 @@ final class PodFaults {
   }
 
   void plan(int count, Duration within) {
-    stage.decider().plan("mishaps", count, () -> drawn(within), this::strike);
+    stage.decider().plan("pod faults", count, () -> drawn(within), this::strike);
   }
 
   private Planned drawn(Duration within) {
@@ -116,7 +116,7 @@ final class PodFaults {
   private void befall(ScheduledAction turn, Kind kind, StoredObject pod) {
     turn.begins();
     unnoticed = true;
-    world.note("mishap", kind.name(), pod.key().name());
+    world.note("pod fault", kind.name(), pod.key().name());
     mended = world.now().plus(LONGEST_MISHAP);
     switch (kind) {
       case POD_EVICTED -> {} // It goes already.
@@ -129,7 +129,7 @@ final class PodFaults {
         stage.fabric().kill(pod.key());
         stage.kubernetes().loseHostOf(pod.key());
       }
-      case SERVER_SILENT -> {
+      case SERVER_UNRESPONSIVE -> {
         silent.add(pod.uid().text());
         Duration silence =
             turn.time("for", () -> chance.between(Duration.ofSeconds(1), LONGEST_SILENCE));

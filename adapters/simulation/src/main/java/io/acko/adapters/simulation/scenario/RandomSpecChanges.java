@@ -29,22 +29,22 @@ final class RandomSpecChanges {
   private enum Change {
     GROW,
     SHRINK,
-    SHRINK_MUCH,
+    SCALE_TO_MINIMUM,
     MORE_RACKS,
     FEWER_RACKS,
-    RACKS_ON_OR_OFF,
+    TOGGLE_RACKS,
     CHANGE_LABELS,
     CHANGE_CONFIG,
-    CHANGE_COPIES,
+    CHANGE_REPLICATION_FACTOR,
     CHANGE_IMAGE,
-    BAD_IMAGE_FOR_A_WHILE,
-    PAUSE_FOR_A_WHILE,
+    TEMPORARY_BAD_IMAGE,
+    TEMPORARY_PAUSE,
     KILL_OPERATOR,
     LOSE_LEASE,
     RESTART_ALL,
     RESTART_ONE,
-    GIVE_UP_RESTART,
-    SECOND_NAMESPACE_OR_NONE,
+    CANCEL_RESTART,
+    TOGGLE_SECOND_NAMESPACE,
     ROLL_IN_BATCHES
   }
 
@@ -56,7 +56,7 @@ final class RandomSpecChanges {
   }
 
   void plan(int count, Duration within) {
-    stage.decider().plan("wishes", count, () -> drawn(within), this::come);
+    stage.decider().plan("spec changes", count, () -> drawn(within), this::come);
   }
 
   private Planned drawn(Duration within) {
@@ -72,29 +72,29 @@ final class RandomSpecChanges {
   private void come(ScheduledAction turn) {
     turn.begins();
     Change wish = Change.valueOf(turn.what());
-    world.note("wishes", "wish", wish.name());
+    world.note("spec changes", "change", wish.name());
     turns++;
     SpecBuilder sheet = stage.user().sheet();
     switch (wish) {
       case GROW -> sheet.size(Math.min(MOST_PODS, sheet.size() + more(turn)));
       case SHRINK -> sheet.size(Math.max(FEWEST_PODS, sheet.size() - 1));
-      case SHRINK_MUCH -> sheet.size(FEWEST_PODS);
+      case SCALE_TO_MINIMUM -> sheet.size(FEWEST_PODS);
       case MORE_RACKS -> sheet.racks(Math.min(MOST_RACKS, sheet.racks() + 1));
       case FEWER_RACKS -> sheet.racks(Math.max(0, sheet.racks() - 1));
-      case RACKS_ON_OR_OFF -> sheet.racks(sheet.racks() == 0 ? 2 : 0);
+      case TOGGLE_RACKS -> sheet.racks(sheet.racks() == 0 ? 2 : 0);
       case CHANGE_LABELS -> sheet.label("team", "t" + turns);
       case CHANGE_CONFIG -> sheet.files(15_000 + turns);
       // Never one: nothing is promised for records of one copy.
-      case CHANGE_COPIES -> sheet.copies(sheet.copies() == 2 ? 3 : 2);
+      case CHANGE_REPLICATION_FACTOR -> sheet.copies(sheet.copies() == 2 ? 3 : 2);
       case CHANGE_IMAGE -> {
         image = "aerospike:ce-8.1.2." + turns;
         sheet.image(image);
       }
-      case BAD_IMAGE_FOR_A_WHILE -> {
+      case TEMPORARY_BAD_IMAGE -> {
         sheet.image(BAD_IMAGE);
         world.after(mistake(turn), this::mend);
       }
-      case PAUSE_FOR_A_WHILE -> {
+      case TEMPORARY_PAUSE -> {
         sheet.paused(true);
         world.after(mistake(turn), this::resume);
       }
@@ -102,8 +102,8 @@ final class RandomSpecChanges {
       case LOSE_LEASE -> loseLease(turn);
       case RESTART_ALL -> sheet.operation("PodRestart", "all-" + turns);
       case RESTART_ONE -> sheet.operation("WarmRestart", "one-" + turns, anyPod(turn));
-      case GIVE_UP_RESTART -> sheet.withoutOperation();
-      case SECOND_NAMESPACE_OR_NONE -> sheet.namespaces(sheet.namespaces().equals(TWO) ? ONE : TWO);
+      case CANCEL_RESTART -> sheet.withoutOperation();
+      case TOGGLE_SECOND_NAMESPACE -> sheet.namespaces(sheet.namespaces().equals(TWO) ? ONE : TWO);
       case ROLL_IN_BATCHES -> sheet.copies(3).batches(true).label("team", "t" + turns);
     }
     stage.user().applySheet();

@@ -22,8 +22,8 @@ final class RunCoverage
   private final TreeMap<String, Integer> counts = new TreeMap<>();
 
   SortedMap<String, Integer> counts(SimulationEnvironment stage) {
-    counts.put("broken watches", stage.kubernetes().watches().drops());
-    counts.put("clock settings", stage.operator().clock().settings());
+    counts.put("dropped watches", stage.kubernetes().watches().drops());
+    counts.put("clock changes", stage.operator().clock().settings());
     counts.values().removeIf(times -> times == 0);
     return counts;
   }
@@ -35,7 +35,7 @@ final class RunCoverage
       String message = change.after().written().text("message").orElse("");
       count(reason.equals(RESET) ? "closed: " + message.replaceAll(":.*", "") : "event: " + reason);
     } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.DELETED) {
-      count("clusters gone");
+      count("deleted clusters");
     }
   }
 
@@ -43,19 +43,19 @@ final class RunCoverage
   public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
     switch (answer) {
       case WriteResponse.Accepted _ -> {}
-      case WriteResponse.Rejected refused -> count("answer: " + refused.code());
-      case WriteResponse.NoResponse _ -> count("answer: none");
+      case WriteResponse.Rejected refused -> count("response: " + refused.code());
+      case WriteResponse.NoResponse _ -> count("response: none");
     }
   }
 
   @Override
   public void died() {
-    count("deaths");
+    count("operator crashes");
   }
 
   @Override
   public void lateWriteBegan(ClusterKey key) {
-    count("late writes");
+    count("delayed writes");
   }
 
   @Override
@@ -68,7 +68,7 @@ final class RunCoverage
     if (answer instanceof PortResponse.Rechecked(LiveVersionReader.Unread _)) {
       count("failed reads");
     } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.revokes()) {
-      count("revocations");
+      count("fencing writes");
     }
   }
 

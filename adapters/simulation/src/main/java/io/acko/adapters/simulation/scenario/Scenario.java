@@ -52,12 +52,12 @@ public record Scenario(
 
   /** The same within a minute. */
   public static Scenario brief(long seed) {
-    return new Scenario(seed, Profile.BRIEF, Optional.empty());
+    return new Scenario(seed, Profile.SHORT, Optional.empty());
   }
 
   /** A cluster in use, of which nothing may be lost. */
   public static Scenario promise(long seed) {
-    return new Scenario(seed, Profile.PROMISE, Optional.empty()).ladenIf(seed % 3 == 0);
+    return new Scenario(seed, Profile.DURABILITY, Optional.empty()).ladenIf(seed % 3 == 0);
   }
 
   /** Everything by chance while clients write: records are lost, and never by the operator. */
@@ -67,7 +67,7 @@ public record Scenario(
 
   /** A user who writes whatever the definitions allow, and more. */
   public static Scenario driver(long seed) {
-    return new Scenario(seed, Profile.DRIVER, Optional.empty());
+    return new Scenario(seed, Profile.SPEC_FUZZ, Optional.empty());
   }
 
   /** One fixed course of events in which nothing goes wrong, for crashes to be planned into. */
@@ -96,20 +96,20 @@ public record Scenario(
     return switch (profile) {
       case BASIC -> basic(seed);
       case SWARM -> of(seed);
-      case BRIEF -> brief(seed);
-      case PROMISE -> promise(seed);
+      case SHORT -> brief(seed);
+      case DURABILITY -> promise(seed);
       case CHAOS -> chaos(seed);
-      case DRIVER -> driver(seed);
+      case SPEC_FUZZ -> driver(seed);
       case ROLL,
-          ROLL_ON_CLAIMS,
+          ROLL_WITH_PVCS,
           GROW,
           SHRINK,
           RACK_ADDITION,
           RACK_REMOVAL,
-          CHANGE_OF_COPIES,
-          LIVE_CHANGE,
+          REPLICATION_FACTOR_CHANGE,
+          DYNAMIC_CONFIG_CHANGE,
           RESTART_ON_DEMAND,
-          MISTAKE_MENDED,
+          INVALID_SPEC_REVERTED,
           PAUSED_CHANGE,
           HIBERNATION ->
           change(seed, profile);
@@ -166,17 +166,17 @@ public record Scenario(
     /** Acts and faults by chance. */
     SWARM,
     /** The same within a minute, so that many can be played. */
-    BRIEF,
+    SHORT,
     /** The same under a load, so that several nodes fail at once. */
     CHAOS,
     /** Every field by chance, and much that is wrong, past the webhook. */
-    DRIVER,
+    SPEC_FUZZ,
     /** Changes of all kinds under a load, and one node at a time that fails. */
-    PROMISE,
+    DURABILITY,
     /** Another image for every pod of a cluster in use, and nothing goes wrong; as below. */
     ROLL,
     /** The same with a claim for each pod. */
-    ROLL_ON_CLAIMS,
+    ROLL_WITH_PVCS,
     /** One pod more. */
     GROW,
     /** One pod less. */
@@ -186,13 +186,13 @@ public record Scenario(
     /** One of two racks less, and as many pods. */
     RACK_REMOVAL,
     /** One more copy of every record. */
-    CHANGE_OF_COPIES,
+    REPLICATION_FACTOR_CHANGE,
     /** A setting that servers take while they run. */
-    LIVE_CHANGE,
+    DYNAMIC_CONFIG_CHANGE,
     /** Every pod restarted by an operation. */
     RESTART_ON_DEMAND,
     /** A configuration that cannot be had, and the good one again. */
-    MISTAKE_MENDED,
+    INVALID_SPEC_REVERTED,
     /** Another image wanted while the cluster is paused, and then no pause any more. */
     PAUSED_CHANGE,
     /** No pod wanted for a while, with a claim for each, and then all of them again. */
@@ -200,7 +200,12 @@ public record Scenario(
 
     /** As it is written on a command line. */
     public String text() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+}
+
+/** The inverse of {@link #text}. */
+public static Profile parse(String text) {
+return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
   }
 

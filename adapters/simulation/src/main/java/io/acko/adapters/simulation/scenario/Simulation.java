@@ -88,7 +88,7 @@ public final class Simulation implements OperatorListener {
     jury.requireSettings(stage);
     jury.ended();
     picture = EndState.of(stage.kubernetes().store());
-    if (scenario.profile() != Profile.BRIEF) {
+    if (scenario.profile() != Profile.SHORT) {
       new ChangeAndRevert(stage, jury)
           .makeNowAndThen(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
@@ -104,29 +104,29 @@ public final class Simulation implements OperatorListener {
     switch (scenario.profile()) {
       case BASIC -> BasicWorkload.play(stage);
       case SWARM -> SwarmWorkload.play(stage, scenario);
-      case BRIEF -> SwarmWorkload.playBriefly(stage, scenario);
+      case SHORT -> SwarmWorkload.playBriefly(stage, scenario);
       case CHAOS -> {
         ClientLoad load = new ClientLoad(stage);
         jury.judgeInChaos(stage, load.client());
         load.begin();
         SwarmWorkload.play(stage, scenario);
       }
-      case DRIVER -> SpecFuzzWorkload.play(stage);
-      case PROMISE -> {
+      case SPEC_FUZZ -> SpecFuzzWorkload.play(stage);
+      case DURABILITY -> {
         ClientLoad load = new ClientLoad(stage);
         writes = Optional.of(jury.judge(stage, load.client()));
         DurabilityWorkload.play(stage, load);
       }
       case ROLL,
-          ROLL_ON_CLAIMS,
+          ROLL_WITH_PVCS,
           GROW,
           SHRINK,
           RACK_ADDITION,
           RACK_REMOVAL,
-          CHANGE_OF_COPIES,
-          LIVE_CHANGE,
+          REPLICATION_FACTOR_CHANGE,
+          DYNAMIC_CONFIG_CHANGE,
           RESTART_ON_DEMAND,
-          MISTAKE_MENDED,
+          INVALID_SPEC_REVERTED,
           PAUSED_CHANGE,
           HIBERNATION -> {
         ClientLoad load = new ClientLoad(stage);
@@ -147,7 +147,7 @@ public final class Simulation implements OperatorListener {
   /** Nobody wants anything else, so nothing is written. */
   private void requireQuiet() {
     jury.idempotence().quiet(true);
-    stage.world().run(scenario.profile() == Profile.BRIEF ? BRIEFLY_QUIET : QUIET);
+    stage.world().run(scenario.profile() == Profile.SHORT ? BRIEFLY_QUIET : QUIET);
     jury.idempotence().quiet(false);
     jury.stability().requireStill();
   }

@@ -13,15 +13,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a run came to.
- *
- * @param decided what fired of all that was left to chance, in this order
- * @param writes the operator's writes, events included, that reached the API server
- * @param passes the operator's passes
- * @param picture what was there when everything had come to rest, one line for each object
- * @param tally how often the run met what it was made to meet
+ * The result of one simulation run.
+ * @param decided the random choices that took effect, in order
+ * @param writes the operator's API server writes, including events
+ * @param passes the number of reconciles
+ * @param picture the end state, one line per object
+ * @param tally how often each situation of interest occurred
  * @param turnover how often the operator created and deleted each object
- * @param lost keys that were acknowledged and not found at rest, whoever lost them
+ * @param lost acknowledged keys that were missing at the end, whatever the cause
  */
 public record SimulationResult(
     long seed,
@@ -51,15 +50,19 @@ public record SimulationResult(
     return findings.isEmpty();
   }
 
-  /** What is to be played for the same run again. */
+  /**
+   * Returns the choices that reproduce this run.
+   */
   public ChoiceScript decisions() {
     return ChoiceScript.of(decided);
   }
 
-  /** The findings, how to play the run again, and what came last. */
+  /**
+   * Returns the violations, how to replay the run, and the end of the trace.
+   */
   public String text() {
     return findings.stream().map(OracleViolation::toString).collect(Collectors.joining("\n"))
-        + String.format("%nplay again with Scenario.of(Profile.%s, %d)%n", profile.name(), seed)
+        + String.format("%nreplay with Scenario.of(Profile.%s, %d)%n", profile.name(), seed)
         + latest.stream().map(Trace.Entry::toString).collect(Collectors.joining("\n"));
   }
 }

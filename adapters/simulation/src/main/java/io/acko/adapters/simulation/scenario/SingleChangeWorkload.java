@@ -14,7 +14,7 @@ final class SingleChangeWorkload {
 
   /** Those after which the user wants something else again. */
   private static final Set<Profile> PASSING =
-      EnumSet.of(Profile.MISTAKE_MENDED, Profile.PAUSED_CHANGE, Profile.HIBERNATION);
+      EnumSet.of(Profile.INVALID_SPEC_REVERTED, Profile.PAUSED_CHANGE, Profile.HIBERNATION);
 
   private SingleChangeWorkload() {}
 
@@ -43,24 +43,24 @@ final class SingleChangeWorkload {
     } else if (change == Profile.RACK_ADDITION) {
       sheet.racks(1);
     }
-    sheet.claims(change == Profile.ROLL_ON_CLAIMS || change == Profile.HIBERNATION);
-    sheet.live(change == Profile.LIVE_CHANGE);
+    sheet.claims(change == Profile.ROLL_WITH_PVCS || change == Profile.HIBERNATION);
+    sheet.live(change == Profile.DYNAMIC_CONFIG_CHANGE);
   }
 
   private static void want(SpecBuilder sheet, Profile change) {
     switch (change) {
-      case ROLL, ROLL_ON_CLAIMS -> sheet.image("aerospike:ce-8.1.2.0");
+      case ROLL, ROLL_WITH_PVCS -> sheet.image("aerospike:ce-8.1.2.0");
       case GROW -> sheet.size(sheet.size() + 1);
       case SHRINK -> sheet.size(sheet.size() - 1);
       case RACK_ADDITION -> sheet.racks(2);
       case RACK_REMOVAL -> sheet.racks(1);
-      case CHANGE_OF_COPIES -> sheet.copies(3);
-      case LIVE_CHANGE -> sheet.files(16_000);
+      case REPLICATION_FACTOR_CHANGE -> sheet.copies(3);
+      case DYNAMIC_CONFIG_CHANGE -> sheet.files(16_000);
       case RESTART_ON_DEMAND -> sheet.operation("PodRestart", "all");
-      case MISTAKE_MENDED -> sheet.enterprise(true);
+      case INVALID_SPEC_REVERTED -> sheet.enterprise(true);
       case PAUSED_CHANGE -> sheet.paused(true).image("aerospike:ce-8.1.2.0");
       case HIBERNATION -> sheet.asleep(true);
-      case BASIC, SWARM, BRIEF, CHAOS, DRIVER, PROMISE ->
+      case BASIC, SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY ->
           throw new IllegalArgumentException(change.name());
     }
   }

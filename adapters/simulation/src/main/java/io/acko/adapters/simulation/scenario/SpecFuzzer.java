@@ -47,10 +47,10 @@ final class SpecFuzzer implements PodBehavior {
   private enum Turn {
     EDIT,
     EDITS_IN_A_ROW,
-    BACK,
-    BLUNDER,
-    BLUNDER_FOR_A_WHILE,
-    PAUSE_FOR_A_WHILE,
+    REVERT,
+    INVALID_EDIT,
+    TEMPORARY_INVALID_EDIT,
+    TEMPORARY_PAUSE,
     FORCE_TWICE,
     RECREATE,
     EDIT_TEMPLATE,
@@ -112,18 +112,18 @@ final class SpecFuzzer implements PodBehavior {
     if (over) {
       return;
     }
-    world.note("driver", "turn", turn.name());
+    world.note("fuzzer", "turn", turn.name());
     switch (turn) {
       case EDIT -> edit();
       case EDITS_IN_A_ROW -> inARow(1 + chance.below(MOST_IN_A_ROW));
-      case BACK -> back();
-      case BLUNDER -> blunder();
-      case BLUNDER_FOR_A_WHILE -> {
+      case REVERT -> back();
+      case INVALID_EDIT -> blunder();
+      case TEMPORARY_INVALID_EDIT -> {
         JsonObject before = cluster;
         blunder();
         later(() -> cluster = before);
       }
-      case PAUSE_FOR_A_WHILE -> {
+      case TEMPORARY_PAUSE -> {
         pause(true);
         apply();
         later(() -> pause(false));
@@ -171,7 +171,7 @@ final class SpecFuzzer implements PodBehavior {
       FieldVariation one = known.get(chance.below(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
           && (isReached() || !isKept(one))) {
-        world.note("driver", "writes", one.toString());
+        world.note("fuzzer", "writes", one.toString());
         cluster = one.in(cluster);
         home = one.stays() ? one.in(home) : home;
       }
@@ -209,7 +209,7 @@ final class SpecFuzzer implements PodBehavior {
   private void blunder() {
     InvalidEdit[] all = InvalidEdit.values();
     InvalidEdit one = all[chance.below(all.length)];
-    world.note("driver", "blunders", one.name());
+    world.note("fuzzer", "invalid edit", one.name());
     cluster = one.in(cluster);
     apply();
   }

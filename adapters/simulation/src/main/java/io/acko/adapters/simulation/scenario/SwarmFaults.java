@@ -18,7 +18,7 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private static final double RAREST = 0.005;
   private static final double OFTENEST = 0.3;
 
-  private static final String APPLIED = " although applied";
+  private static final String APPLIED = " but applied";
 
   private final List<Family> families = new ArrayList<>();
   private final TreeMap<String, ApiFault> faults = new TreeMap<>();

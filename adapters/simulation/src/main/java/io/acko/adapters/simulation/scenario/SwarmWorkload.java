@@ -57,7 +57,7 @@ final class SwarmWorkload {
     world.after(within(chance, "operator", "starts after"), stage.operator()::start);
     world.after(within(chance, "user", "begins after"), stage.user()::applySheet);
     new ActionRunner(stage).plan(chance.below(mostActs + 1), length.multipliedBy(4).dividedBy(5));
-    world.run(decider.time("course", "length", length, length));
+    world.run(decider.time("workload", "length", length, length));
     unquiet = false;
     faults.stop();
     surroundings.end();
@@ -76,7 +76,7 @@ final class SwarmWorkload {
         .user()
         .sheet()
         .size(decider.number("cluster", "size", 1 + chance.below(3), 1))
-        .claims(decider.flag("cluster", "claims", chance.happens(0.5)))
+        .claims(decider.flag("cluster", "pvcs", chance.happens(0.5)))
         .enterprise(decider.flag("cluster", "enterprise", chance.happens(0.1)))
         .podManagement(
             decider.flag("cluster", "ordered", chance.happens(0.3)) ? "OrderedReady" : "Parallel");
@@ -99,7 +99,7 @@ final class SwarmWorkload {
     WatchLag.byChance(stage, chance, Duration.ofMillis(1500));
     double muteness = chance.happens(0.3) ? chance.share() : 0;
     RandomStream mutes = world.seed().stream("mutes");
-    FaultPoint questions = decider.exposure("question to a server");
+    FaultPoint questions = decider.exposure("info query");
     stage.fabric().mute(_ -> questions.strikes(unquiet, () -> mutes.happens(muteness)));
     double frailty = chance.happens(0.3) ? chance.share() : 0;
     stage.kubernetes().decideFatesBy(new FaultKind(frailty));
@@ -108,8 +108,8 @@ final class SwarmWorkload {
   /** Pods that crash at their start, or do not become ready for a while. */
   private final class FaultKind implements PodBehavior {
     private final RandomStream chance = world.seed().stream("pod-crashes");
-    private final FaultPoint starts = decider.exposure("start of a pod");
-    private final FaultPoint probes = decider.exposure("probe of a pod");
+    private final FaultPoint starts = decider.exposure("pod start");
+    private final FaultPoint probes = decider.exposure("readiness probe");
     private final double frailty;
 
     FaultKind(double frailty) {

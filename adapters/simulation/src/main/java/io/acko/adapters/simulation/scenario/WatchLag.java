@@ -12,7 +12,7 @@ final class WatchLag {
   /** Every second world is late by up to so much. */
   static void byChance(SimulationEnvironment stage, RandomStream chance, Duration longest) {
     Duration drawn = chance.happens(0.5) ? chance.between(SHORTEST, longest) : Duration.ZERO;
-    Duration lag = stage.decider().time("watches", "late by up to", drawn, Duration.ZERO);
+    Duration lag = stage.decider().time("watches", "max delay", drawn, Duration.ZERO);
     if (!lag.isZero()) {
       stage.kubernetes().watches().delayUpTo(lag);
     }

@@ -51,12 +51,12 @@ class RandomWorldsTest {
 
     assertThat(code).isEqualTo(1);
     assertThat(shown).singleElement().matches(performance -> !performance.holds());
-    assertThat(err.toString()).contains(" of at most ", " decisions left");
+    assertThat(err.toString()).contains(" of at most ", " choices left");
     assertThat(out.toString())
         .containsSubsequence(
-            "decisions, in the order in which they came:",
-            "FOUND BreakerTransient",
-            "class Swarm44BreakerTransientTest",
-            "void nothingIsFound()");
+            "random choices, in chronological order:",
+            "VIOLATION TransientFailureOracle",
+            "class Swarm44TransientFailureOracleTest",
+            "void hasNoViolations()");
   }
 }

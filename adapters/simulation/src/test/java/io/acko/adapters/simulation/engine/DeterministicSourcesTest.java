@@ -30,7 +30,7 @@ class DeterministicSourcesTest {
           "chart",
           "script",
           "shrink",
-          "driver");
+          "fuzzer");
   private static final Pattern FORBIDDEN =
       Pattern.compile(
           "\\b(Linked)?HashMap\\b|\\bHashSet\\b|IdentityHashMap|identityHashCode|randomUUID"

@@ -18,6 +18,6 @@ class FencingOracleTest {
 
     new FencingOracle(() -> true, findings).asked(Verb.PATCH, set, WriteCondition.ANY);
 
-    assertThat(findings.all()).extracting(OracleViolation::oracle).containsExactly("Fencing");
+    assertThat(findings.all()).extracting(OracleViolation::oracle).containsExactly("FencingOracle");
   }
 }

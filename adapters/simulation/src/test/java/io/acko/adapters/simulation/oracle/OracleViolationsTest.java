@@ -18,7 +18,7 @@ class OracleViolationsTest {
 
     assertThat(findings.all())
         .extracting(OracleViolation::oracle)
-        .contains("NoPanic", "Idempotence");
+        .contains("NoExceptionOracle", "IdempotenceOracle");
     assertThat(findings.all()).hasSizeLessThan(20);
   }
 }

@@ -24,7 +24,7 @@ import org.xml.sax.InputSource;
 /** The page says what the timeline says, and needs nothing from elsewhere. */
 class SimulationReportTest {
   private static final RunRecording PERFORMANCE =
-      new SeedReplay(Scenario.promise(2)).performance("a <promise> & more");
+      new SeedReplay(Scenario.promise(2)).performance("a <title> & more");
   private static final String PAGE = SimulationReport.render(PERFORMANCE);
 
   @Test
@@ -54,7 +54,7 @@ class SimulationReportTest {
     assertThat(texts(document, "dd"))
         .containsExactlyElementsOf(SimulationSummary.of(PERFORMANCE).figures().values());
     assertThat(SimulationSummary.of(PERFORMANCE).figures())
-        .containsEntry("records missing in the end", "0")
+        .containsEntry("missing records", "0")
         .containsEntry(
             "acknowledged writes", String.valueOf(PERFORMANCE.chart().last().acknowledged()));
   }
@@ -116,7 +116,7 @@ class SimulationReportTest {
                     Duration.ofSeconds(61), "3 < 5 records & more")));
 
     assertThat(texts(parsed(SimulationReport.render(broken)), "p"))
-        .contains("It did not go as promised.", "0:01:01.0 3 < 5 records & more");
+        .contains("Failed.", "0:01:01.0 3 < 5 records & more");
   }
 
   private static List<String> lines(EventLog timeline) {

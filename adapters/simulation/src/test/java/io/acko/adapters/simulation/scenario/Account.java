@@ -38,6 +38,6 @@ record Account(SimulationResult outcome) {
         .as("the fault fired")
         .matches(
             run ->
-                run.traceHash() != outcome.traceHash() || run.tally().containsKey("answer: none"));
+                run.traceHash() != outcome.traceHash() || run.tally().containsKey("response: none"));
   }
 }

@@ -80,8 +80,8 @@ class BlunderTest {
         "NO_IMAGE",
         "ENTERPRISE_SECTION",
         "ENTERPRISE_PARAMETER",
-        "RACK_TWICE",
-        "CONFIG_THAT_IS_A_TEXT"
+        "DUPLICATE_RACK_ID",
+        "CONFIG_SECTION_AS_STRING"
       })
   @Tag("B088")
   @Tag("F003")

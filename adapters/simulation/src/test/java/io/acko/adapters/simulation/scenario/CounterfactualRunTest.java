@@ -42,7 +42,7 @@ class CounterfactualRunTest {
     CounterfactualRun second = of(ruinedAt(Kinds.POD)).orElseThrow();
 
     assertThat(second.spared()).hasSize(second.lost());
-    assertThat(second.text()).contains(" 0 are lost too");
+    assertThat(second.text()).contains(" 0 are also lost");
   }
 
   @Test

@@ -39,7 +39,7 @@ class CrashInAChangeTest {
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
-      names = {"BASIC", "SWARM", "BRIEF", "CHAOS", "DRIVER", "PROMISE"},
+      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "DURABILITY"},
       mode = EnumSource.Mode.EXCLUDE)
   void everyWriteMayBeItsLastOrGoUnheard(Profile change) {
     long began = System.nanoTime();
@@ -72,10 +72,10 @@ class CrashInAChangeTest {
             13
                 + List.of(
                         Profile.SWARM,
-                        Profile.BRIEF,
+                        Profile.SHORT,
                         Profile.CHAOS,
-                        Profile.DRIVER,
-                        Profile.PROMISE)
+                        Profile.SPEC_FUZZ,
+                        Profile.DURABILITY)
                     .size());
   }
 

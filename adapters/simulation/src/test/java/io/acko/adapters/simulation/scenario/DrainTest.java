@@ -109,7 +109,7 @@ class DrainTest {
     stage.user().applySheet();
     stage
         .decider()
-        .follow(ChoiceScript.NONE.deed("mishaps", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
+        .follow(ChoiceScript.NONE.deed("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
     await("one is taken", () -> !new TrueClusterHealth(stage).holds());
     new PodFaults(stage).plan(1, PATIENCE);
     stage.world().run(Duration.ofSeconds(2));

@@ -23,9 +23,9 @@ class EnvironmentFaultsTest {
 
   /** What the operator's clock shows after each: that tells both when it struck and how hard. */
   private static List<Instant> clockAfter(int... strikes) {
-    ChoiceScript list = ChoiceScript.NONE.setting("surroundings", "CLOCK_SKEWED", "true");
+    ChoiceScript list = ChoiceScript.NONE.setting("environment", "CLOCK_SKEWED", "true");
     for (int strike : strikes) {
-      list = list.hit("CLOCK_SKEWED", strike, "struck");
+      list = list.hit("CLOCK_SKEWED", strike, "injected");
     }
     SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 1, MeshSettings.fast());
     stage.decider().follow(list);

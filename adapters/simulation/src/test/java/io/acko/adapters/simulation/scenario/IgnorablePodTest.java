@@ -62,8 +62,8 @@ class IgnorablePodTest {
     assertThat(jury.findings().all())
         .allMatch(
             found ->
-                found.oracle().equals("Availability")
-                    && found.message().contains(PENDING + "=it is not ready"));
+                found.oracle().equals("AvailabilityOracle")
+                    && found.message().contains(PENDING + "=not ready"));
   }
 
   /** The claims hold no records: they are there to keep a pod from being scheduled. */

@@ -31,12 +31,12 @@ final class Meddler {
     SCALE_DOWN,
     WIPE_STATUS,
     STRIP_POD,
-    DELETE_BETWEEN_THE_LOOKS,
+    DELETE_DURING_CONFIRMATION,
     SAME_OPERATION_AGAIN,
-    DELETE_BUDGET,
+    DELETE_PDB,
     DELETE_CONFIG,
-    UNLABEL_SET,
-    COPIES_AND_SIZE,
+    UNLABEL_STATEFULSET,
+    CHANGE_REPLICATION_AND_SIZE,
     ALL_AT_ONCE
   }
 
@@ -73,14 +73,14 @@ final class Meddler {
   private boolean isPossible(Deed deed) {
     return switch (deed) {
       case SCALE_DOWN -> wholeness.holds() && !sets().isEmpty();
-      case DELETE_BETWEEN_THE_LOOKS -> wholeness.holds() && isAnnounced();
-      case SCALE_UP, UNLABEL_SET -> !sets().isEmpty();
+      case DELETE_DURING_CONFIRMATION -> wholeness.holds() && isAnnounced();
+      case SCALE_UP, UNLABEL_STATEFULSET -> !sets().isEmpty();
       case STRIP_POD -> !stage.user().pods().isEmpty();
       case WIPE_STATUS,
           SAME_OPERATION_AGAIN,
-          DELETE_BUDGET,
+          DELETE_PDB,
           DELETE_CONFIG,
-          COPIES_AND_SIZE,
+          CHANGE_REPLICATION_AND_SIZE,
           ALL_AT_ONCE ->
           stage.user().cluster().isPresent();
     };
@@ -100,16 +100,16 @@ final class Meddler {
       case SCALE_DOWN -> scale(-1);
       case WIPE_STATUS -> wipeStatus();
       case STRIP_POD -> editMetadata(any(stage.user().pods()).key(), "annotations");
-      case DELETE_BETWEEN_THE_LOOKS ->
+      case DELETE_DURING_CONFIRMATION ->
           stage.user().delete(Kinds.POD, any(stage.user().pods()).key().name());
       case SAME_OPERATION_AGAIN -> {
         sheet().operation(chance.happens(0.5) ? "PodRestart" : "WarmRestart", "same");
         stage.user().applySheet();
       }
-      case DELETE_BUDGET -> stage.user().delete("PodDisruptionBudget", "demo-pdb");
+      case DELETE_PDB -> stage.user().delete("PodDisruptionBudget", "demo-pdb");
       case DELETE_CONFIG -> stage.user().delete("ConfigMap", "demo-0-config");
-      case UNLABEL_SET -> editMetadata(any(sets()).key(), "labels");
-      case COPIES_AND_SIZE -> {
+      case UNLABEL_STATEFULSET -> editMetadata(any(sets()).key(), "labels");
+      case CHANGE_REPLICATION_AND_SIZE -> {
         sheet().copies(sheet().copies() == 2 ? 3 : 2).size(2 + chance.below(4));
         stage.user().applySheet();
       }

@@ -29,17 +29,17 @@ class MisdeedsTest {
 
   private static Stream<Arguments> misdeeds() {
     return Stream.of(
-        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "LastCopy"),
-        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "Availability"),
-        inUse("second look skipped", Misdeeds::secondLookSkipped, "ConfirmingStability"),
+        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "LastReplicaOracle"),
+        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "AvailabilityOracle"),
+        inUse("second look skipped", Misdeeds::secondLookSkipped, "ConfirmationOracle"),
         misdeed(
             "ledger forgotten",
             _ -> Scenario.basic().with(Misdeeds.ledgerForgotten()),
-            "StableReconciliation"),
-        during(Profile.ROLL, "two at once", Misdeeds::twoAtOnce, "OneAtATime"),
-        during(Profile.SHRINK, "two fewer", Misdeeds::twoFewer, "OneAtATime"),
-        byChance("breaker forgotten", Misdeeds::breakerForgottenByNewProcesses, "BreakerPermanent"),
-        byChance("impatient", Misdeeds::impatient, "BreakerTransient"));
+            "ConvergenceOracle"),
+        during(Profile.ROLL, "two at once", Misdeeds::twoAtOnce, "OneDisruptionOracle"),
+        during(Profile.SHRINK, "two fewer", Misdeeds::twoFewer, "OneDisruptionOracle"),
+        byChance("breaker forgotten", Misdeeds::breakerForgottenByNewProcesses, "PermanentFailureOracle"),
+        byChance("impatient", Misdeeds::impatient, "TransientFailureOracle"));
   }
 
   /** Pods are ready long before the records of the last one are back. */

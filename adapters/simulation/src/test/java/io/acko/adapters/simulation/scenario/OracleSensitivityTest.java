@@ -34,37 +34,37 @@ class OracleSensitivityTest {
 
   @Test
   void stabilityMissesAWriteThatIsOnlyClaimed() {
-    assertThat(found(Planted.claiming(Kinds.STATEFUL_SET))).contains("StableReconciliation");
+    assertThat(found(Planted.claiming(Kinds.STATEFUL_SET))).contains("ConvergenceOracle");
   }
 
   @Test
   void idempotenceSeesAWriteInTheQuiet() {
     assertThat(found(stage -> Planted.touchEveryMinute(stage, Kinds.SERVICE, "demo")))
-        .contains("Idempotence");
+        .contains("IdempotenceOracle");
   }
 
   @Test
   void permanenceSeesABreakerThatStaysClosed() {
-    assertThat(found(Planted.publishing(Planted::forgetful))).contains("BreakerPermanent");
+    assertThat(found(Planted.publishing(Planted::forgetful))).contains("PermanentFailureOracle");
   }
 
   @Test
   void transienceSeesAFailureCountedTwice() {
     assertThat(found(Planted.publishing(Planted::countingDouble), failing(ApiFault.serverError())))
-        .contains("BreakerTransient");
+        .contains("TransientFailureOracle");
   }
 
   @Test
   void transienceSeesALostRaceCounted() {
     assertThat(found(Planted.countingConflicts(), failing(ApiFault.conflict())))
-        .contains("BreakerTransient");
+        .contains("TransientFailureOracle");
     assertThat(found(InjectedBug.NONE, failing(ApiFault.conflict()))).isEmpty();
   }
 
   @Test
   @Tag("B083")
   void exitSeesAChangeOfTheInputIgnored() {
-    assertThat(found(Planted.blindToChanges())).contains("BreakerExit");
+    assertThat(found(Planted.blindToChanges())).contains("BreakerExitOracle");
   }
 
   @Test
@@ -77,17 +77,17 @@ class OracleSensitivityTest {
           Planted.touchEveryMinute(stage, Kinds.SERVICE, "theirs");
         };
 
-    assertThat(found(meddler)).contains("OwnedOnly");
+    assertThat(found(meddler)).contains("OwnershipOracle");
   }
 
   @Test
   void economySeesAnOpeningToldTwice() {
-    assertThat(found(Planted.chatty())).contains("EventEconomy");
+    assertThat(found(Planted.chatty())).contains("EventDedupOracle");
   }
 
   @Test
   void panicIsSeen() {
-    assertThat(found(Planted.nonsense())).contains("NoPanic");
+    assertThat(found(Planted.nonsense())).contains("NoExceptionOracle");
   }
 
   @Test
@@ -104,18 +104,18 @@ class OracleSensitivityTest {
                       stage.operator().lease().hold(true);
                     });
 
-    assertThat(found(meddler)).contains("Fencing");
+    assertThat(found(meddler)).contains("FencingOracle");
   }
 
   @Test
   void truthSeesACompletionThatIsNotThere() {
-    assertThat(found(Planted.publishing(Planted::boasting))).contains("TruthfulStatus");
+    assertThat(found(Planted.publishing(Planted::boasting))).contains("StatusAccuracyOracle");
   }
 
   @Test
   void truthSeesACompletionThatNoServerVouchedFor() {
     Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
-    assertThat(found(Planted.believing(), mute)).contains("TruthfulStatus");
+    assertThat(found(Planted.believing(), mute)).contains("StatusAccuracyOracle");
   }
 
   @Test
@@ -123,7 +123,7 @@ class OracleSensitivityTest {
     InjectedBug back =
         Planted.publishing(
             status -> status.observedGeneration() == 3 ? Statuses.observing(status, 1) : status);
-    assertThat(found(back)).contains("TruthfulStatus");
+    assertThat(found(back)).contains("StatusAccuracyOracle");
   }
 
   @Test
@@ -131,15 +131,15 @@ class OracleSensitivityTest {
     Disturbance greedy =
         stage -> stage.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(stage));
 
-    assertThat(found(greedy)).contains("OneAtATime");
+    assertThat(found(greedy)).contains("OneDisruptionOracle");
   }
 
   @Test
   void silenceTakenForAYesIsSeen() {
     Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
 
-    assertThat(found(Planted.believing(), mute)).contains("UnknownIsNotNo");
-    assertThat(found(InjectedBug.NONE, mute)).doesNotContain("UnknownIsNotNo");
+    assertThat(found(Planted.believing(), mute)).contains("NoDisruptionOnUnknownOracle");
+    assertThat(found(InjectedBug.NONE, mute)).doesNotContain("NoDisruptionOnUnknownOracle");
   }
 
   /** Both nodes of two copies at once: whoever writes misses records, and nobody else does. */
@@ -154,7 +154,7 @@ class OracleSensitivityTest {
             .map(OracleViolation::oracle)
             .collect(Collectors.toSet());
 
-    assertThat(found).contains("LastCopy", "AckedWrites");
+    assertThat(found).contains("LastReplicaOracle", "DurabilityOracle");
   }
 
   @Test
@@ -170,7 +170,7 @@ class OracleSensitivityTest {
                                 Duration.ofMillis(60_000 + i),
                                 () -> Planted.touch(stage, Kinds.SERVICE, "demo")));
 
-    assertThat(found(flood)).contains("ApiBudget");
+    assertThat(found(flood)).contains("ApiBudgetOracle");
   }
 
   @Test
@@ -186,10 +186,10 @@ class OracleSensitivityTest {
         };
 
     assertThat(
-            Simulation.run(Scenario.change(1, Scenario.Profile.CHANGE_OF_COPIES).with(untold))
+            Simulation.run(Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE).with(untold))
                 .findings())
         .extracting(OracleViolation::oracle)
-        .contains("RunningSettings");
+        .contains("RuntimeConfigOracle");
   }
 
   /** One run in five goes there and back. */
@@ -201,7 +201,7 @@ class OracleSensitivityTest {
             LongStream.rangeClosed(1, 30)
                 .mapToObj(seed -> Simulation.run(Scenario.basic(seed).with(restless)))
                 .flatMap(outcome -> outcome.findings().stream())
-                .anyMatch(found -> found.oracle().equals("ThereAndBack")))
+                .anyMatch(found -> found.oracle().equals("RevertOracle")))
         .isTrue();
   }
 

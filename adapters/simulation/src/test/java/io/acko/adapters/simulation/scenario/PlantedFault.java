@@ -12,20 +12,20 @@ import java.util.function.Supplier;
  * would not be found either if somebody put it there without knowing.
  */
 enum PlantedFault {
-  PRECONDITION_SKIPPED(Plants::preconditionSkipped, "Fencing"),
-  CONFLICT_COUNTED_AS_FAILURE(Plants::conflictCounted, "BreakerTransient"),
-  UNKNOWN_TAKEN_FOR_READY(Plants::unknownTakenForReady, "UnknownIsNotNo"),
-  JITTER_WITHOUT_BOUND(Plants::jitterWithoutBound, "BreakerTransient"),
+  PRECONDITION_SKIPPED(Plants::preconditionSkipped, "FencingOracle"),
+  CONFLICT_COUNTED_AS_FAILURE(Plants::conflictCounted, "TransientFailureOracle"),
+  UNKNOWN_TREATED_AS_READY(Plants::unknownTakenForReady, "NoDisruptionOnUnknownOracle"),
+  JITTER_WITHOUT_BOUND(Plants::jitterWithoutBound, "TransientFailureOracle"),
   BREAKER_RESET_BY_RESTART(
-      Misdeeds::breakerForgottenByNewProcesses, "BreakerPermanent", "BreakerTransient"),
-  STATUS_BEFORE_EFFECT(Plants::statusBeforeEffect, "TruthfulStatus"),
+      Misdeeds::breakerForgottenByNewProcesses, "PermanentFailureOracle", "TransientFailureOracle"),
+  STATUS_BEFORE_EFFECT(Plants::statusBeforeEffect, "StatusAccuracyOracle"),
   COUNTERS_READ_WITHOUT_SIZE(
-      Plants::countersWithoutSize, "Availability", "LastCopy", "AckedWrites"),
-  CLAIM_DELETED_FIRST(Plants::claimDeletedFirst, "WriteEconomy"),
-  TWO_DISRUPTIONS_IN_ONE_PLAN(Misdeeds::twoAtOnce, "OneAtATime", "Availability"),
-  FENCE_IGNORED(Plants::fenceIgnored, "Fencing"),
-  NOT_CLOSED_BY_CHANGED_INPUT(Plants::blindToChangedInput, "BreakerExit"),
-  EVENT_IN_EVERY_PASS(Plants::eventInEveryPass, "EventEconomy", "Idempotence");
+      Plants::countersWithoutSize, "AvailabilityOracle", "LastReplicaOracle", "DurabilityOracle"),
+  PVC_DELETED_FIRST(Plants::claimDeletedFirst, "WriteBudgetOracle"),
+  TWO_DISRUPTIONS_IN_ONE_PLAN(Misdeeds::twoAtOnce, "OneDisruptionOracle", "AvailabilityOracle"),
+  FENCE_IGNORED(Plants::fenceIgnored, "FencingOracle"),
+  NOT_CLOSED_BY_CHANGED_INPUT(Plants::blindToChangedInput, "BreakerExitOracle"),
+  EVENT_IN_EVERY_RECONCILE(Plants::eventInEveryPass, "EventDedupOracle", "IdempotenceOracle");
 
   private final Supplier<Disturbance> planting;
   private final Set<String> finders;

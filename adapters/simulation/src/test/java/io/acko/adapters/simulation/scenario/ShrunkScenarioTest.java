@@ -51,15 +51,15 @@ class ShrunkScenarioTest {
   void tenDecisionsAreEnoughToFindWhatWasFoundAmongMany() {
     assertThat(small.before()).isGreaterThan(3 * FEW);
     assertThat(small.decisions().size()).isBetween(1, FEW);
-    assertThat(small.finding().oracle()).isEqualTo("BreakerTransient");
+    assertThat(small.finding().oracle()).isEqualTo("TransientFailureOracle");
     assertThat(small.exhausted()).isFalse();
-    assertThat(ShrinkReport.of(small)).contains("FOUND BreakerTransient", "conflict");
+    assertThat(ShrinkReport.of(small)).contains("VIOLATION TransientFailureOracle", "conflict");
   }
 
   @Test
   void nothingOfWhatIsLeftCanBeLeftOut() {
     for (int i = 0; i < small.decisions().size(); i++) {
-      if (small.decisions().all().get(i).family().equals("course length")) {
+      if (small.decisions().all().get(i).family().equals("workload length")) {
         continue; // how early the course ends is not found, but cut
       }
       List<RandomChoice> fewer = new ArrayList<>(small.decisions().all());
@@ -90,7 +90,7 @@ class ShrunkScenarioTest {
 
     assertThat(told).containsExactly(1, 2, 3);
     assertThat(some.exhausted()).isTrue();
-    assertThat(some.finding().oracle()).isEqualTo("BreakerTransient");
+    assertThat(some.finding().oracle()).isEqualTo("TransientFailureOracle");
   }
 
   @Test
@@ -101,7 +101,7 @@ class ShrunkScenarioTest {
 
     Assertions.assertThatThrownBy(() -> run(test))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("BreakerTransient");
+        .hasMessageContaining("TransientFailureOracle");
   }
 
   @Test
@@ -135,6 +135,6 @@ class ShrunkScenarioTest {
     Class<?> type = here.defineHiddenClass(code, true).lookupClass();
     MethodType nothing = MethodType.methodType(void.class);
     Object test = here.findConstructor(type, nothing).invokeWithArguments();
-    return here.findVirtual(type, "nothingIsFound", nothing).bindTo(test);
+    return here.findVirtual(type, "hasNoViolations", nothing).bindTo(test);
   }
 }

@@ -66,6 +66,6 @@ class SleepIsNoExcuseTest {
 
     assertThat(cluster.jury.findings().all())
         .extracting(OracleViolation::oracle)
-        .contains("OneAtATime", "LastCopy");
+        .contains("OneDisruptionOracle", "LastReplicaOracle");
   }
 }

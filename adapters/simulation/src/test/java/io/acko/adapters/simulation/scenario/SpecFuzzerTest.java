@@ -29,8 +29,8 @@ class SpecFuzzerTest {
           "event: ReconcileRecovered",
           "closed: InputChanged",
           "closed: Forced",
-          "clusters gone",
-          "deaths");
+          "deleted clusters",
+          "operator crashes");
 
   @Test
   @DisabledIfSystemProperty(named = "drive", matches = ".+")

@@ -49,7 +49,7 @@ class StandstillTest {
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
-      names = {"BASIC", "ROLL", "SHRINK", "LIVE_CHANGE"})
+      names = {"BASIC", "ROLL", "SHRINK", "DYNAMIC_CONFIG_CHANGE"})
   void theSecondPassOverAnyStateWritesNothing(Profile profile) {
     List<Standstill> all =
         IntStream.range(0, STATES).parallel().mapToObj(state -> held(profile, state)).toList();

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** Chance after chance of an actor to be hit, such as each write or each question. */
 public final class FaultPoint {
-  private static final Optional<String> STRUCK = Optional.of("struck");
+  private static final Optional<String> STRUCK = Optional.of("injected");
 
   private final FaultScheduler decider;
   private final String actor;

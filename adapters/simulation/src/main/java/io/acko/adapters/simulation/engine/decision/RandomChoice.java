@@ -61,7 +61,7 @@ public sealed interface RandomChoice {
   record Hit(String actor, long number, String what) implements RandomChoice {
     @Override
     public String toString() {
-      return actor + ": " + what + " at no. " + number;
+      return actor + ": " + what + " at call " + number;
     }
   }
 }

@@ -5,14 +5,18 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** Which sources these classes were made of: a seed is the same run only on the same ones. */
+/**
+ * The Git commit of this build. A seed reproduces a run only on the same commit.
+ */
 final class BuildCommit {
 
-  private static final String UNKNOWN = "unknown, since it was built without its repository";
+  private static final String UNKNOWN = "unknown (built outside a Git repository)";
 
   private BuildCommit() {}
 
-  /** As {@code git describe} has it, with {@code -dirty} after edits. */
+  /**
+   * Returns the output of {@code git describe --dirty} at build time.
+   */
   static String ofThisBuild() {
     Properties noted = new Properties();
     try (InputStream file = BuildCommit.class.getResourceAsStream("commit.properties")) {

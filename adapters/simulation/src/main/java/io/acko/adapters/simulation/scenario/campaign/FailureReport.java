@@ -13,16 +13,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What to know of a failed run: how to see it again, how to keep it, and the smallest like it. */
+/**
+ * Formats a failed seed with the commands to replay and shrink it.
+ */
 public final class FailureReport {
   private static final String SEEDS = "adapters/simulation/src/test/resources/seeds.txt";
   private static final int SHRUNK = 2;
 
   private FailureReport() {}
 
-  /** In a few lines. */
+  /**
+   * Returns a short report of one failure.
+   */
   public static String of(SimulationResult failed, LocalDate today) {
-    String world = failed.profile().text() + " --seed " + failed.seed();
+    String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
         "\n",
         failed.findings().stream()
@@ -30,21 +34,25 @@ public final class FailureReport {
             .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
             .collect(Collectors.joining("\n")),
         "  commit:  " + BuildCommit.ofThisBuild(),
-        "  replay:  bootstrap/bin/acko simulate --world " + world,
-        "  shrink:  bootstrap/bin/acko simulate --world " + world + " --shrink",
-        "  for ever, as a line of " + SEEDS + ":",
+        "  replay:  bootstrap/bin/acko simulate --profile " + arguments,
+        "  shrink:  bootstrap/bin/acko simulate --profile " + arguments + " --shrink",
+        "  regression: add this line to " + SEEDS + ":",
         "  " + line(failed, today),
         "");
   }
 
-  /** The line that plays a run in every build from now on. */
+  /**
+   * Returns the line for {@code seeds.txt}.
+   */
   static String line(SimulationResult failed, LocalDate today) {
     String why =
         failed.findings().stream().map(OracleViolation::oracle).findFirst().orElse("nothing");
     return failed.profile().text() + " " + failed.seed() + " " + today + " " + why;
   }
 
-  /** In a few lines, with the smallest run like it and the source of its test. */
+  /**
+   * Returns the report with the shrunk run and its regression test.
+   */
   public static String shrunk(
       SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker, LocalDate today) {
     return of(failed, today)
@@ -54,10 +62,12 @@ public final class FailureReport {
         + shrinker
             .shrink(scenario)
             .map(small -> ShrinkReport.of(small) + "\n" + new ScenarioSource(small).text())
-            .orElse("  a second run of it found nothing: it does not follow from its seed\n");
+            .orElse("  the failure did not reproduce: the run is not deterministic\n");
   }
 
-  /** The first failures; the first few are made small, which takes up to a minute for each. */
+  /**
+   * Reports the first failures. Shrinks only a few, since each takes up to a minute.
+   */
   public static String of(
       SeedRunSummary summary,
       Function<SimulationResult, Scenario> scenario,

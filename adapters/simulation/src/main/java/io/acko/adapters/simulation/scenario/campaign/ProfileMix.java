@@ -22,10 +22,10 @@ public final class ProfileMix {
     int place = Math.floorMod(seed, OF);
     return switch (place) {
       case 0 -> Profile.BASIC;
-      case 1 -> Profile.PROMISE;
+      case 1 -> Profile.DURABILITY;
       case 2 -> Profile.CHAOS;
-      case 3 -> Profile.DRIVER;
-      default -> place < SWARMS + 4 ? Profile.SWARM : Profile.BRIEF;
+      case 3 -> Profile.SPEC_FUZZ;
+      default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }
 }

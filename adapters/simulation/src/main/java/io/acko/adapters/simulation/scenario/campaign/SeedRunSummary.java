@@ -49,7 +49,7 @@ public record SeedRunSummary(
             text.append(
                 String.format(
                     Locale.ROOT,
-                    "  %-8s %7d seeds, %6.1f ms each, virtual:real %d:1 on one core%n",
+                    "  %-10s %7d seeds, %6.1f ms each, virtual:real %d:1 on one core%n",
                     profile.text(),
                     share.seeds(),
                     (double) share.took().toMillis() / share.seeds(),

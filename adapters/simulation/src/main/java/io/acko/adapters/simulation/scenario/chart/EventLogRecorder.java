@@ -17,21 +17,24 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns what happens in a world into the lines of a timeline. */
+/**
+ * Records store changes and operator writes as timeline entries.
+ */
 public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
   private final World world;
   private final ObjectStore store;
   private final ClusterKey cluster;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** One that hears nothing before it is made to listen to the store and to the operator. */
+  /**
+   * Creates a recorder. The caller registers it with the store and the operator.
+   */
   public EventLogRecorder(World world, ObjectStore store, ClusterKey cluster) {
     this.world = world;
     this.store = store;
     this.cluster = cluster;
   }
 
-  /** What there was so far. */
   public List<Entry> entries() {
     return entries;
   }
@@ -66,9 +69,9 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
                 Actor.OPERATOR,
                 "could not write " + step.target() + ": " + failure.reason().text());
         case StepOutcome.Conflict(String why) ->
-            tell(Actor.OPERATOR, "was late for " + step.target() + ": " + why);
+            tell(Actor.OPERATOR, "write conflict on " + step.target() + ": " + why);
         case StepOutcome.Deferred(String why, var _) ->
-            tell(Actor.OPERATOR, "put off " + step.target() + ": " + why);
+            tell(Actor.OPERATOR, "deferred " + step.target() + ": " + why);
         case StepOutcome.Unchanged _ -> {}
       }
     }
@@ -96,7 +99,9 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /** Adds a line of somebody's. */
+  /**
+   * Adds an entry with the current state of the cluster.
+   */
   public void tell(Actor actor, String text) {
     ClusterStatus status =
         store

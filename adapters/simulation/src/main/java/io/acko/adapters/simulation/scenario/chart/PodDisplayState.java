@@ -3,17 +3,25 @@ package io.acko.adapters.simulation.scenario.chart;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 
-/** How a pod looks from outside. */
+/**
+ * The state of a pod as shown in the report.
+ */
 public enum PodDisplayState {
-  /** It has no node yet. */
-  WAITING("waits for a node"),
-  STARTING("starts"),
+  /**
+   * Not scheduled yet.
+   */
+  WAITING("pending"),
+  STARTING("starting"),
   READY("ready"),
-  /** Its server has ended and is to be started again. */
-  FAILING("fails"),
-  LEAVING("ends"),
-  /** Its node is not heard of, so that nobody knows what runs. */
-  LOST("lost");
+  /**
+   * The server container has exited and will be restarted.
+   */
+  FAILING("crashed"),
+  LEAVING("terminating"),
+  /**
+   * The pod's Kubernetes node is unreachable.
+   */
+  LOST("unreachable");
 
   private final String text;
 
@@ -21,7 +29,6 @@ public enum PodDisplayState {
     this.text = text;
   }
 
-  /** The look in words. */
   public String text() {
     return text;
   }

@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Plays one of the random worlds again, with somebody looking on. */
+/**
+ * Runs a scenario while recording its timeline.
+ */
 public final class SeedReplay {
-  /** More than any world notes. */
+  /**
+   * More entries than any run produces.
+   */
   private static final int WHOLE_TRACE = 1 << 18;
 
-  /** Who does or befalls something in a world, as its trace calls them. */
+  /**
+   * The trace actors that stand for user actions and injected faults.
+   */
   private static final Map<String, Actor> CAUSES =
       Map.of(
-          "wishes",
-          Actor.USER,
-          "drama",
-          Actor.USER,
-          "driver",
-          Actor.USER,
-          "mishap",
+          "spec changes", Actor.USER, "actions", Actor.USER, "fuzzer", Actor.USER, "pod fault",
           Actor.FATE,
           "fault",
           Actor.FATE);
@@ -36,7 +36,9 @@ public final class SeedReplay {
   private final List<TimelineRecorder> recorders = new ArrayList<>();
   private final SimulationResult outcome;
 
-  /** Plays it; its own disturbance is given up for the sake of the onlooker. */
+  /**
+   * Runs the scenario. The recorder replaces the scenario's own setup hook.
+   */
   public SeedReplay(Scenario scenario) {
     outcome =
         Simulation.run(
@@ -45,12 +47,16 @@ public final class SeedReplay {
             WHOLE_TRACE);
   }
 
-  /** What the run came to, just as without an onlooker. */
+  /**
+   * Returns the result, which is identical to that of an unrecorded run.
+   */
   public SimulationResult outcome() {
     return outcome;
   }
 
-  /** What was seen. */
+  /**
+   * Returns the recorded timeline.
+   */
   public RunRecording performance(String title) {
     List<ObservedProblem> problems =
         outcome.findings().stream()
@@ -63,7 +69,9 @@ public final class SeedReplay {
         seen.title(), seen.seed(), withCauses(seen.timeline()), seen.chart(), seen.problems());
   }
 
-  /** With what its user wished and what befell it, which only the trace of a world tells. */
+  /**
+   * Adds the user actions and faults, which only the trace contains.
+   */
   private EventLog withCauses(EventLog timeline) {
     List<Entry> all = new ArrayList<>();
     outcome.latest().stream()
@@ -80,8 +88,8 @@ public final class SeedReplay {
     boolean named = actor == Actor.FATE;
     String what = (named ? noted.what() : noted.subject()).toLowerCase(Locale.ROOT);
     String words = what.replace('_', ' ');
-    String whom = noted.subject().isEmpty() ? "" : ": " + noted.subject();
-    String text = named ? words + whom : "wishes: " + words;
+    String target = noted.subject().isEmpty() ? "" : ": " + noted.subject();
+    String text = named ? words + target : "action: " + words;
     Entry before = new Entry(at, actor, text, "Closed", 0, "-", 0);
     for (Entry entry : timeline.entries()) {
       if (entry.at().compareTo(at) > 0) {

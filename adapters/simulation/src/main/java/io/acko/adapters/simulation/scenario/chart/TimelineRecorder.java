@@ -19,21 +19,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a stage from now on: at every change of a pod, and about every two seconds at servers.
+ * Records every pod change and samples the Aerospike nodes about every two seconds.
  */
 public final class TimelineRecorder implements StoreChange.Listener, OperatorListener {
   private static final Duration EVERY = Duration.ofSeconds(2);
 
   private final SimulationEnvironment stage;
   private final EventLogRecorder recorder;
-  private final TreeMap<String, Sight> now = new TreeMap<>();
+  private final TreeMap<String, PodSnapshot> now = new TreeMap<>();
   private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
   private final List<ClusterSample> levels = new ArrayList<>();
   private Duration begin = Duration.ZERO;
   private long callsBefore;
 
-  /** A pod as it was seen last. */
-  private record Sight(Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
+  /**
+   * The last observed state of a pod.
+   */
+  private record PodSnapshot(Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
 
   public TimelineRecorder(SimulationEnvironment stage, ClusterKey cluster) {
     this.stage = stage;
@@ -46,7 +48,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     stage.world().lookedAtBy(this::lookAgain);
   }
 
-  /** Adds a line to what is told. */
+  /**
+   * Adds a timeline entry.
+   */
   public void tell(Actor actor, String text) {
     recorder.tell(actor, text);
   }
@@ -60,7 +64,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /** What the operator is at or waits for, where the phase alone does not tell. */
+  /**
+   * Records a new phase reason within the same phase.
+   */
   private void plan(ClusterStatus before, ClusterStatus after) {
     boolean another = !before.phaseReason().equals(after.phaseReason());
     if (another && before.phase().equals(after.phase())) {
@@ -70,7 +76,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   private void pod(StoreChange change) {
     String name = change.key().name();
-    Sight before = now.get(name);
+    PodSnapshot before = now.get(name);
     if (change.kind() == StoreChange.Kind.DELETED) {
       end(name, before);
       now.remove(name);
@@ -86,31 +92,37 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     if (!same) {
       end(name, before);
       boolean restarted = change.kind() == StoreChange.Kind.ADDED && past.containsKey(name);
-      now.put(name, new Sight(elapsed(), pod, look, restarted));
+      now.put(name, new PodSnapshot(elapsed(), pod, look, restarted));
     }
     if (!same && change.before().pod().node().isEmpty() && !pod.pod().node().isEmpty()) {
-      recorder.tell(Actor.KUBERNETES, "pod " + name + " goes to " + pod.pod().node());
+      recorder.tell(Actor.KUBERNETES, "pod " + name + " is scheduled on " + pod.pod().node());
     }
   }
 
   @Override
   public void died() {
     recorder.tell(
-        Actor.FATE, "the operator ends, and another is started with nothing in its memory");
+        Actor.FATE, "the operator crashes and restarts");
   }
 
-  /** What was before is not told: times and writes are counted from now on. */
+  /**
+   * Discards what was recorded so far. Times and writes count from now.
+   */
   public void beginHere() {
     begin = elapsed();
     callsBefore = stage.kubernetes().front().calls();
   }
 
-  /** How long ago that was. */
+  /**
+   * Returns the time since the recording started.
+   */
   public Duration sinceBegin() {
     return elapsed().minus(begin);
   }
 
-  /** What was seen until now; nothing is looked at afterwards. */
+  /**
+   * Finishes the recording and returns it.
+   */
   public RunRecording performance(String title, List<ObservedProblem> problems) {
     now.forEach(this::end);
     now.clear();
@@ -133,16 +145,16 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
         problems);
   }
 
-  private void end(String name, @Nullable Sight sight) {
-    if (sight != null) {
+  private void end(String name, @Nullable PodSnapshot snapshot) {
+    if (snapshot != null) {
       past.computeIfAbsent(name, _ -> new ArrayList<>())
           .add(
               new PodInterval(
-                  sight.since(),
+                  snapshot.since(),
                   elapsed(),
-                  sight.look(),
-                  sight.pod().pod().node(),
-                  sight.restarted()));
+                  snapshot.look(),
+                  snapshot.pod().pod().node(),
+                  snapshot.restarted()));
     }
   }
 
@@ -177,7 +189,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     levels.add(level);
   }
 
-  /** Where nobody can be asked nothing is found again: it stays as it was seen last. */
+  /**
+   * Keeps the previous count while no Aerospike node can be read.
+   */
   private long missing(boolean outOfReach) {
     return outOfReach && !levels.isEmpty()
         ? levels.getLast().missing()
@@ -186,14 +200,14 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   private void compare(ClusterSample before, ClusterSample after) {
     if (before.migrating() == 0 && after.migrating() > 0) {
-      recorder.tell(Actor.SERVERS, "partitions begin to move");
+      recorder.tell(Actor.SERVERS, "migrations started");
     } else if (before.migrating() > 0 && after.migrating() == 0) {
-      recorder.tell(Actor.SERVERS, "no partition moves any more");
+      recorder.tell(Actor.SERVERS, "migrations finished");
     }
     if (before.missing() == 0 && after.missing() > 0) {
-      recorder.tell(Actor.FATE, after.missing() + " acknowledged records are not found");
+      recorder.tell(Actor.FATE, after.missing() + " acknowledged records are missing");
     } else if (before.missing() > 0 && after.missing() == 0) {
-      recorder.tell(Actor.SERVERS, "every acknowledged record is found again");
+      recorder.tell(Actor.SERVERS, "all acknowledged records are readable again");
     }
   }
 

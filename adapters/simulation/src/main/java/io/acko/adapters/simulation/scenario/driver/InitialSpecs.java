@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** The scenes and the values of their file. */
 final class InitialSpecs {
-  private static final String FILE = "repertoire.yaml";
+  private static final String FILE = "field-values.yaml";
   private static final JsonObject WHOLE = read();
 
   private InitialSpecs() {}

@@ -12,19 +12,19 @@ public enum InvalidEdit {
   SIZE_ZERO,
   SIZE_NEGATIVE,
   SIZE_ABOVE_THE_LIMIT,
-  MORE_COPIES_THAN_NODES,
+  REPLICATION_FACTOR_ABOVE_SIZE,
   NAMESPACES_SWAPPED,
   NO_NAMESPACES,
-  IMAGE_THAT_NEVER_STARTS,
+  CRASHING_IMAGE,
   NO_IMAGE,
   TOO_LITTLE_MEMORY,
   ENTERPRISE_SECTION,
   ENTERPRISE_PARAMETER,
-  CONFIG_THAT_IS_A_TEXT,
-  RACK_TWICE,
-  TEMPLATE_THAT_IS_NOT_THERE,
-  DURATION_WITHOUT_SENSE,
-  PARAMETER_WITHOUT_SENSE;
+  CONFIG_SECTION_AS_STRING,
+  DUPLICATE_RACK_ID,
+  MISSING_TEMPLATE,
+  INVALID_DURATION,
+  INVALID_PARAMETER_VALUE;
 
   /** Its servers end as soon as they are started, if the world is told so. */
   public static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
@@ -37,11 +37,11 @@ public enum InvalidEdit {
       case SIZE_ZERO -> put(cluster, "spec.size", JsonValue.of(0));
       case SIZE_NEGATIVE -> put(cluster, "spec.size", JsonValue.of(-1));
       case SIZE_ABOVE_THE_LIMIT -> put(cluster, "spec.size", JsonValue.of(9));
-      case MORE_COPIES_THAN_NODES ->
+      case REPLICATION_FACTOR_ABOVE_SIZE ->
           put(cluster, NAMESPACES + "[0].replication-factor", JsonValue.of(7));
       case NAMESPACES_SWAPPED -> put(cluster, NAMESPACES, swapped(cluster));
       case NO_NAMESPACES -> put(cluster, NAMESPACES, JsonArray.EMPTY);
-      case IMAGE_THAT_NEVER_STARTS -> put(cluster, "spec.image", JsonValue.of(BAD_IMAGE));
+      case CRASHING_IMAGE -> put(cluster, "spec.image", JsonValue.of(BAD_IMAGE));
       case NO_IMAGE -> put(cluster, "spec.image", JsonValue.of(""));
       case TOO_LITTLE_MEMORY ->
           put(
@@ -51,18 +51,18 @@ public enum InvalidEdit {
       case ENTERPRISE_SECTION -> put(cluster, "spec.aerospikeConfig.xdr", JsonObject.EMPTY);
       case ENTERPRISE_PARAMETER ->
           put(cluster, NAMESPACES + "[0].strong-consistency", JsonValue.of(true));
-      case CONFIG_THAT_IS_A_TEXT ->
+      case CONFIG_SECTION_AS_STRING ->
           put(cluster, "spec.aerospikeConfig.service", JsonValue.of("proto-fd-max 1"));
-      case RACK_TWICE ->
+      case DUPLICATE_RACK_ID ->
           put(
               put(cluster, "spec.rackConfig.racks[0].id", JsonValue.of(1)),
               "spec.rackConfig.racks[1].id",
               JsonValue.of(1));
-      case TEMPLATE_THAT_IS_NOT_THERE ->
+      case MISSING_TEMPLATE ->
           put(cluster, "spec.templateRef.name", JsonValue.of("nowhere"));
-      case DURATION_WITHOUT_SENSE ->
+      case INVALID_DURATION ->
           put(cluster, "spec.circuitBreaker.openDuration", JsonValue.of("soon"));
-      case PARAMETER_WITHOUT_SENSE ->
+      case INVALID_PARAMETER_VALUE ->
           put(cluster, "spec.aerospikeConfig.service.proto-fd-max", JsonValue.of("many"));
     };
   }

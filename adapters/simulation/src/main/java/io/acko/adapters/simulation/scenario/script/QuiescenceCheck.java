@@ -9,13 +9,15 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether anything of a rehearsal is still under way, and what. */
+/**
+ * Checks whether a scenario has finished all pending work.
+ */
 record QuiescenceCheck(
     SimulationEnvironment stage, ScriptedNodes nodes, ScriptedApiFaults weather) {
 
   /**
-   * What is asked for has come about, the servers are whole, and no trouble goes on. Asked after
-   * every event, so the cheap questions come first.
+   * Whether the spec is applied, the cluster is stable and no fault is active. Runs after every
+   * event, so the cheap checks come first.
    */
   boolean holds() {
     return isCompleted()
@@ -26,30 +28,34 @@ record QuiescenceCheck(
         && new TrueClusterHealth(stage).holds();
   }
 
-  /** The cluster sleeps as it was asked to: nothing is under way, but nothing can be read back. */
+  /**
+   * Whether the cluster is hibernated as requested.
+   */
   boolean isAsleep() {
     return hasReached(ClusterPhase.HIBERNATED) && weather.isFair();
   }
 
-  /** What is under way, in words. */
+  /**
+   * Describes what is still pending.
+   */
   String missing() {
-    List<String> homeless =
+    List<String> unscheduled =
         stage.kubernetes().store().list(Kinds.POD).stream()
             .filter(pod -> pod.pod().node().isEmpty())
             .map(pod -> pod.key().name())
             .toList();
-    if (!homeless.isEmpty()) {
-      return "no node has room for " + String.join(", ", homeless);
+    if (!unscheduled.isEmpty()) {
+      return "no Kubernetes node can schedule " + String.join(", ", unscheduled);
     }
     if (nodes.isDraining()) {
-      return "a node is still being drained";
+      return "a Kubernetes node is still draining";
     }
     ClusterStatus status = status();
     if (!isCompleted()) {
       String phase = status.phase().map(ClusterPhase::text).orElse("no phase yet");
       return status.phaseReason().isEmpty() ? phase : phase + ", " + status.phaseReason();
     }
-    return weather.isFair() ? "the servers are not one cluster at rest" : "the API server is ill";
+    return weather.isFair() ? "the Aerospike cluster is not stable" : "an API server fault is still active";
   }
 
   private boolean isCompleted() {

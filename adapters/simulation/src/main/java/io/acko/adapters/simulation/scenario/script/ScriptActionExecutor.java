@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Does what a script says, and tells it. */
+/**
+ * Executes scenario actions and adds them to the timeline.
+ */
 final class ScriptActionExecutor {
-  /** How long a lease lives after its holder was heard of last. */
+  /**
+   * Time from the last renewal until the leader lease expires.
+   */
   private static final Duration LEASE = Duration.ofSeconds(15);
 
   private final SimulationEnvironment stage;
@@ -44,34 +48,36 @@ final class ScriptActionExecutor {
     stage.fabric().queue(pod -> delay(pod.key().name()));
   }
 
-  /** Does it; what is given back is why it cannot be done. */
+  /**
+   * Executes an action. Returns an error message if that is not possible.
+   */
   Optional<String> perform(ScriptAction deed) {
     return switch (deed) {
       case ScriptAction.Apply apply -> done(() -> apply(apply));
-      case ScriptAction.Drain(String word) ->
+      case ScriptAction.Drain(String reference) ->
           onNode(
-              word,
+              reference,
               node -> {
                 user("drains " + node);
-                nodes.drain(word, node);
+                nodes.drain(reference, node);
               });
-      case ScriptAction.Lose(String word) ->
+      case ScriptAction.Lose(String reference) ->
           onNode(
-              word,
+              reference,
               node -> {
-                fate(node + " is lost with everything on it");
-                nodes.lose(word, node);
+                fault(node + " fails with all its pods");
+                nodes.lose(reference, node);
               });
-      case ScriptAction.Back(String word) ->
+      case ScriptAction.Back(String reference) ->
           onNode(
-              word,
+              reference,
               node -> {
-                fate(node + " takes pods again");
-                nodes.back(word, node);
+                fault(node + " is schedulable again");
+                nodes.back(reference, node);
               });
       case ScriptAction.Crash(String name) -> onPod(name, this::crash);
       case ScriptAction.Delete(String name) -> onPod(name, this::delete);
-      case ScriptAction.ApiTrouble trouble -> done(() -> worsen(trouble));
+      case ScriptAction.ApiTrouble trouble -> done(() -> injectApiFault(trouble));
       case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
       case ScriptAction.Force() -> done(this::force);
       case ScriptAction.OperatorCrash() -> done(stage.operator()::crash);
@@ -84,21 +90,21 @@ final class ScriptActionExecutor {
     return Optional.empty();
   }
 
-  private Optional<String> onNode(String word, Consumer<String> action) {
-    Optional<String> node = nodes.meaning(word);
+  private Optional<String> onNode(String reference, Consumer<String> action) {
+    Optional<String> node = nodes.meaning(reference);
     node.ifPresent(action);
     return node.isPresent()
         ? Optional.empty()
-        : Optional.of("'" + word + "' is no node, and no pod that runs on one now");
+        : Optional.of("'" + reference + "' is neither a Kubernetes node nor a scheduled pod");
   }
 
   private Optional<String> onPod(String name, Consumer<ObjectKey> action) {
     ObjectKey key = new ObjectKey(Kinds.POD, cluster.namespace(), name);
     if (stage.kubernetes().store().get(key).isEmpty()) {
       return Optional.of(
-          "there is no pod '"
+          "pod '"
               + name
-              + "' now; there are "
+              + "' does not exist; existing pods: "
               + String.join(
                   ", ", stage.user().pods().stream().map(pod -> pod.key().name()).toList()));
     }
@@ -120,23 +126,23 @@ final class ScriptActionExecutor {
   }
 
   private void crash(ObjectKey pod) {
-    fate("the server in " + pod.name() + " ends");
+    fault("the Aerospike server in " + pod.name() + " crashes");
     stage.fabric().kill(pod);
     stage.kubernetes().crash(pod);
   }
 
   private void delete(ObjectKey pod) {
-    user("deletes the pod " + pod.name());
+    user("deletes pod " + pod.name());
     stage.user().delete(Kinds.POD, pod.name());
   }
 
-  private void worsen(ScriptAction.ApiTrouble trouble) {
-    fate(trouble.words());
+  private void injectApiFault(ScriptAction.ApiTrouble trouble) {
+    fault(trouble.words());
     weather.begin(trouble);
   }
 
   private void slowDown(ScriptAction.Slow deed) {
-    fate(deed.pod() + " answers " + deed.by().toMillis() + " ms later");
+    fault(deed.pod() + " responds with a delay of " + deed.by().toMillis() + " ms");
     slow.put(deed.pod(), new Slowness(deed.by(), stage.world().now().plus(deed.length())));
   }
 
@@ -148,12 +154,12 @@ final class ScriptActionExecutor {
   }
 
   private void force() {
-    user("asks for one trial (force-reconcile)");
+    user("sets the force-reconcile annotation");
     stage.user().force();
   }
 
   private void changeLeader() {
-    fate("the operator cannot renew its lease any more");
+    fault("the operator fails to renew its leader lease");
     stage.operator().lease().hold(false);
     stage
         .world()
@@ -169,7 +175,7 @@ final class ScriptActionExecutor {
     recorder.tell(EventLog.Actor.USER, text);
   }
 
-  private void fate(String text) {
+  private void fault(String text) {
     recorder.tell(EventLog.Actor.FATE, text);
   }
 }

@@ -22,12 +22,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plays a script from the creation of its cluster until everything has come to rest. */
+/**
+ * Runs a scenario file from cluster creation until the cluster is stable again.
+ */
 public final class ScriptRunner {
   private static final int TRACE_KEPT = 1;
   private static final Duration CREATION = Duration.ofMinutes(30);
 
-  /** Long enough for a late consequence, such as a status that is written once more. */
+  /**
+   * Extra time for late effects, such as one more status write.
+   */
   private static final Duration AFTERWARDS = Duration.ofMinutes(1);
 
   private final Script script;
@@ -35,9 +39,9 @@ public final class ScriptRunner {
   private final World world;
   private final TimelineRecorder recorder;
   private final ScriptedNodes nodes;
-  private final ScriptActionExecutor hand;
-  private final QuiescenceCheck rest;
-  private final DisruptedPods taken = new DisruptedPods();
+  private final ScriptActionExecutor executor;
+  private final QuiescenceCheck quiescence;
+  private final DisruptedPods disrupted = new DisruptedPods();
   private final OracleViolations findings;
   private final List<ObservedProblem> problems = new ArrayList<>();
   private Duration begin = Duration.ZERO;
@@ -51,11 +55,11 @@ public final class ScriptRunner {
     ScriptedApiFaults weather = new ScriptedApiFaults(world);
     recorder = new TimelineRecorder(stage, script.cluster());
     nodes = new ScriptedNodes(stage, script.nodes(), recorder);
-    hand = new ScriptActionExecutor(stage, script.cluster(), nodes, weather, recorder);
-    rest = new QuiescenceCheck(stage, nodes, weather);
+    executor = new ScriptActionExecutor(stage, script.cluster(), nodes, weather, recorder);
+    quiescence = new QuiescenceCheck(stage, nodes, weather);
     findings = new OracleViolations(world);
     stage.operator().watch(new NoExceptionOracle(findings));
-    stage.kubernetes().store().listen(taken);
+    stage.kubernetes().store().listen(disrupted);
   }
 
   private static MeshSettings speed(int slower) {
@@ -68,9 +72,7 @@ public final class ScriptRunner {
   }
 
   /**
-   * Plays it once; the same script gives the same performance.
-   *
-   * @param title what it is called
+   * Runs the script. The same script always gives the same recording.
    */
   public static RunRecording play(Script script, String title) {
     return play(script, title, OperatorWiring.DIRECT);
@@ -78,22 +80,22 @@ public final class ScriptRunner {
 
   /** Like {@link #play(Script, String)}, with another wiring of the operator. */
   public static RunRecording play(Script script, String title, OperatorWiring wiring) {
-    ScriptRunner player = new ScriptRunner(script);
-    player.stage.operator().wireBy(wiring);
-    return player.play(title);
+    ScriptRunner runner = new ScriptRunner(script);
+    runner.stage.operator().wireBy(wiring);
+    return runner.play(title);
   }
 
   private RunRecording play(String title) {
     create();
-    if (!world.runUntil(rest::holds, CREATION)) {
-      problem("the cluster does not become ready, so that nothing can be tried: " + rest.missing());
+    if (!world.runUntil(quiescence::holds, CREATION)) {
+      problem("the initial cluster did not become ready: " + quiescence.missing());
       return recorder.performance(title, problems);
     }
     recorder.beginHere();
     begin = world.clock().elapsed();
     write();
-    if (script.cues().stream().allMatch(this::come)) {
-      comeToRest();
+    if (script.cues().stream().allMatch(this::execute)) {
+      awaitStable();
     }
     requireEveryWrite();
     findings.all().forEach(found -> problem(found.message()));
@@ -127,31 +129,33 @@ public final class ScriptRunner {
     }
   }
 
-  /** Waits for the moment of a cue and lets it happen; false if its moment does not come. */
-  private boolean come(ScriptEvent cue) {
-    boolean there =
+  /**
+   * Waits for the event's trigger and executes it. Returns false on timeout.
+   */
+  private boolean execute(ScriptEvent cue) {
+    boolean triggered =
         switch (cue.moment()) {
           case Moment.At(Duration since) -> {
             Duration wait = since.minus(recorder.sinceBegin());
             world.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
-          case Moment.Settled() -> world.runUntil(() -> rest.holds() || rest.isAsleep(), left());
-          case Moment.Rolling() -> world.runUntil(taken::any, left());
+          case Moment.Settled() -> world.runUntil(() -> quiescence.holds() || quiescence.isAsleep(), left());
+          case Moment.Rolling() -> world.runUntil(disrupted::any, left());
         };
-    if (!there) {
-      problem(cue.place() + ": its moment does not come within the limit; " + rest.missing());
+    if (!triggered) {
+      problem(cue.place() + ": the event did not trigger within the time limit: " + quiescence.missing());
       return false;
     }
-    hand.perform(cue.deed()).ifPresent(why -> problem(cue.place() + ": " + why));
+    executor.perform(cue.deed()).ifPresent(why -> problem(cue.place() + ": " + why));
     return true;
   }
 
-  private void comeToRest() {
-    boolean settled = world.runUntil(rest::holds, left());
+  private void awaitStable() {
+    boolean settled = world.runUntil(quiescence::holds, left());
     world.run(AFTERWARDS);
-    if (!settled || !world.runUntil(rest::holds, left())) {
-      problem("not everything came to rest: " + rest.missing());
+    if (!settled || !world.runUntil(quiescence::holds, left())) {
+      problem("the cluster did not become stable: " + quiescence.missing());
     }
   }
 

@@ -19,9 +19,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** The nodes of the Kubernetes cluster, as far as a script drains, loses and repairs them. */
+/**
+ * The Kubernetes nodes of a scenario, which can be drained, failed and restored.
+ */
 public final class ScriptedNodes {
-  /** How long a drain waits after a refusal, as {@code kubectl drain} does. */
+  /**
+   * The eviction retry interval of {@code kubectl drain}.
+   */
   private static final Duration AGAIN = Duration.ofSeconds(5);
 
   private final SimulationEnvironment stage;
@@ -30,8 +34,10 @@ public final class ScriptedNodes {
   private final EvictionApi evictions;
   private final TreeSet<String> draining = new TreeSet<>();
 
-  /** Which node a word of the script meant when it was first used, by the word. */
-  private final Map<String, String> meant = new TreeMap<>();
+  /**
+   * The node that each reference resolved to when first used, since pods move.
+   */
+  private final Map<String, String> resolved = new TreeMap<>();
 
   ScriptedNodes(SimulationEnvironment stage, int count, TimelineRecorder recorder) {
     this.stage = stage;
@@ -41,29 +47,32 @@ public final class ScriptedNodes {
     stage.kubernetes().hosts(names);
   }
 
-  /** The names of so many nodes. */
   public static List<String> names(int count) {
     return IntStream.range(0, count).mapToObj(i -> "host-" + (char) ('a' + i)).toList();
   }
 
-  /** The node that a word means: its own name, or that of a pod that runs on it. */
-  Optional<String> meaning(String word) {
-    if (names.contains(word)) {
-      return Optional.of(word);
+  /**
+   * Resolves a node name or a pod name to a Kubernetes node.
+   */
+  Optional<String> meaning(String reference) {
+    if (names.contains(reference)) {
+      return Optional.of(reference);
     }
-    Optional<String> here = pod(word).map(pod -> pod.pod().node()).filter(node -> !node.isEmpty());
-    return Optional.ofNullable(meant.get(word)).or(() -> here);
+    Optional<String> here = pod(reference).map(pod -> pod.pod().node()).filter(node -> !node.isEmpty());
+    return Optional.ofNullable(resolved.get(reference)).or(() -> here);
   }
 
-  void drain(String word, String node) {
-    meant.put(word, node);
+  void drain(String reference, String node) {
+    resolved.put(reference, node);
     stage.kubernetes().cordon(node, true);
     if (draining.add(node)) {
       evictAll(node, new TreeSet<>());
     }
   }
 
-  /** Asks until the node is empty, and tells only the first refusal for each pod. */
+  /**
+   * Retries until the node is empty. Records only the first rejected eviction of each pod.
+   */
   private void evictAll(String node, Set<String> refused) {
     if (!draining.contains(node)) {
       return;
@@ -75,7 +84,7 @@ public final class ScriptedNodes {
     }
     if (on(node).isEmpty()) {
       draining.remove(node);
-      tell("the drain of " + node + " is done");
+      tell("drain of " + node + " finished");
     } else {
       stage.world().after(AGAIN, () -> evictAll(node, refused));
     }
@@ -86,9 +95,9 @@ public final class ScriptedNodes {
     stage.world().note("drain", "evicts", name);
     if (evictions.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
         instanceof WriteResponse.Accepted) {
-      tell("the drain evicts " + name);
+      tell("drain evicts " + name);
     } else if (refused.add(name)) {
-      tell("the drain waits: the disruption budget keeps " + name);
+      tell("drain is blocked: the PDB protects " + name);
     }
   }
 
@@ -96,8 +105,8 @@ public final class ScriptedNodes {
     recorder.tell(EventLog.Actor.KUBERNETES, text);
   }
 
-  void lose(String word, String node) {
-    meant.put(word, node);
+  void lose(String reference, String node) {
+    resolved.put(reference, node);
     stage.kubernetes().cordon(node, true);
     for (StoredObject pod : on(node)) {
       stage.fabric().kill(pod.key());
@@ -105,13 +114,12 @@ public final class ScriptedNodes {
     }
   }
 
-  void back(String word, String node) {
-    meant.remove(word);
+  void back(String reference, String node) {
+    resolved.remove(reference);
     draining.remove(node);
     stage.kubernetes().cordon(node, false);
   }
 
-  /** Whether a node still has pods that are to leave it. */
   boolean isDraining() {
     return !draining.isEmpty();
   }

@@ -5,16 +5,20 @@ import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads back everything that was acknowledged. */
+/**
+ * Verifies that every acknowledged write can be read back.
+ */
 final class WriteAudit {
   private WriteAudit() {}
 
-  /** What is wrong with the records of a namespace; nothing if every one is found. */
+  /**
+   * Describes the missing records of a namespace, if any.
+   */
   static Optional<String> of(String namespace, SimulatedClient client) {
     List<Verdict> wrong =
         client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
     if (client.acknowledged() == 0) {
-      return Optional.of("nothing was acknowledged in namespace " + namespace);
+      return Optional.of("no write was acknowledged in namespace " + namespace);
     }
     return wrong.isEmpty()
         ? Optional.empty()
@@ -22,12 +26,12 @@ final class WriteAudit {
             wrong.size()
                 + " of "
                 + client.acknowledged()
-                + " acknowledged records of namespace "
+                + " acknowledged records in namespace "
                 + namespace
                 + (wrong.stream().allMatch(Verdict.Unknown.class::isInstance)
                     ? " cannot be read back"
-                    : " are not found")
-                + ", first "
+                    : " are missing")
+                + ", for example "
                 + text(wrong.getFirst()));
   }
 
@@ -39,7 +43,7 @@ final class WriteAudit {
               + ": "
               + acknowledged
               + " was acknowledged, "
-              + found.map(other -> other + " is there").orElse("nothing is there");
+              + found.map(other -> other + " was found").orElse("no record was found");
       case Verdict.Unknown(String key, String why) -> key + ": " + why;
     };
   }

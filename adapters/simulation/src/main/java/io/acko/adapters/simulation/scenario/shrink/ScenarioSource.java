@@ -9,30 +9,31 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A run as the source of a test, which fails until nothing is found in it any more. */
+/**
+ * Generates the source of a regression test from a shrunk run.
+ */
 public final class ScenarioSource {
-  /** Where the tests of scenarios live. */
   private static final String PACKAGE = "io.acko.adapters.simulation.scenario";
 
   private final ShrinkResult shrunk;
   private final String planted;
 
-  /** The test of a run of the operator as it is. */
   public ScenarioSource(ShrinkResult shrunk) {
     this(shrunk, "");
   }
 
   /**
-   * The test of a run with something planted into it.
-   *
-   * @param planted what makes the plant, as it stands in code
+   * Creates a generator for a run with an injected bug.
+   * @param planted the Java expression that creates the bug
    */
   public ScenarioSource(ShrinkResult shrunk, String planted) {
     this.shrunk = shrunk;
     this.planted = planted;
   }
 
-  /** The simple name of the test's class, such as {@code Promise27LastCopyTest}. */
+  /**
+   * Returns the test's class name, such as {@code Durability27LastReplicaOracleTest}.
+   */
   public String className() {
     String profile =
         Stream.of(shrunk.outcome().profile().name().split("_"))
@@ -42,14 +43,13 @@ public final class ScenarioSource {
     return profile + seed + shrunk.finding().oracle() + "Test";
   }
 
-  /** The whole file. */
   public String text() {
     return """
     package %s;
 
     import static org.assertj.core.api.Assertions.assertThat;
 
-    import io.acko.adapters.simulation.engine.decision.Decisions;
+    import io.acko.adapters.simulation.engine.decision.ChoiceScript;
     import io.acko.adapters.simulation.scenario.Scenario.Profile;
     import org.junit.jupiter.api.Test;
 
@@ -57,14 +57,14 @@ public final class ScenarioSource {
     class %s {
 
       @Test
-      void nothingIsFound() {
-        Decisions decisions =
-            Decisions.NONE%s;
+      void hasNoViolations() {
+        ChoiceScript decisions =
+            ChoiceScript.NONE%s;
         Scenario scenario =
             Scenario.of(Profile.%s, %dL)%s
                 .deciding(decisions);
 
-        Outcome outcome = Simulation.run(scenario);
+        SimulationResult outcome = Simulation.run(scenario);
 
         assertThat(outcome.findings()).as(outcome::text).isEmpty();
       }

@@ -12,28 +12,34 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What is left of a run, to be read. */
+/**
+ * Formats the result of shrinking.
+ */
 public final class ShrinkReport {
   private ShrinkReport() {}
 
-  /** How much smaller it became, what is left by its time, and what is found then. */
+  /**
+   * Lists the remaining choices and the violation that they cause.
+   */
   public static String of(ShrinkResult shrunk) {
     return String.format(
         Locale.ROOT,
-        "%s %d, %d of %d decisions left after %d runs%s:%n%s  %s  FOUND %s: %s%n",
+        "%s %d, %d of %d choices left after %d runs%s:%n%s  %s  VIOLATION %s: %s%n",
         shrunk.outcome().profile().text(),
         shrunk.outcome().seed(),
         shrunk.outcome().decided().size(),
         shrunk.before(),
         shrunk.runs(),
-        shrunk.exhausted() ? ", which is all that were allowed" : "",
+        shrunk.exhausted() ? " (run limit reached)" : "",
         lines(shrunk.outcome()).stream().map(line -> line + "\n").collect(Collectors.joining()),
         clock(shrunk.finding().at()),
         shrunk.finding().oracle(),
         shrunk.finding().message());
   }
 
-  /** What was left to chance in a run and fired, one line each; many hits of a kind are one. */
+  /**
+   * Returns one line per random choice. Consecutive faults of one type share a line.
+   */
   public static List<String> lines(SimulationResult outcome) {
     List<String> lines = new ArrayList<>();
     List<FiredChoice> all = outcome.decided();
@@ -42,7 +48,7 @@ public final class ShrinkReport {
       while (last + 1 < all.size() && alike(all.get(i).decision(), all.get(last + 1).decision())) {
         last++;
       }
-      String more = last > i ? " and " + (last - i) + " times more until then" : "";
+      String more = last > i ? " and " + (last - i) + " more" : "";
       String until = last > i ? " .. " + clock(all.get(last).at()) : "";
       lines.add("  " + clock(all.get(i).at()) + until + "  " + words(all.get(i).decision()) + more);
       i = last;
@@ -65,7 +71,7 @@ public final class ShrinkReport {
                   .map(detail -> ", " + detail.getKey() + " " + detail.getValue())
                   .collect(Collectors.joining());
       case Hit hit ->
-          hit.actor() + ": " + hit.what().toLowerCase(Locale.ROOT) + " at no. " + hit.number();
+          hit.actor() + ": " + hit.what().toLowerCase(Locale.ROOT) + " at call " + hit.number();
     };
   }
 

@@ -68,7 +68,7 @@ final class ShrinkTrials {
     Duration last =
         best.decided().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);
     Duration length = Duration.ofMinutes(1 + last.toMinutes());
-    kept = List.of(new Setting("course", "length", length.toString()));
+    kept = List.of(new Setting("workload", "length", length.toString()));
     if (!accepts(left())) {
       kept = List.of();
     }

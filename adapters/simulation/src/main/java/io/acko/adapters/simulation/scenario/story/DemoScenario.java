@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The main job of the operator on an embedded world: a cluster becomes ready, a permanent failure
- * opens the breaker at once, ten transient ones open it again, and both times it closes.
+ * The default demo of {@code acko simulate}: a cluster becomes ready, then a permanent error and
+ * ten transient failures each open the circuit breaker, which recovers both times.
  */
 public final class DemoScenario {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
@@ -45,7 +45,6 @@ public final class DemoScenario {
   private final TimelineRecorder recorder;
   private boolean statefulSetsRefused;
 
-  /** A story whose delays follow from a seed. */
   public DemoScenario(long seed) {
     this(seed, OperatorWiring.DIRECT);
   }
@@ -62,10 +61,8 @@ public final class DemoScenario {
   }
 
   /**
-   * Runs the story.
-   *
-   * @return what happened
-   * @throws IllegalStateException if the operator did not do what the story promises
+   * Runs the demo.
+   * @throws IllegalStateException if the operator does not behave as expected
    */
   public RunRecording run() {
     operator.start();
@@ -79,20 +76,20 @@ public final class DemoScenario {
   }
 
   private void create() {
-    recorder.tell(EventLog.Actor.USER, "creates a cluster of 3");
+    recorder.tell(EventLog.Actor.USER, "creates a cluster of 3 pods");
     ObjectKey key = ObjectKey.of(CLUSTER);
     var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec()));
   }
 
   private void breakPermanently() {
     world.run(Duration.ofMinutes(1));
-    recorder.tell(EventLog.Actor.USER, "adds xdr, which only the Enterprise server knows");
+    recorder.tell(EventLog.Actor.USER, "adds xdr, an Enterprise-only setting");
     editConfig(config -> config.with("xdr", JsonObject.EMPTY));
     await("the breaker opens", DemoScenario::isOpen);
     long writes = kubernetes.front().calls();
     world.run(Duration.ofMinutes(10));
     expect("an open breaker writes nothing", kubernetes.front().calls() - writes == 0);
-    recorder.tell(EventLog.Actor.USER, "takes xdr out again");
+    recorder.tell(EventLog.Actor.USER, "removes xdr");
     editConfig(config -> config.without("xdr"));
     await("the breaker closes", status -> status.breaker().isClean());
     await(
@@ -105,13 +102,13 @@ public final class DemoScenario {
     statefulSetsRefused = true;
     recorder.tell(
         EventLog.Actor.USER,
-        "asks for 4 pods while the API server answers StatefulSet writes with 500");
+        "scales to 4 pods while StatefulSet writes fail with HTTP 500");
     edit(spec -> spec.with("size", JsonValue.of(4)));
     world.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
     expect("ten failures open the breaker", isOpen(status()));
-    expect("exactly ten", status().failedReconcileCount() == 10);
+    expect("exactly ten failures are counted", status().failedReconcileCount() == 10);
     statefulSetsRefused = false;
-    recorder.tell(EventLog.Actor.USER, "repairs the API server, and does nothing else");
+    recorder.tell(EventLog.Actor.USER, "repairs the API server without changing the spec");
     world.runUntil(() -> status().breaker().isClean(), Duration.ofMinutes(35));
     expect("the trial closes the breaker", status().breaker().isClean());
     await(

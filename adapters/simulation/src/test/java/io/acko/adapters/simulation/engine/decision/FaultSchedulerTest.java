@@ -100,13 +100,13 @@ class FaultSchedulerTest {
     ChoiceScript written =
         ChoiceScript.NONE
             .setting("cluster", "size", "3")
-            .deed("mishaps", 2, "PT1M2S", "SERVER_SILENT", "pod", "demo-0-1", "for", "PT20S")
+            .deed("pod faults", 2, "PT1M2S", "SERVER_UNRESPONSIVE", "pod", "demo-0-1", "for", "PT20S")
             .hit("api call", 17, "500");
 
     assertThat(written.setting("cluster", "size")).contains("3");
-    assertThat(written.deeds("mishaps"))
+    assertThat(written.deeds("pod faults"))
         .singleElement()
-        .hasToString("mishaps: SERVER_SILENT {for=PT20S, pod=demo-0-1}");
+        .hasToString("pod faults: SERVER_UNRESPONSIVE {for=PT20S, pod=demo-0-1}");
     assertThat(written.hits("api call")).containsEntry(17L, "500");
   }
 }

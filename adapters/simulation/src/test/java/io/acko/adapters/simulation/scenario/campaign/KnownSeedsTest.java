@@ -30,7 +30,7 @@ class KnownSeedsTest {
         throw new IllegalArgumentException("not 'profile seed date why': " + line);
       }
       return new Known(
-          Profile.valueOf(words[0].toUpperCase(Locale.ROOT)),
+          Profile.parse(words[0]),
           Long.parseLong(words[1]),
           LocalDate.parse(words[2]),
           words[3]);

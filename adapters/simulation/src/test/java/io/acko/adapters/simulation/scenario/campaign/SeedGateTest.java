@@ -45,18 +45,18 @@ class SeedGateTest {
           "closed: InputChanged",
           "closed: Forced",
           "closed: TrialSucceeded",
-          "answer: 409",
-          "answer: 429",
-          "answer: 500",
-          "answer: 503",
-          "answer: none",
-          "deaths",
-          "broken watches",
-          "clock settings",
-          "late writes",
+          "response: 409",
+          "response: 429",
+          "response: 500",
+          "response: 503",
+          "response: none",
+          "operator crashes",
+          "dropped watches",
+          "clock changes",
+          "delayed writes",
           "upgrades",
           "failed reads",
-          "revocations");
+          "fencing writes");
 
   private final Queue<String> different = new ConcurrentLinkedQueue<>();
 
@@ -84,7 +84,7 @@ class SeedGateTest {
   @Test
   @EnabledIfSystemProperty(named = "seed", matches = ".+")
   void oneSeedAgainWithItsWholeTrace() {
-    Profile world = Profile.valueOf(System.getProperty("world", "swarm").toUpperCase(Locale.ROOT));
+    Profile world = Profile.parse(System.getProperty("profile", "swarm"));
     SimulationResult outcome =
         Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
 

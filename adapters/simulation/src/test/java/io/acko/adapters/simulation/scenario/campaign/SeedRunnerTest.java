@@ -66,7 +66,7 @@ class SeedRunnerTest {
     assertThat(summary.seeds()).isEqualTo(5);
     assertThat(summary.failures()).isZero();
     assertThat(summary.text())
-        .contains("5 seeds in ", " seeds/s, virtual:real ", "basic          5 seeds");
+        .contains("5 seeds in ", " seeds/s, virtual:real ", "basic            5 seeds");
   }
 
   @Test
@@ -88,11 +88,11 @@ class SeedRunnerTest {
 
     assertThat(FailureReport.shrunk(failed, () -> scenario(1), new Shrinker(), DAY))
         .contains(
-            "acko simulate --world basic --seed 1\n",
+            "acko simulate --profile basic --seed 1\n",
             "basic 1 2026-11-30 ",
-            "decisions left",
-            "FOUND",
-            "void nothingIsFound()")
+            "choices left",
+            "VIOLATION",
+            "void hasNoViolations()")
         .containsPattern(
             Files.isDirectory(Path.of("../../.git")) ? "commit:  (?!unknown)" : "commit:  ");
   }
@@ -120,11 +120,11 @@ class SeedRunnerTest {
                 .collect(Collectors.groupingBy(profile -> profile, Collectors.counting())))
         .isEqualTo(
             Map.of(
-                Profile.BRIEF, 12L,
+                Profile.SHORT, 12L,
                 Profile.SWARM, 4L,
-                Profile.PROMISE, 1L,
+                Profile.DURABILITY, 1L,
                 Profile.CHAOS, 1L,
-                Profile.DRIVER, 1L,
+                Profile.SPEC_FUZZ, 1L,
                 Profile.BASIC, 1L));
   }
 }

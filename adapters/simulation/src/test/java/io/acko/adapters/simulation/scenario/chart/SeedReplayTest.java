@@ -30,22 +30,22 @@ class SeedReplayTest {
   void itTellsWhatWentWrongAroundTheOperator() {
     ChoiceScript one =
         ChoiceScript.NONE
-            .setting("surroundings", "WATCH_DROPPED", "true")
-            .hit("WATCH_DROPPED", 1, "struck");
+            .setting("environment", "WATCH_DROPPED", "true")
+            .hit("WATCH_DROPPED", 1, "injected");
 
-    assertThat(texts(new SeedReplay(Scenario.promise(2).deciding(one)).performance("promise")))
+    assertThat(texts(new SeedReplay(Scenario.promise(2).deciding(one)).performance("durability")))
         .contains("watch dropped");
   }
 
   @Test
   void itTellsOfPodsNodesPartitionsAndThePlan() {
-    RunRecording seen = new SeedReplay(Scenario.promise(2)).performance("promise");
+    RunRecording seen = new SeedReplay(Scenario.promise(2)).performance("durability");
 
     assertThat(seen.holds()).isTrue();
     assertThat(texts(seen))
         .anyMatch(text -> text.matches("pod demo-.* is ready"))
-        .anyMatch(text -> text.matches("pod demo-.* goes to host-.*"))
-        .contains("partitions begin to move", "no partition moves any more")
+        .anyMatch(text -> text.matches("pod demo-.* is scheduled on host-.*"))
+        .contains("migrations started", "migrations finished")
         .anyMatch(text -> text.startsWith("plan: "));
     assertThat(seen.timeline().entries())
         .isSortedAccordingTo(Comparator.comparing(Entry::at))
@@ -57,7 +57,7 @@ class SeedReplayTest {
 
   @Test
   void thePodsHaveNoGapsButBetweenOnePodAndTheNextOfItsName() {
-    RunRecording seen = new SeedReplay(Scenario.promise(3)).performance("promise");
+    RunRecording seen = new SeedReplay(Scenario.promise(3)).performance("durability");
 
     assertThat(seen.chart().lanes()).isNotEmpty();
     for (PodTimeline lane : seen.chart().lanes()) {

@@ -47,10 +47,10 @@ class ScriptRunnerTest {
     assertThat(texts(seen))
         .containsSubsequence(
             "drains host-c",
-            "the drain waits: the disruption budget keeps demo-0-2",
-            "the drain of host-c is done",
-            "host-c takes pods again")
-        .containsOnlyOnce("the drain waits: the disruption budget keeps demo-0-2");
+            "drain is blocked: the PDB protects demo-0-2",
+            "drain of host-c finished",
+            "host-c is schedulable again")
+        .containsOnlyOnce("drain is blocked: the PDB protects demo-0-2");
     assertThat(seen.chart().fewestServing()).isEqualTo(7);
     assertThat(seen.chart().last().acknowledged()).isGreaterThan(100);
   }
@@ -62,8 +62,8 @@ class ScriptRunnerTest {
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
-        .containsSubsequence("the drain evicts demo-0-0", "the drain of host-c is done")
-        .noneMatch(text -> text.startsWith("the drain waits"));
+        .containsSubsequence("drain evicts demo-0-0", "drain of host-c finished")
+        .noneMatch(text -> text.startsWith("drain is blocked"));
   }
 
   @Test
@@ -113,8 +113,8 @@ class ScriptRunnerTest {
 
     assertThat(seen.holds()).isFalse();
     assertThat(problems(seen))
-        .anyMatch(text -> text.matches("\\d+ of \\d+ acknowledged records of namespace test .*"));
-    assertThat(texts(seen)).anyMatch(text -> text.endsWith(" acknowledged records are not found"));
+        .anyMatch(text -> text.matches("\\d+ of \\d+ acknowledged records in namespace test .*"));
+    assertThat(texts(seen)).anyMatch(text -> text.endsWith(" acknowledged records are missing"));
     assertThat(seen.chart().last().missing()).isPositive();
   }
 
@@ -131,7 +131,7 @@ class ScriptRunnerTest {
     assertThat(problems(seen))
         .singleElement()
         .asString()
-        .contains("here: its moment does not come within the limit; Paused");
+        .contains("here: the event did not trigger within the time limit: Paused");
   }
 
   @Test
@@ -144,7 +144,7 @@ class ScriptRunnerTest {
 
     assertThat(problems(seen))
         .anyMatch(text -> text.contains("cannot be read back"))
-        .noneMatch(text -> text.contains("not found"));
+        .noneMatch(text -> text.contains("are missing"));
   }
 
   @Test
@@ -157,20 +157,20 @@ class ScriptRunnerTest {
 
     assertThat(problems(seen))
         .containsExactly(
-            "here: there is no pod 'demo-0-7' now; there are demo-0-0, demo-0-1, demo-0-2",
-            "here: 'demo-7-7' is no node, and no pod that runs on one now");
+            "here: pod 'demo-0-7' does not exist; existing pods: demo-0-0, demo-0-1, demo-0-2",
+            "here: 'demo-7-7' is neither a Kubernetes node nor a scheduled pod");
   }
 
   @Test
   void aClusterThatNeverBecomesReadyCannotBeRehearsed() {
     RunRecording seen = play(script(new SpecBuilder().size(3).enterprise(true), 4));
 
-    assertThat(problems(seen)).singleElement().asString().startsWith("the cluster does not become");
+    assertThat(problems(seen)).singleElement().asString().startsWith("the initial cluster did not become");
   }
 
   private static ScriptAction trouble(Duration length) {
     return new ScriptAction.ApiTrouble(
-        "the API server is ill", ApiFault.unavailable(), 0.5, length);
+        "API server fault", ApiFault.unavailable(), 0.5, length);
   }
 
   private static ScriptAction image(int size) {

@@ -5,20 +5,25 @@ import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
-/** The clusters of other files, and what admission says of any. */
+/**
+ * Loads and validates the clusters that a scenario file refers to.
+ */
 public interface Clusters {
 
   /**
-   * The one cluster of a file.
-   *
-   * @param name as a file beside the rehearsal's is called
-   * @throws UnusableScriptException if there is none, or more than one
+   * Reads the only cluster in a file.
+   * @param name a path relative to the scenario file
+   * @throws UnusableScriptException unless the file has exactly one cluster
    */
   ParsedResource read(String name) throws UnusableScriptException;
 
-  /** What is to be said of a cluster that may replace another. */
+  /**
+   * Validates a cluster, as an update if {@code before} is present.
+   */
   ValidationResult judge(ParsedResource cluster, Optional<JsonObject> before);
 
-  /** The object as it would be stored. */
+  /**
+   * Returns the cluster with defaults applied.
+   */
   JsonObject completed(ParsedResource cluster, Optional<JsonObject> before);
 }

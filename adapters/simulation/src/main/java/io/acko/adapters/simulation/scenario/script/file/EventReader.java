@@ -13,19 +13,21 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads one event after the other. */
+/**
+ * Parses the events of a scenario file, in order.
+ */
 final class EventReader {
-  private static final List<String> MOMENTS = List.of("at", "when");
-  private static final List<String> DEEDS =
-      List.of("change", "apply", "drain", "lose", "back", "crash", "delete", "api", "slow", "do");
-  private static final List<String> WORDS =
+  private static final List<String> TRIGGERS = List.of("at", "when");
+  private static final List<String> ACTIONS =
+      List.of("change", "apply", "drain", "failNode", "restoreNode", "crash", "delete", "api", "slow", "do");
+  private static final List<String> COMMANDS =
       List.of("pause", "resume", "force-reconcile", "operator-crash", "leader-change");
-  private static final List<String> ANSWERS =
-      List.of("409", "429", "500", "503", "timeout", "lost");
-  private static final Duration USUAL_PATIENCE = Duration.ofSeconds(2);
-  private static final Pattern SHARE = Pattern.compile("(\\d{1,3})%");
-  private static final String API = "write {answer: 503, share: 50%, for: 2m}";
-  private static final String SLOW = "write {pod: NAME, by: 3s, for: 1m}";
+  private static final List<String> RESPONSES =
+      List.of("409", "429", "500", "503", "timeout", "lost-response");
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+  private static final Pattern PERCENTAGE = Pattern.compile("(\\d{1,3})%");
+  private static final String API = "use {response: 503, rate: 50%, for: 2m}";
+  private static final String SLOW = "use {pod: NAME, by: 3s, for: 1m}";
 
   private final Versions versions;
   private final List<String> nodes;
@@ -38,13 +40,15 @@ final class EventReader {
     this.limit = limit;
   }
 
-  /** The event, unless there are mistakes in it, which are noted. */
+  /**
+   * Returns the event, or records its errors and returns empty.
+   */
   Optional<ScriptEvent> read(Part event) {
-    if (!event.isObject("write at or when, and what happens")) {
+    if (!event.isObject("specify at or when, and one action")) {
       return Optional.empty();
     }
-    List<String> known = new ArrayList<>(MOMENTS);
-    known.addAll(DEEDS);
+    List<String> known = new ArrayList<>(TRIGGERS);
+    known.addAll(ACTIONS);
     event.knowsOnly(known);
     Optional<Moment> moment = moment(event);
     Optional<ScriptAction> deed = deed(event);
@@ -59,7 +63,7 @@ final class EventReader {
     if (at.isPresent() == when.isPresent()) {
       event.wrong(
           at.isPresent() ? "has both at and when" : "has neither at nor when",
-          "write one of `at: 10m`, `when: settled` and `when: rolling`");
+          "use one of `at: 10m`, `when: settled` and `when: rolling`");
       return Optional.empty();
     }
     return at.isPresent()
@@ -71,11 +75,11 @@ final class EventReader {
   private Optional<Moment> time(Part part) {
     Optional<Duration> time = part.length();
     if (time.filter(there -> there.compareTo(limit) > 0).isPresent()) {
-      part.wrong("comes after the limit of " + limit.toMinutes() + "m", "give limit more");
+      part.wrong("is after the limit of " + limit.toMinutes() + "m", "increase limit");
       return Optional.empty();
     }
     if (time.filter(there -> there.compareTo(latest) < 0).isPresent()) {
-      part.wrong("is earlier than an event above it", "write them in the order of time");
+      part.wrong("is earlier than a previous event", "list events in chronological order");
       return Optional.empty();
     }
     latest = time.orElse(latest);
@@ -83,11 +87,11 @@ final class EventReader {
   }
 
   private Optional<ScriptAction> deed(Part event) {
-    List<String> there = DEEDS.stream().filter(name -> event.part(name).isPresent()).toList();
+    List<String> there = ACTIONS.stream().filter(name -> event.part(name).isPresent()).toList();
     if (there.size() != 1) {
       event.wrong(
-          there.isEmpty() ? "says nothing that happens" : "says " + String.join(" and ", there),
-          "write one of " + String.join(", ", DEEDS) + ", and an event of its own for each");
+          there.isEmpty() ? "has no action" : "has the actions " + String.join(" and ", there),
+          "use exactly one of " + String.join(", ", ACTIONS) );
       return Optional.empty();
     }
     Part part = event.part(there.getFirst()).orElseThrow();
@@ -95,13 +99,13 @@ final class EventReader {
       case "change" -> versions.changed(part);
       case "apply" -> versions.replaced(part);
       case "drain" -> node(part, ScriptAction.Drain::new);
-      case "lose" -> node(part, ScriptAction.Lose::new);
-      case "back" -> node(part, ScriptAction.Back::new);
+      case "failNode" -> node(part, ScriptAction.Lose::new);
+      case "restoreNode" -> node(part, ScriptAction.Back::new);
       case "crash" -> pod(part).map(ScriptAction.Crash::new);
       case "delete" -> pod(part).map(ScriptAction.Delete::new);
       case "api" -> api(part);
       case "slow" -> slow(part);
-      default -> part.word(WORDS).flatMap(word -> simple(part, word));
+      default -> part.word(COMMANDS).flatMap(word -> simple(part, word));
     };
   }
 
@@ -117,20 +121,20 @@ final class EventReader {
 
   private Optional<ScriptAction> node(Part part, Function<String, ScriptAction> deed) {
     String range = nodes.getFirst() + " to " + nodes.getLast();
-    String fix = "write a node (" + range + "), or the name of a pod that runs on it";
+    String fix = "use a node name (" + range + ") or the name of a pod on that node";
     Optional<String> word = part.text(fix);
     boolean known = word.isEmpty() || nodes.contains(word.get()) || versions.canHavePod(word.get());
     if (!known) {
-      part.wrong("is no node and no pod of the cluster", fix);
+      part.wrong("is neither a Kubernetes node nor a pod of the cluster", fix);
     }
     return word.filter(_ -> known).map(deed);
   }
 
   private Optional<String> pod(Part part) {
-    String fix = "write the name of a pod, such as " + versions.aPod();
+    String fix = "use a pod name such as " + versions.aPod();
     Optional<String> name = part.text(fix);
     if (name.isPresent() && !versions.canHavePod(name.get())) {
-      part.wrong("is no pod of the cluster", fix);
+      part.wrong("is not a pod of the cluster", fix);
       return Optional.empty();
     }
     return name;
@@ -140,18 +144,18 @@ final class EventReader {
     if (!part.isObject(API)) {
       return Optional.empty();
     }
-    part.knowsOnly(List.of("answer", "share", "for"));
-    Optional<String> answer = required(part, "answer", API).flatMap(one -> one.word(ANSWERS));
+    part.knowsOnly(List.of("response", "rate", "for"));
+    Optional<String> answer = required(part, "response", API).flatMap(one -> one.word(RESPONSES));
     Optional<Duration> length = required(part, "for", API).flatMap(Part::length);
     Optional<Double> share =
-        part.part("share").isEmpty()
+        part.part("rate").isEmpty()
             ? Optional.of(1.0)
-            : part.part("share").flatMap(EventReader::share);
+            : part.part("rate").flatMap(EventReader::share);
     if (answer.isEmpty() || length.isEmpty() || share.isEmpty()) {
       return Optional.empty();
     }
     String words =
-        "the API server answers "
+        "the API server responds to "
             + (share.get() < 1 ? Math.round(100 * share.get()) + " % of" : "all")
             + " writes with "
             + answer.get()
@@ -165,7 +169,7 @@ final class EventReader {
   private static ApiFault fault(String answer) {
     return switch (answer) {
       case "409" -> ApiFault.conflict();
-      case "429" -> ApiFault.throttled(USUAL_PATIENCE);
+      case "429" -> ApiFault.throttled(RETRY_AFTER);
       case "500" -> ApiFault.serverError();
       case "503" -> ApiFault.unavailable();
       case "timeout" -> ApiFault.timeout();
@@ -174,9 +178,9 @@ final class EventReader {
   }
 
   private static Optional<Double> share(Part part) {
-    Matcher matcher = SHARE.matcher(part.value().asText().orElse(""));
+    Matcher matcher = PERCENTAGE.matcher(part.value().asText().orElse(""));
     if (!matcher.matches() || Integer.parseInt(matcher.group(1)) > 100) {
-      part.wrong("is no share", "write one such as 50%");
+      part.wrong("is not a percentage", "use a value such as 50%");
       return Optional.empty();
     }
     return Optional.of(Integer.parseInt(matcher.group(1)) / 100.0);
@@ -198,7 +202,7 @@ final class EventReader {
   private static Optional<Part> required(Part part, String name, String fix) {
     Optional<Part> found = part.part(name);
     if (found.isEmpty()) {
-      part.wrong("has no " + name, fix);
+      part.wrong("is missing the field " + name, fix);
     }
     return found;
   }

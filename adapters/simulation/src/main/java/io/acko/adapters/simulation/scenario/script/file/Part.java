@@ -13,32 +13,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One value of a file, where it stands, and where its mistakes are noted.
- *
- * @param path from the top of the file; empty for the whole
+ * A value in a scenario file, with its location and the shared error list.
+ * @param path the field path; empty for the root
  */
 record Part(ParsedResource file, String path, JsonValue value, List<String> mistakes) {
-  /** Longer than any rehearsal; what fits in no number is refused with the rest. */
-  private static final Pattern LENGTH =
+  /**
+   * The digit limits prevent overflow.
+   */
+  private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,4})h)?(?:(\\d{1,6})m(?!s))?(?:(\\d{1,6})s)?(?:(\\d{1,6})ms)?");
 
-  private static final String LENGTHS = "write a length such as 30s, 10m or 1h30m";
+  private static final String DURATION_HINT = "use a value such as 30s, 10m or 1h30m";
 
-  /** A whole file. */
   static Part of(ParsedResource file, List<String> mistakes) {
     return new Part(file, "", file.object(), mistakes);
   }
 
-  /** What stands under a name. */
+  /**
+   * Returns a child field.
+   */
   Optional<Part> part(String name) {
     String below = path.isEmpty() ? name : path + "." + name;
     return value.asMap().get(name).map(there -> new Part(file, below, there, mistakes));
   }
 
-  /** What stands in a list, one by one; a mistake if it is none. */
+  /**
+   * Returns the list items, or records an error if this is not a list.
+   */
   List<Part> items() {
     if (!(value instanceof JsonArray list)) {
-      wrong("is no list", "begin each of its items with a dash");
+      wrong("is not a list", "start each item with a dash");
       return List.of();
     }
     List<Part> items = new ArrayList<>();
@@ -48,28 +52,36 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return items;
   }
 
-  /** Notes a mistake. */
+  /**
+   * Records an error and its remedy.
+   */
   void wrong(String why, String fix) {
     String named = path.isEmpty() ? "" : path + ": ";
     String said = value.asText().map(text -> "'" + text + "' ").orElse("");
     mistakes.add(file.place(path) + ": " + named + said + why + "; " + fix);
   }
 
-  /** Where it stands, as {@code file:line}. */
+  /**
+   * Returns the location as {@code file:line}.
+   */
   String place() {
     return file.place(path);
   }
 
-  /** Whether this is an object; a mistake if not. */
+  /**
+   * Returns whether this is an object, and records an error if not.
+   */
   boolean isObject(String fix) {
     if (value instanceof JsonObject) {
       return true;
     }
-    wrong("is no object", fix);
+    wrong("is not an object", fix);
     return false;
   }
 
-  /** Notes every name that is none of these. */
+  /**
+   * Records an error for each unknown field.
+   */
   void knowsOnly(List<String> names) {
     for (String name : value.asMap().entries().keySet()) {
       if (!names.contains(name)) {
@@ -77,58 +89,65 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
             .ifPresent(
                 part ->
                     part.wrong(
-                        "is not known here" + Nearest.hint(name, names),
-                        "what is known: " + String.join(", ", names)));
+                        "is an unknown field" + Nearest.hint(name, names),
+                        "known fields: " + String.join(", ", names)));
       }
     }
   }
 
-  /** The scalar that stands here as a text. */
   Optional<String> text(String fix) {
     Optional<String> text = value.asText().filter(there -> !there.isBlank());
     if (text.isEmpty()) {
-      wrong("is no word", fix);
+      wrong("is not a string", fix);
     }
     return text;
   }
 
-  /** The cluster of the file that is named here. */
+  /**
+   * Reads the cluster from the file that this value names.
+   */
   Optional<ParsedResource> cluster(Clusters clusters, String fix) {
     Optional<String> name = text(fix);
     try {
       return name.isPresent() ? Optional.of(clusters.read(name.get())) : Optional.empty();
     } catch (UnusableScriptException unusable) {
-      wrong("cannot be used", String.valueOf(unusable.getMessage()));
+      wrong("cannot be loaded", String.valueOf(unusable.getMessage()));
       return Optional.empty();
     }
   }
 
-  /** One of some words. */
-  Optional<String> word(List<String> words) {
-    Optional<String> found = value.asText().filter(words::contains);
+  /**
+   * Returns the value if it is one of the allowed values.
+   */
+  Optional<String> word(List<String> allowed) {
+    Optional<String> found = value.asText().filter(allowed::contains);
     if (found.isEmpty()) {
       wrong(
-          "is none of the words" + Nearest.hint(value.asText().orElse(""), words),
-          "write " + String.join(", ", words));
+          "is not an allowed value" + Nearest.hint(value.asText().orElse(""), allowed),
+          "use one of " + String.join(", ", allowed));
     }
     return found;
   }
 
-  /** A whole number between two, both included. */
+  /**
+   * Returns the value if it is an integer within the inclusive range.
+   */
   Optional<Integer> number(int least, int most) {
     Optional<Integer> number = value.asInteger().filter(there -> there >= least && there <= most);
     if (number.isEmpty()) {
-      wrong("is no whole number from " + least + " to " + most, "write one");
+      wrong("is not a valid value" , "use an integer from " + least + " to " + most);
     }
     return number;
   }
 
-  /** A length of time. */
+  /**
+   * Parses a duration such as {@code 1h30m}.
+   */
   Optional<Duration> length() {
     String text = value.asText().orElse("");
-    Matcher matcher = LENGTH.matcher(text);
+    Matcher matcher = DURATION.matcher(text);
     if (text.isEmpty() || !matcher.matches()) {
-      wrong("is no length of time", LENGTHS);
+      wrong("is not a duration", DURATION_HINT);
       return Optional.empty();
     }
     return Optional.of(

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a whole rehearsal. */
+/**
+ * Parses a scenario file.
+ */
 public final class ScriptReader {
   private static final List<String> NAMES =
-      List.of("cluster", "nodes", "seed", "limit", "migrationsSlower", "webhook", "load", "events");
-  private static final String CLUSTER = "write `cluster: FILE`, or the AerospikeCluster itself";
+      List.of("cluster", "nodes", "seed", "limit", "migrationSlowdown", "webhook", "load", "events");
+  private static final String CLUSTER = "set `cluster: FILE` or embed the AerospikeCluster";
   private static final Duration LIMIT = Duration.ofHours(4);
   private static final Duration LONGEST_LIMIT = Duration.ofDays(3);
   private static final int MOST_SLOWER = 1_000;
@@ -33,9 +35,8 @@ public final class ScriptReader {
   }
 
   /**
-   * Reads it.
-   *
-   * @throws UnusableScriptException with every mistake in it
+   * Parses and validates the file.
+   * @throws UnusableScriptException with all errors in the file
    */
   public static Script read(ParsedResource file, Clusters clusters) throws UnusableScriptException {
     return new ScriptReader(file, clusters).read();
@@ -44,7 +45,7 @@ public final class ScriptReader {
   private Script read() throws UnusableScriptException {
     file.knowsOnly(NAMES);
     Optional<ParsedResource> cluster = cluster();
-    stopAtMistakes(cluster.isEmpty());
+    failOnErrors(cluster.isEmpty());
     boolean webhook =
         file.part("webhook")
             .flatMap(part -> part.word(List.of("true", "false")))
@@ -61,22 +62,22 @@ public final class ScriptReader {
     file.part("events")
         .ifPresentOrElse(
             part -> part.items().forEach(event -> events.read(event).ifPresent(cues::add)),
-            () -> file.wrong("there are no events", "write what happens under `events:`"));
+            () -> file.wrong("events is missing", "list the actions under `events:`"));
     Script script =
         new Script(
             versions.key(),
             spec,
             number("seed", 0, Integer.MAX_VALUE, 1),
             nodes,
-            number("migrationsSlower", 1, MOST_SLOWER, 1),
+            number("migrationSlowdown", 1, MOST_SLOWER, 1),
             writers,
             limit,
             cues);
-    stopAtMistakes(false);
+    failOnErrors(false);
     return script;
   }
 
-  private void stopAtMistakes(boolean anyway) throws UnusableScriptException {
+  private void failOnErrors(boolean anyway) throws UnusableScriptException {
     if (anyway || !mistakes.isEmpty()) {
       throw new UnusableScriptException(mistakes);
     }
@@ -85,7 +86,7 @@ public final class ScriptReader {
   private Optional<ParsedResource> cluster() {
     Optional<Part> part = file.part("cluster");
     if (part.isEmpty()) {
-      file.wrong("there is no cluster", CLUSTER);
+      file.wrong("cluster is missing", CLUSTER);
       return Optional.empty();
     }
     if (part.get().value() instanceof JsonObject inline) {
@@ -101,7 +102,7 @@ public final class ScriptReader {
   private Duration limit() {
     Duration wanted = file.part("limit").flatMap(Part::length).orElse(LIMIT);
     if (wanted.compareTo(LONGEST_LIMIT) > 0) {
-      file.part("limit").ifPresent(part -> part.wrong("is more than 72h", "write less"));
+      file.part("limit").ifPresent(part -> part.wrong("exceeds 72h", "use a lower limit"));
     }
     return wanted;
   }
@@ -122,19 +123,19 @@ public final class ScriptReader {
       writer(item, namespaces).ifPresent(writers::add);
     }
     if (writers.stream().map(Script.Writer::namespace).distinct().count() < writers.size()) {
-      load.get().wrong("names a namespace twice", "give its one writer more keys");
+      load.get().wrong("lists a namespace twice", "use one entry with more keys");
     }
     return writers;
   }
 
   private static Optional<Script.Writer> writer(Part part, List<String> namespaces) {
-    if (!part.isObject("write {namespace: NAME, keys: 100, writesPerSecond: 1}")) {
+    if (!part.isObject("use {namespace: NAME, keys: 100, writesPerSecond: 1}")) {
       return Optional.empty();
     }
     part.knowsOnly(List.of("namespace", "keys", "writesPerSecond"));
     Optional<Part> namespace = part.part("namespace");
     if (namespace.isEmpty()) {
-      part.wrong("has no namespace", "write one of " + String.join(", ", namespaces));
+      part.wrong("is missing the field namespace", "use one of " + String.join(", ", namespaces));
       return Optional.empty();
     }
     int keys = part.part("keys").flatMap(one -> one.number(1, MOST_KEYS)).orElse(KEYS);

@@ -2,13 +2,12 @@ package io.acko.adapters.simulation.scenario.script.file;
 
 import java.util.List;
 
-/** A file that is no rehearsal; its message has one line for each mistake. */
+/**
+ * Thrown for an invalid scenario file. The message has one line per error.
+ */
 public final class UnusableScriptException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * @param mistakes a line each
-   */
   public UnusableScriptException(List<String> mistakes) {
     super(String.join(System.lineSeparator(), mistakes));
   }

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cluster as one event after the other makes it; each version is judged as admission would. */
+/**
+ * Applies a scenario's spec changes in order and validates each result as the webhook would.
+ */
 final class Versions {
   private static final int MAX_CHANGES_SHOWN = 3;
 
@@ -33,13 +35,12 @@ final class Versions {
     key = new ClusterKey(namespace, first.name());
     judge(first, Optional.empty());
     current = clusters.completed(first, Optional.empty());
-    refuse(first, "templateRef", "a rehearsal reads no template", "write its values into the spec");
+    refuse(first, "templateRef", "templates are not supported in scenarios", "copy the template's values into the spec");
     if (current.map("spec").text("paused").equals(Optional.of("true"))) {
       refuse(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
     }
   }
 
-  /** The first version. */
   static Versions of(
       ParsedResource first, Clusters clusters, boolean webhook, List<String> mistakes) {
     return new Versions(clusters, webhook, mistakes, first);
@@ -56,24 +57,29 @@ final class Versions {
     return key;
   }
 
-  /** The spec as it is by now. */
   JsonObject spec() {
     return current.map("spec");
   }
 
-  /** Whether a pod of the cluster may have this name. */
+  /**
+   * Whether the name could belong to a pod of this cluster.
+   */
   boolean canHavePod(String name) {
     return name.startsWith(key.name() + "-");
   }
 
-  /** A pod's name for messages. */
+  /**
+   * Returns an example pod name for error messages.
+   */
   String aPod() {
     return key.name() + "-0-1";
   }
 
-  /** A merge patch on what is there. */
+  /**
+   * Applies a merge patch to the current spec.
+   */
   Optional<ScriptAction> changed(Part part) {
-    if (!part.isObject("write {spec: {...}} with what is to be another")) {
+    if (!part.isObject("use {spec: {...}} with the fields to change")) {
       return Optional.empty();
     }
     part.knowsOnly(List.of("spec"));
@@ -102,18 +108,19 @@ final class Versions {
         : Stream.of(path + value.asText().map(text -> " to " + text).orElse(""));
   }
 
-  /** Another file's cluster of the same name. */
+  /**
+   * Replaces the cluster with one of the same name from a different file.
+   */
   Optional<ScriptAction> replaced(Part part) {
-    Optional<ParsedResource> given = part.cluster(clusters, "write the name of a file");
+    Optional<ParsedResource> given = part.cluster(clusters, "use a file name");
     if (given.filter(one -> !one.name().equals(key.name())).isPresent()) {
       part.wrong(
-          "has the cluster '" + given.get().name() + "'", "give it the name '" + key.name() + "'");
+          "defines the cluster '" + given.get().name() + "'", "rename it to '" + key.name() + "'");
       return Optional.empty();
     }
     return given.flatMap(one -> next(one, "applies " + part.value().asText().orElse("")));
   }
 
-  /** The same, paused or not. */
   Optional<ScriptAction> paused(Part part, boolean paused) {
     JsonObject next = current.with("spec", spec().with("paused", JsonValue.of(paused)));
     return next(
@@ -139,7 +146,7 @@ final class Versions {
                 + remark.rule()
                 + "]; "
                 + remark.fix()
-                + ", or say `webhook: false` to see what happens without one");
+                + " (set `webhook: false` to simulate it without the webhook)");
       }
     }
   }

@@ -1,7 +1,7 @@
 # The initial specs of the spec fuzzer, and the field values that it cannot derive from the CRD.
 #
 # A new boolean, enum, integer, string, list of strings or map of strings needs no entry. Add one if the
-# field is an object, if the derived value (see Repertoire) is invalid, or if it needs another initial spec.
+# field is an object, if the derived value (see FieldValues) is invalid, or if it needs another initial spec.
 #
 # scenes: initial clusters with their templates, by name. Each is merged over the one named by "like".
 #   A field of spec.overrides uses the template's entry, and the scene NAME-overridden if it exists.

@@ -1,5 +1,5 @@
-# What happens if a node is drained while eight servers get another image?
-# Run it with: bootstrap/bin/acko simulate bootstrap/samples/rehearse-drain.yaml
+# Drains a Kubernetes node during a rolling upgrade of eight pods.
+# Run it with: bootstrap/bin/acko simulate bootstrap/samples/scenario-drain.yaml
 cluster: memory-8.yaml
 nodes: 9
 limit: 4h
@@ -11,4 +11,4 @@ events:
   - when: rolling
     drain: host-c
   - at: 15m
-    back: host-c
+    restoreNode: host-c
