@@ -2,7 +2,9 @@ package io.acko.adapters.simulation.engine;
 
 import java.util.PriorityQueue;
 
-/** What is to happen, by time and then in the order in which it was asked for. */
+/**
+ * Scheduled events, ordered by time and then by insertion.
+ */
 final class EventQueue {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long sequence;

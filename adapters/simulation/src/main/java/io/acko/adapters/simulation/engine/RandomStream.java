@@ -3,10 +3,8 @@ package io.acko.adapters.simulation.engine;
 import java.time.Duration;
 
 /**
- * One actor's or one fault family's chance (SplitMix64).
- *
- * <p>Each draws from its own stream, so that switching one off leaves what the others draw as it
- * was; without that no failing seed could be made smaller.
+ * A SplitMix64 random number stream. Each actor and fault type has its own, so that removing one
+ * during shrinking does not change what the others draw.
  */
 public final class RandomStream {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -18,34 +16,43 @@ public final class RandomStream {
     state = start;
   }
 
-  /** Any 64 bits. */
   public long next() {
     state += GOLDEN;
     return mix(state);
   }
 
-  /** At least 0 and less than 1. */
+  /**
+   * Returns a value in [0, 1).
+   */
   public double share() {
     return (next() >>> 11) * UNIT;
   }
 
-  /** At least 0 and less than {@code bound}. */
+  /**
+   * Returns a value in [0, bound).
+   */
   public int below(int bound) {
     return (int) (share() * bound);
   }
 
-  /** Whether something of this probability happens. */
+  /**
+   * Returns true with the given probability.
+   */
   public boolean happens(double probability) {
     return share() < probability;
   }
 
-  /** A time between two, both included. */
+  /**
+   * Returns a uniformly distributed duration, with inclusive bounds.
+   */
   public Duration between(Duration shortest, Duration longest) {
     long spread = longest.toMillis() - shortest.toMillis() + 1;
     return Duration.ofMillis(shortest.toMillis() + (long) (share() * spread));
   }
 
-  /** A number between two whose logarithm is evenly spread, as fault rates are. */
+  /**
+   * Returns a log-uniformly distributed value, as used for fault rates.
+   */
   public double logarithmic(double least, double most) {
     return least * Math.exp(share() * Math.log(most / least));
   }

@@ -1,9 +1,13 @@
 package io.acko.adapters.simulation.engine;
 
-/** The number that a whole run follows from. */
+/**
+ * The random seed that determines a whole run.
+ */
 public record Seed(long value) {
 
-  /** The stream that belongs to a name, the same whoever else draws. */
+  /**
+   * Returns the independent stream for a name. Changing a name changes every known seed's run.
+   */
   public RandomStream stream(String name) {
     long bits = RandomStream.mix(value);
     for (int i = 0; i < name.length(); i++) {

@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened, the last of it in words and all of it in one hash: two runs of a seed are equal
- * exactly if their hashes are.
+ * The most recent events of a run, and a hash of all events for comparing runs.
  */
 public final class Trace {
   private final @Nullable Entry[] ring;
@@ -24,12 +23,13 @@ public final class Trace {
     hash = RandomStream.mix(hash ^ RandomStream.mix(atMillis * 31 + words));
   }
 
-  /** Folds in everything since the beginning. */
   public long hash() {
     return hash;
   }
 
-  /** The latest entries, oldest first. */
+  /**
+   * Returns the retained entries, oldest first.
+   */
   public List<Entry> latest() {
     List<Entry> entries = new ArrayList<>();
     for (long i = Math.max(0, count - ring.length); i < count; i++) {
@@ -41,7 +41,9 @@ public final class Trace {
     return entries;
   }
 
-  /** One thing that happened. */
+  /**
+   * One traced event.
+   */
   public record Entry(long atMillis, String actor, String what, String subject) {
     @Override
     public String toString() {

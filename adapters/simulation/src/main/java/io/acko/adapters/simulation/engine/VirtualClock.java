@@ -4,9 +4,10 @@ import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The time of a world, which moves only from event to event. */
+/**
+ * Simulated time, which advances from one event to the next.
+ */
 public final class VirtualClock implements TimeSource {
-  /** When every world begins. */
   public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private long elapsedMillis;
@@ -17,7 +18,6 @@ public final class VirtualClock implements TimeSource {
     return now;
   }
 
-  /** How long the world has existed. */
   public Duration elapsed() {
     return Duration.ofMillis(elapsedMillis);
   }

@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.engine;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A clock, what is to happen, what has happened, and the seed of it all. */
+/**
+ * The discrete-event engine: a virtual clock, an event queue, a trace and a seed.
+ */
 public final class World {
   private static final int TRACE_KEPT = 400;
 
@@ -17,7 +19,9 @@ public final class World {
     this(seed, TRACE_KEPT);
   }
 
-  /** A world that keeps the given number of trace entries in words. */
+  /**
+   * Creates an engine that retains the given number of trace entries.
+   */
   public World(Seed seed, int traceKept) {
     this.seed = seed;
     trace = new Trace(traceKept);
@@ -39,32 +43,40 @@ public final class World {
     return trace;
   }
 
-  /** Does something after a while, unless nobody runs the world so far. */
+  /**
+   * Schedules an action after a delay.
+   */
   public void after(Duration wait, Runnable action) {
     queue.add(clock.elapsedMillis() + Math.max(0, wait.toMillis()), action);
   }
 
-  /** Does something at a time, or now if the time has passed; never before it. */
+  /**
+   * Schedules an action at a time, or immediately if that time has passed.
+   */
   public void at(Instant time, Runnable action) {
     Duration ahead = Duration.between(VirtualClock.START, time);
     long millis = ahead.toMillis() + (ahead.toNanosPart() % 1_000_000 == 0 ? 0 : 1);
     queue.add(Math.max(clock.elapsedMillis(), millis), action);
   }
 
-  /** Notes what an actor did. */
+  /**
+   * Adds a trace entry.
+   */
   public void note(String actor, String what, String subject) {
     trace.note(clock.elapsedMillis(), actor, what, subject);
   }
 
   /**
-   * Lets somebody look after everything that happens. Who looked by an event of their own would
-   * change when others notice what they wait for.
+   * Sets a callback that runs after every event. Unlike a scheduled event, it does not affect the
+   * run.
    */
   public void lookedAtBy(Runnable looking) {
     onlooker = looking;
   }
 
-  /** Lets a while pass, with all that happens in it. */
+  /**
+   * Runs all events within the given duration.
+   */
   public void run(Duration wait) {
     long until = clock.elapsedMillis() + wait.toMillis();
     while (!queue.isEmptyUntil(until)) {
@@ -73,7 +85,9 @@ public final class World {
     clock.advanceTo(until);
   }
 
-  /** Lets things happen until a condition holds, and says whether it did within the time. */
+  /**
+   * Runs events until the condition is true. Returns false on timeout.
+   */
   public boolean runUntil(Condition condition, Duration within) {
     long until = clock.elapsedMillis() + within.toMillis();
     while (!condition.holds()) {
@@ -93,7 +107,9 @@ public final class World {
     onlooker.run();
   }
 
-  /** Something a world can be waited for. */
+  /**
+   * A condition to wait for.
+   */
   public interface Condition {
     boolean holds();
   }

@@ -1,9 +1,8 @@
 /**
- * Time, chance and memory of a simulated world: one thread, one clock, one queue of events, one
- * seed.
+ * The single-threaded discrete-event engine.
  *
- * <p>Nothing here or above reads a wall clock, starts a thread or draws from a shared random
- * source, so a seed is the whole story of a run.
+ * <p>Simulation code uses no wall clock, threads or shared random source, so a seed fully
+ * determines a run.
  */
 @NullMarked
 package io.acko.adapters.simulation.engine;

@@ -3,9 +3,13 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
-/** Judges what is about to be stored, as an admission webhook or the schema would. */
+/**
+ * Validates an object before it is stored, like an admission webhook or a CRD schema.
+ */
 public interface AdmissionHook {
 
-  /** The refusal, such as 422 for a value that the schema does not allow; none lets it pass. */
+  /**
+   * Returns the rejection, or empty to admit the object.
+   */
   Optional<WriteResponse.Rejected> review(StoreWriter by, ObjectKey key, JsonObject next);
 }

@@ -6,7 +6,9 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the API server fills in, so that an operator which compares whole objects never rests. */
+/**
+ * API server defaulting. It exposes an operator that compares whole objects.
+ */
 final class ApiDefaults {
   private static final int LEAST_PORT = 30_000;
   private static final int PORTS = 2_768;
@@ -39,7 +41,7 @@ final class ApiDefaults {
   }
 
   /**
-   * What admission adds to a new object, and no manager owns: a claim is protected from the start.
+   * Adds the PVC protection finalizer, which no field manager owns.
    */
   static JsonObject atBirth(String kind, JsonObject written) {
     if (!kind.equals(Kinds.CLAIM)) {
@@ -49,7 +51,9 @@ final class ApiDefaults {
     return written.with("metadata", written.map("metadata").with("finalizers", finalizers));
   }
 
-  /** Ports of hosts are allotted by name here, and a balancer has an address at once. */
+  /**
+   * Derives node ports from the name, and gives a LoadBalancer its address immediately.
+   */
   private static JsonObject service(JsonObject written, JsonObject spec) {
     String type = spec.text("type").orElse("");
     String name = written.text("metadata", "name").orElse("");

@@ -4,10 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What goes wrong with one call.
- *
- * @param answer what the caller gets instead of the truth
- * @param applied whether the call takes effect although the answer says otherwise
+ * A fault injected into one API call.
+ * @param answer the response that the caller receives
+ * @param applied whether the write takes effect despite the error
  */
 public record ApiFault(WriteResponse answer, boolean applied) {
 
@@ -20,28 +19,30 @@ public record ApiFault(WriteResponse answer, boolean applied) {
         WriteResponse.Rejected.because(503, "ServiceUnavailable", "injected"), false);
   }
 
-  public static ApiFault throttled(Duration patience) {
+  public static ApiFault throttled(Duration retryAfter) {
     return new ApiFault(
-        new WriteResponse.Rejected(429, "TooManyRequests", "429 injected", Optional.of(patience)),
+        new WriteResponse.Rejected(429, "TooManyRequests", "429 injected", Optional.of(retryAfter)),
         false);
   }
 
-  /** Something between caller and API server gave up waiting. */
   public static ApiFault gatewayTimeout() {
     return new ApiFault(WriteResponse.Rejected.because(504, "Timeout", "injected"), false);
   }
 
-  /** The connection ended before the answer came. */
   public static ApiFault reset() {
     return new ApiFault(new WriteResponse.NoResponse("connection reset by peer"), false);
   }
 
-  /** The caller's rights were taken away; never applied, since rights are judged first. */
+  /**
+   * Missing RBAC permissions.
+   */
   public static ApiFault forbidden() {
     return new ApiFault(WriteResponse.Rejected.because(403, "Forbidden", "injected"), false);
   }
 
-  /** The definition of the kind is not served, as while it is being replaced. */
+  /**
+   * The CRD is not served, for example while it is being replaced.
+   */
   public static ApiFault undefined() {
     return new ApiFault(
         WriteResponse.Rejected.because(
@@ -49,21 +50,22 @@ public record ApiFault(WriteResponse answer, boolean applied) {
         false);
   }
 
-  /** A webhook that has to be asked does not answer. */
   public static ApiFault webhookDown() {
     return new ApiFault(
         WriteResponse.Rejected.because(500, "InternalError", "failed calling webhook"), false);
   }
 
   public static ApiFault timeout() {
-    return new ApiFault(new WriteResponse.NoResponse("no answer in time"), false);
+    return new ApiFault(new WriteResponse.NoResponse("request timed out"), false);
   }
 
   public static ApiFault conflict() {
     return new ApiFault(WriteResponse.Rejected.because(409, "Conflict", "injected"), false);
   }
 
-  /** The same answer, but the call takes effect: nobody can tell from the answer. */
+  /**
+   * Returns the same error for a write that does take effect.
+   */
   public ApiFault althoughApplied() {
     return new ApiFault(answer, true);
   }

@@ -5,29 +5,31 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Tells listeners of changes: each reaches all before the next, even one that a listener made. */
+/**
+ * Delivers each change to all listeners before the next, even if a listener causes a change.
+ */
 final class ChangeNotifier {
   private final List<StoreChange.Listener> listeners = new ArrayList<>();
-  private final Deque<StoreChange> untold = new ArrayDeque<>();
-  private boolean telling;
+  private final Deque<StoreChange> pending = new ArrayDeque<>();
+  private boolean delivering;
 
   void add(StoreChange.Listener listener) {
     listeners.add(listener);
   }
 
-  void tell(StoreChange news) {
-    untold.add(news);
-    if (telling) {
+  void tell(StoreChange next) {
+    pending.add(next);
+    if (delivering) {
       return;
     }
-    telling = true;
+    delivering = true;
     try {
-      while (!untold.isEmpty()) {
-        StoreChange change = untold.removeFirst();
+      while (!pending.isEmpty()) {
+        StoreChange change = pending.removeFirst();
         listeners.forEach(listener -> listener.changed(change));
       }
     } finally {
-      telling = false;
+      delivering = false;
     }
   }
 }

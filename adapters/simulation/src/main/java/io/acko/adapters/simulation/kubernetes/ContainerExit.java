@@ -1,14 +1,17 @@
 package io.acko.adapters.simulation.kubernetes;
 
 /**
- * How the server's container ended by itself.
- *
- * @param log the last text of its log; empty if it left none
+ * How the server container terminated.
+ * @param log the end of its log, or empty
  */
 public record ContainerExit(int exitCode, String log) {
-  /** An end without a word. */
+  /**
+   * An error exit without log output.
+   */
   public static final ContainerExit SUDDEN = new ContainerExit(1, "");
 
-  /** By a signal that nothing withstands. */
+  /**
+   * Killed by SIGKILL.
+   */
   public static final ContainerExit KILLED = new ContainerExit(137, "");
 }

@@ -6,28 +6,30 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** What a controller has to look at soon; many changes of one thing make one look. */
+/**
+ * A controller's work queue, with deduplication and a random delay.
+ */
 final class ControllerQueue<T extends Comparable<T>> {
   private final World world;
   private final RandomStream chance;
   private final Duration longestWait;
-  private final Consumer<T> look;
+  private final Consumer<T> handler;
   private final TreeSet<T> waiting = new TreeSet<>();
 
-  ControllerQueue(World world, String controller, Duration longestWait, Consumer<T> look) {
+  ControllerQueue(World world, String controller, Duration longestWait, Consumer<T> handler) {
     this.world = world;
     this.chance = world.seed().stream(controller);
     this.longestWait = longestWait;
-    this.look = look;
+    this.handler = handler;
   }
 
-  void add(T thing) {
-    if (waiting.add(thing)) {
+  void add(T key) {
+    if (waiting.add(key)) {
       world.after(
           chance.between(Duration.ofMillis(5), longestWait),
           () -> {
-            waiting.remove(thing);
-            look.accept(thing);
+            waiting.remove(key);
+            handler.accept(key);
           });
     }
   }

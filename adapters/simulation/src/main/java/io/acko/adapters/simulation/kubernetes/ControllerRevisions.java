@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Names a StatefulSet's templates by their digest, and keeps them for pods still made from them.
+ * Stores StatefulSet pod templates by revision name.
  */
 final class ControllerRevisions {
   static final String LABEL = "controller-revision-hash";
@@ -14,7 +14,6 @@ final class ControllerRevisions {
   private final Map<String, JsonObject> templates = new TreeMap<>();
   private final Map<String, String> names = new TreeMap<>();
 
-  /** The revision of the template that a set has now. */
   String of(StoredObject set) {
     return names.computeIfAbsent(
         set.uid().text() + '/' + set.generation(),
@@ -26,7 +25,9 @@ final class ControllerRevisions {
         });
   }
 
-  /** The template of a revision; the set's present one if the revision is not known. */
+  /**
+   * Returns a revision's template, or the current template if the revision is unknown.
+   */
   JsonObject template(String revision, StoredObject set) {
     return templates.getOrDefault(revision, set.spec().map("template"));
   }

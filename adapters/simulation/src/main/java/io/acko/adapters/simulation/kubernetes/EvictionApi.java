@@ -7,9 +7,13 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 
-/** The eviction API: a delete that a PodDisruptionBudget may refuse. */
+/**
+ * The eviction API: a pod deletion that a PDB may reject.
+ */
 public final class EvictionApi {
-  /** The reason of a refusal for the sake of a budget. */
+  /**
+   * The reason of a rejection by a PDB.
+   */
   public static final String PROTECTED = "DisruptionBudget";
 
   private final ObjectStore store;
@@ -18,24 +22,25 @@ public final class EvictionApi {
     this.store = store;
   }
 
-  /** Deletes a pod if its budget allows it; two budgets for one pod are a mistake. */
+  /**
+   * Deletes the pod if its PDB allows it. Fails if several PDBs select the pod.
+   */
   public WriteResponse evict(StoreWriter by, ObjectKey key, WriteCondition expected) {
     List<StoredObject> budgets =
         store.get(key).filter(expected::isMetBy).map(this::budgetsOf).orElse(List.of());
     if (budgets.size() > 1) {
-      return Rejected.because(500, "InternalError", key + " has more than one budget");
+      return Rejected.because(500, "InternalError", key + " has more than one PDB");
     }
     boolean isProtected =
         budgets.stream().anyMatch(budget -> protects(budget, store.get(key).orElseThrow()));
     return isProtected
-        ? Rejected.because(429, PROTECTED, key + " must stay")
+        ? Rejected.because(429, PROTECTED, key + " is protected by a PDB")
         : store.delete(by, key, expected);
   }
 
   /**
-   * As Kubernetes judges by default: a pod that waits to be started or goes already is nobody's
-   * concern, one that is not ready may go if enough others are, one that is ready if one more may
-   * be out.
+   * The default eviction policy: pending and terminating pods can always be evicted, unready pods
+   * if the PDB is satisfied, and ready pods if a disruption is allowed.
    */
   private boolean protects(StoredObject budget, StoredObject pod) {
     boolean waits = !pod.pod().running() && pod.pod().trouble().isEmpty();
@@ -48,7 +53,9 @@ public final class EvictionApi {
     return !enoughOthers && healthy <= desired;
   }
 
-  /** The status that the disruption controller gives a budget. */
+  /**
+   * Returns the PDB status that the disruption controller would write.
+   */
   public JsonObject status(StoredObject budget) {
     return JsonObject.build()
         .put("observedGeneration", budget.generation())

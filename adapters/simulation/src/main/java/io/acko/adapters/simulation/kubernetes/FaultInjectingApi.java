@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Where the operator's writes arrive: counted, and refused or lost as the faults want it. */
+/**
+ * Counts the operator's API calls and injects faults into them.
+ */
 public final class FaultInjectingApi {
   private final ObjectStore store;
   private final List<FaultSource> sources = new ArrayList<>();
@@ -20,22 +22,30 @@ public final class FaultInjectingApi {
     return store;
   }
 
-  /** Adds something that may go wrong; the first source that has a fault wins. */
+  /**
+   * Adds a fault source. The first source that returns a fault wins.
+   */
   public void add(FaultSource source) {
     sources.add(source);
   }
 
-  /** Tells somebody of every call that arrives, whatever becomes of it. */
+  /**
+   * Adds an observer of all calls, including failed ones.
+   */
   public void observe(Observer observer) {
     observers.add(observer);
   }
 
-  /** How many writes have arrived. */
+  /**
+   * Returns the number of writes received.
+   */
   public long calls() {
     return calls;
   }
 
-  /** What a read past the caches is answered instead of the truth, if anything. */
+  /**
+   * Returns the injected error for an uncached read, if any.
+   */
   public Optional<WriteResponse> failedRead() {
     return sources.stream()
         .flatMap(source -> source.ofReads().stream())
@@ -43,26 +53,32 @@ public final class FaultInjectingApi {
         .findFirst();
   }
 
-  /** Lets a write that rests on nothing happen, or something else. */
+  /**
+   * Performs a write without preconditions, unless a fault prevents it.
+   */
   public WriteResponse write(Verb verb, ObjectKey key, Supplier<WriteResponse> effect) {
     return write(verb, key, WriteCondition.ANY, effect);
   }
 
-  /** Lets a write happen that rests on what it expects of its object, or something else. */
+  /**
+   * Performs a write with preconditions, unless a fault prevents it.
+   */
   public WriteResponse write(
       Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect) {
     calls++;
     observers.forEach(observer -> observer.asked(verb, key, expected));
     Optional<ApiFault> fault =
         sources.stream().flatMap(source -> source.fault(verb, key).stream()).findFirst();
-    Optional<WriteResponse> truth =
+    Optional<WriteResponse> actual =
         fault.map(ApiFault::applied).orElse(true) ? Optional.of(effect.get()) : Optional.empty();
-    WriteResponse answer = fault.map(ApiFault::answer).or(() -> truth).orElseThrow();
+    WriteResponse answer = fault.map(ApiFault::answer).or(() -> actual).orElseThrow();
     observers.forEach(observer -> observer.called(verb, key, answer));
     return answer;
   }
 
-  /** What is asked of the API server. */
+  /**
+   * The type of a write.
+   */
   public enum Verb {
     CREATE,
     APPLY,
@@ -71,19 +87,24 @@ public final class FaultInjectingApi {
     STATUS
   }
 
-  /** Something that goes wrong now and then. */
+  /**
+   * Decides which calls fail.
+   */
   public interface FaultSource {
     Optional<ApiFault> fault(Verb verb, ObjectKey key);
 
-    /** What goes wrong with reads just now. */
     default Optional<ApiFault> ofReads() {
       return Optional.empty();
     }
   }
 
-  /** Somebody who sees every call and its answer. */
+  /**
+   * Observes every write and its response.
+   */
   public interface Observer {
-    /** A call arrives that may only have its effect on such an object. */
+    /**
+     * Called before a write, with its preconditions.
+     */
     default void asked(Verb verb, ObjectKey key, WriteCondition expected) {}
 
     void called(Verb verb, ObjectKey key, WriteResponse answer);

@@ -11,12 +11,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Server-side apply: what is applied is set, what nobody owns any more vanishes, the rest stays.
- *
- * <p>Lists whose items have a key merge by it, all others are atomic.
+ * The merge step of server-side apply. Keyed lists merge by key; other lists are atomic.
  */
 final class FieldMerge {
-  /** What an item is told apart by goes last, or nobody would find it again. */
+  /**
+   * Key fields are removed last, because an item cannot be found without them.
+   */
   private static final List<String> KEYS =
       List.of("name", "protocol", "port", "containerPort", "uid", "mountPath");
 
@@ -34,7 +34,7 @@ final class FieldMerge {
     for (List<String> path : paths) {
       merged = without(merged, path);
     }
-    // What is applied as an empty map stays, although all that was in it vanished.
+    // Restores maps that were applied as empty.
     return merge.merge("", merged, now).asMap();
   }
 
@@ -66,7 +66,9 @@ final class FieldMerge {
     return JsonArray.of(merged);
   }
 
-  /** Without a field, nor what held nothing but it. */
+  /**
+   * Removes a field and any parents that become empty.
+   */
   private static JsonValue without(JsonValue document, List<String> steps) {
     String step = steps.getFirst();
     List<String> rest = steps.subList(1, steps.size());
@@ -98,7 +100,9 @@ final class FieldMerge {
     return JsonArray.of(items);
   }
 
-  /** An item keeps its key as long as it holds anything else. */
+  /**
+   * An item keeps its key while it has other fields.
+   */
   private static JsonValue unlessNameless(JsonValue item, JsonValue left) {
     boolean same = FieldPaths.key(left).equals(FieldPaths.key(item));
     return same || left.isEmpty() ? left : item;

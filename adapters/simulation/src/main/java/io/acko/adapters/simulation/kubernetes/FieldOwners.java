@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns which field of an object: whoever applied it, and whoever changed it last by any other
- * write.
- *
- * <p>Most objects are never applied, so what other writes mean is worked out when somebody asks.
+ * The managedFields of an object. Ownership from updates is computed lazily, because most objects
+ * are never applied.
  */
 public final class FieldOwners {
-  /** The reason of a refusal because somebody else owns a field that has another value. */
+  /**
+   * The reason of a server-side apply conflict.
+   */
   public static final String CONFLICT = "FieldManagerConflict";
 
   static final FieldOwners NONE = new FieldOwners("", new TreeMap<>(), null);
@@ -34,10 +34,14 @@ public final class FieldOwners {
     this.edits = edits;
   }
 
-  /** A write that was no apply, after earlier ones. */
+  /**
+   * A write other than an apply.
+   */
   private record Edit(String by, JsonObject before, JsonObject after, @Nullable Edit earlier) {}
 
-  /** An apply: what may vanish, what is in its way, and who owns what afterwards. */
+  /**
+   * The result of an apply: removed fields, conflicts and the new ownership.
+   */
   record Application(SortedSet<String> dropped, SortedSet<String> conflicts, FieldOwners after) {}
 
   FieldOwners edited(String of, String by, JsonObject before, JsonObject after) {
@@ -73,7 +77,9 @@ public final class FieldOwners {
     return new Application(dropped, conflicts, new FieldOwners(of, next, null));
   }
 
-  /** Items of lists of which nobody wants anything go as a whole, with what was filled in there. */
+  /**
+   * Returns the list items without any owned field. They are removed with their defaults.
+   */
   private static SortedSet<String> items(
       SortedSet<String> dropped, Set<String> wanted, SortedMap<String, SortedSet<String>> others) {
     TreeSet<String> items = new TreeSet<>();
@@ -93,7 +99,6 @@ public final class FieldOwners {
     return items;
   }
 
-  /** Whether the same own the same. */
   boolean isSameAs(FieldOwners other) {
     return resolved().equals(other.resolved());
   }

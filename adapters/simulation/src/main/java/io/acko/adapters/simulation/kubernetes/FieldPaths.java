@@ -11,21 +11,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The fields of a document, each by its path: what one writer can own apart from another.
- *
- * <p>Items of a list with keys are fields by themselves; any other list is one field, and so is a
- * selector. In a custom resource no list has keys, as long as its schema names none.
+ * Flattens an object into the paths that a field manager can own. Selectors, unkeyed lists and
+ * lists in custom resources are atomic.
  */
 final class FieldPaths {
-  /** Between the steps of a path. */
+  /**
+   * The path separator.
+   */
   static final String STEP = "\n";
 
-  /** How the step to an item of a list begins. */
+  /**
+   * The prefix of a list item's path segment.
+   */
   static final String ITEM = "[";
 
   private static final Set<String> ATOMIC = Set.of("selector", "nodeSelector");
 
-  /** What the server gives an object, and what names it, belongs to nobody. */
+  /**
+   * Identity fields have no owner.
+   */
   private static final Set<String> UNOWNED =
       Set.of(
           "apiVersion",
@@ -68,7 +72,9 @@ final class FieldPaths {
         && list.items().stream().allMatch(item -> key(item).isPresent());
   }
 
-  /** By what an item of a list is told from its neighbours; a text, such as a finalizer, itself. */
+  /**
+   * Returns a list item's merge key. A finalizer is its own key.
+   */
   static Optional<String> key(JsonValue item) {
     if (item instanceof JsonString(String text) && text.contains("/")) {
       return Optional.of(text);
@@ -85,7 +91,6 @@ final class FieldPaths {
     return map.text(name).map(port -> port + map.text("protocol").orElse("TCP"));
   }
 
-  /** The names and keys along a path. */
   static List<String> steps(String path) {
     return List.of(path.split(STEP));
   }

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Deletes what belongs to an owner that is gone, by UID and never by name. */
+/**
+ * Deletes objects whose owner is gone, matching by UID.
+ */
 final class GarbageCollector implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 

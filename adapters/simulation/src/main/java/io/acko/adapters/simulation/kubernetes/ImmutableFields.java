@@ -7,9 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What cannot be changed once an object exists: 422, as Kubernetes' own validation answers. */
+/**
+ * Rejects changes to immutable fields with HTTP 422, as Kubernetes does.
+ */
 final class ImmutableFields {
-  /** {@code ValidateStatefulSetUpdate} of 1.35: all else of the spec stays as it is. */
+  /**
+   * The mutable fields, from {@code ValidateStatefulSetUpdate} in Kubernetes 1.35.
+   */
   private static final Set<String> OF_STATEFUL_SETS =
       Set.of(
           "replicas",
@@ -20,11 +24,15 @@ final class ImmutableFields {
           "persistentVolumeClaimRetentionPolicy",
           "minReadySeconds");
 
-  /** {@code ValidatePodUpdate}: containers may get another image, tolerations may be added. */
+  /**
+   * From {@code ValidatePodUpdate}. Of the containers, only the image is mutable.
+   */
   private static final Set<String> OF_PODS =
       Set.of("containers", "tolerations", "activeDeadlineSeconds", "terminationGracePeriodSeconds");
 
-  /** {@code ValidatePersistentVolumeClaimUpdate}: one that is not bound yet cannot even grow. */
+  /**
+   * From {@code ValidatePersistentVolumeClaimUpdate}. Only a bound PVC can be resized.
+   */
   private static final Set<String> OF_BOUND_CLAIMS = Set.of("resources");
 
   private ImmutableFields() {}

@@ -11,14 +11,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The caches of one operator process: empty at its start, filled by a list, then behind. */
+/**
+ * The informer caches of one operator process. They start empty and lag behind the store.
+ */
 public final class Informers implements WatchHub.Watcher {
   private final Map<String, TreeMap<ObjectKey, StoredObject>> caches = new TreeMap<>();
   private final Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
   private final List<WatchHub.Feed> feeds = new ArrayList<>();
   private final Consumer<StoredObject> onChange;
 
-  /** Caches of every kind the core knows, telling of each object whose view changed. */
+  /**
+   * Starts a cache for each watched kind. Calls {@code onChange} for every changed object.
+   */
   public Informers(WatchHub hub, Consumer<StoredObject> onChange) {
     this.onChange = onChange;
     for (ObjectKind kind : ObjectKind.followed()) {
@@ -26,12 +30,13 @@ public final class Informers implements WatchHub.Watcher {
     }
   }
 
-  /** Ends with the process. */
   public void close() {
     feeds.forEach(WatchHub.Feed::close);
   }
 
-  /** The kinds that were not listed yet. */
+  /**
+   * Returns the kinds whose caches have not synced yet.
+   */
   public List<ObjectKind> missing() {
     return ObjectKind.followed().stream().filter(kind -> !seenUpTo.containsKey(kind)).toList();
   }

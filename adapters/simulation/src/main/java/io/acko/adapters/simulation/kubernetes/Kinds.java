@@ -4,7 +4,9 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Set;
 
-/** The kinds of object that the store is asked for by name. */
+/**
+ * The names of commonly used object kinds.
+ */
 public final class Kinds {
   public static final String CLUSTER = ObjectKind.AEROSPIKE_CLUSTER.kind();
   public static final String TEMPLATE = "AerospikeClusterTemplate";
@@ -15,7 +17,9 @@ public final class Kinds {
   public static final String EVENT = "Event";
   public static final String SECRET = "Secret";
 
-  /** What belongs to a cluster and is neither the resource itself nor one of its pods. */
+  /**
+   * The kinds that belong to a cluster, excluding pods.
+   */
   public static final List<ObjectKind> PARTS =
       List.of(
           ObjectKind.SERVICE,
@@ -26,7 +30,9 @@ public final class Kinds {
           ObjectKind.CILIUM_NETWORK_POLICY,
           ObjectKind.PERSISTENT_VOLUME_CLAIM);
 
-  /** The kinds whose objects count their generations. */
+  /**
+   * The kinds that have {@code metadata.generation}.
+   */
   static final Set<String> COUNTED =
       Set.of(
           CLUSTER,

@@ -11,13 +11,15 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Starts the processes of pods, probes them, and ends them when the pod is deleted. */
+/**
+ * Simulates the kubelet: starts, probes and terminates the containers of pods.
+ */
 final class Kubelet implements StoreChange.Listener {
   private static final Duration FIRST_CRASH_WAIT = Duration.ofSeconds(10);
   private static final Duration LONGEST_CRASH_WAIT = Duration.ofMinutes(5);
   private static final Duration PROBE_PERIOD = Duration.ofSeconds(10);
-  private static final Duration MISSED_AFTER = Duration.ofSeconds(40);
-  private static final Duration INIT_LOOK = Duration.ofSeconds(2);
+  private static final Duration NODE_GRACE_PERIOD = Duration.ofSeconds(40);
+  private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int DEFAULT_GRACE = 30;
 
   private final World world;
@@ -25,8 +27,8 @@ final class Kubelet implements StoreChange.Listener {
   private final RandomStream chance;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
-  private PodBehavior fate = PodBehavior.GOOD;
-  private Function<StoredObject, Optional<ContainerExit>> firstMoment = _ -> Optional.empty();
+  private PodBehavior behavior = PodBehavior.GOOD;
+  private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private int addresses;
 
   Kubelet(World world, ObjectStore store) {
@@ -36,11 +38,11 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   void decideFatesBy(PodBehavior decider) {
-    fate = decider;
+    behavior = decider;
   }
 
   void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
-    firstMoment = server;
+    startupCheck = server;
   }
 
   @Override
@@ -58,12 +60,14 @@ final class Kubelet implements StoreChange.Listener {
       Duration pull = chance.between(Duration.ofMillis(500), Duration.ofSeconds(15));
       world.after(pull, () -> start(pod, FIRST_CRASH_WAIT));
     } else if (isGated(pod) && !pod.pod().lost()) {
-      heed(pod);
+      updateReadiness(pod);
     }
   }
 
-  /** Who owns the gate of a pod has spoken: it is ready, or is not any more. */
-  private void heed(StoredObject pod) {
+  /**
+   * Updates pod readiness after a readiness gate change.
+   */
+  private void updateReadiness(StoredObject pod) {
     PodState heeded = pod.pod().probed(pod.pod().containersReady(), true, world.now());
     if (heeded.ready() != pod.pod().ready()) {
       update(pod, _ -> heeded);
@@ -75,7 +79,7 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               if (awaitsAddresses(pod) || waitsForItsVolumes(pod)) {
-                world.after(INIT_LOOK, () -> start(pod, crashWait));
+                world.after(INIT_POLL_INTERVAL, () -> start(pod, crashWait));
                 return;
               }
               Optional<ContainerExit> end = endsAtOnce(pod);
@@ -92,7 +96,9 @@ final class Kubelet implements StoreChange.Listener {
             });
   }
 
-  /** Its init container ends once the pod bears what it has a volume for. */
+  /**
+   * The init container waits for the access address annotation.
+   */
   private static boolean awaitsAddresses(StoredObject pod) {
     return pod.annotation(ObjectNames.ADVERTISED).isEmpty()
         && pod.spec().list("volumes").maps().stream()
@@ -100,18 +106,20 @@ final class Kubelet implements StoreChange.Listener {
                 volume -> volume.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
   }
 
-  /** The init containers of a pod with marked claims: they empty its volumes and let it start. */
+  /**
+   * Simulates the volume init containers. Returns true while they block the start.
+   */
   private boolean waitsForItsVolumes(StoredObject pod) {
     String order = pod.annotation(ObjectNames.VOLUME_ORDER).orElse("");
-    boolean told = pod.annotation(ObjectNames.CLAIM_MARK).isEmpty() || order.equals("start");
-    if (!told && order.startsWith("prepare ") && !pod.pod().prepared()) {
+    boolean allowed = pod.annotation(ObjectNames.CLAIM_MARK).isEmpty() || order.equals("start");
+    if (!allowed && order.startsWith("prepare ") && !pod.pod().prepared()) {
       update(pod, PodState::withVolumesPrepared);
     }
-    return !told;
+    return !allowed;
   }
 
   private Optional<ContainerExit> endsAtOnce(StoredObject pod) {
-    return fate.crashes(pod) ? Optional.of(ContainerExit.SUDDEN) : firstMoment.apply(pod);
+    return behavior.crashes(pod) ? Optional.of(ContainerExit.SUDDEN) : startupCheck.apply(pod);
   }
 
   private void crashed(StoredObject pod, ContainerExit end, Duration wait) {
@@ -132,7 +140,7 @@ final class Kubelet implements StoreChange.Listener {
         .filter(pod -> pod.pod().running())
         .ifPresent(
             pod -> {
-              if (fate.answersProbes(pod)) {
+              if (behavior.answersProbes(pod)) {
                 update(pod, state -> state.probed(true, isGated(pod), world.now()));
               } else {
                 world.after(PROBE_PERIOD, () -> probe(pod));
@@ -140,7 +148,9 @@ final class Kubelet implements StoreChange.Listener {
             });
   }
 
-  /** The server of a pod ends by itself; it is started again in the same pod, at first at once. */
+  /**
+   * Kills the server container. It restarts in the same pod after a short delay.
+   */
   void crash(ObjectKey key) {
     store
         .get(key)
@@ -157,8 +167,8 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   /**
-   * The host of a pod is gone with everything on it: the pod looks well until the control plane
-   * misses the kubelet, is not known for a while, and is then taken away by force.
+   * Simulates a Kubernetes node failure: the pod looks healthy until the heartbeat times out, then
+   * is unknown, and finally is force-deleted.
    */
   void loseHostOf(ObjectKey key) {
     store
@@ -167,25 +177,24 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               ending.add(pod.uid().text());
-              world.after(MISSED_AFTER, () -> unheard(pod));
+              world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
               Duration forced = chance.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
-                  MISSED_AFTER.plus(forced),
+                  NODE_GRACE_PERIOD.plus(forced),
                   () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
             });
   }
 
-  private void unheard(StoredObject pod) {
+  private void markUnreachable(StoredObject pod) {
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store
         .get(pod.key())
         .ifPresent(
             now ->
                 store.updateStatus(
-                    StoreWriter.KUBELET, pod.key(), same, now.pod().unheard(world.now())));
+                    StoreWriter.KUBELET, pod.key(), same, now.pod().markUnreachable(world.now())));
   }
 
-  /** Opens or shuts the readiness gate of a pod, as whoever owns the gate does. */
   void gate(ObjectKey key, boolean open) {
     store
         .get(key)

@@ -16,15 +16,17 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** What etcd and the API server hold, with one version counter for all. */
+/**
+ * The simulated API server and etcd, with one resourceVersion counter for all objects.
+ */
 public final class ObjectStore {
   private final World world;
   private final RandomStream uids;
   private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
   private final List<AdmissionHook> admissions = new ArrayList<>();
-  private final ChangeNotifier announcer = new ChangeNotifier();
+  private final ChangeNotifier notifier = new ChangeNotifier();
   private long version = 1000;
-  private boolean rehearsing;
+  private boolean inDryRun;
 
   public ObjectStore(World world) {
     this.world = world;
@@ -35,12 +37,16 @@ public final class ObjectStore {
     admissions.add(admission);
   }
 
-  /** Tells a listener of every later change, after those that came before it. */
+  /**
+   * Adds a listener. Listeners are called in registration order.
+   */
   public void listen(StoreChange.Listener listener) {
-    announcer.add(listener);
+    notifier.add(listener);
   }
 
-  /** The version of the newest change. */
+  /**
+   * Returns the latest resourceVersion.
+   */
   public long version() {
     return version;
   }
@@ -54,7 +60,6 @@ public final class ObjectStore {
     return ofKind(kind).values();
   }
 
-  /** Every object there is. */
   public List<StoredObject> everything() {
     return kinds.values().stream().flatMap(all -> all.values().stream()).toList();
   }
@@ -63,12 +68,14 @@ public final class ObjectStore {
     return create(by, by.toString(), key, body);
   }
 
-  /** Creates what is not there; all its fields are the manager's. */
+  /**
+   * Creates an object whose fields all belong to the given field manager.
+   */
   public WriteResponse create(StoreWriter by, String manager, ObjectKey key, JsonObject body) {
     if (get(key).isPresent()) {
-      return Rejected.because(409, "AlreadyExists", key + " exists already");
+      return Rejected.because(409, "AlreadyExists", key + " already exists");
     }
-    return judged(
+    return validated(
         by,
         key,
         ApiDefaults.filledIn(key.kind(), body),
@@ -86,16 +93,17 @@ public final class ObjectStore {
     return apply(by, key, body, new WriteCondition(expected, Optional.empty()));
   }
 
-  /** The same, perhaps to one version only. */
+  /**
+   * Server-side apply with preconditions.
+   */
   public WriteResponse apply(
       StoreWriter by, ObjectKey key, JsonObject body, WriteCondition expected) {
     if (expected.uid().isEmpty() && get(key).isPresent()) {
-      return Rejected.because(409, "AlreadyExists", key + " exists already");
+      return Rejected.because(409, "AlreadyExists", key + " already exists");
     }
     return apply(by, new Application(by.toString(), true, body), key, expected);
   }
 
-  /** Server-side apply. */
   public WriteResponse apply(
       StoreWriter by, Application what, ObjectKey key, WriteCondition expected) {
     String kind = key.kind();
@@ -105,7 +113,7 @@ public final class ObjectStore {
           FieldOwners.NONE.applied(kind, what.manager(), JsonObject.EMPTY, what.body());
       return expected.uid().isPresent()
           ? Rejected.because(409, "Conflict", key + " with that uid does not exist")
-          : judged(
+          : validated(
               by,
               key,
               ApiDefaults.filledIn(kind, what.body()),
@@ -116,20 +124,22 @@ public final class ObjectStore {
         live.owners().applied(kind, what.manager(), live.written(), what.body());
     if (!what.force() && !applied.conflicts().isEmpty()) {
       return Rejected.because(
-          409, FieldOwners.CONFLICT, key + ": others own " + applied.conflicts());
+          409, FieldOwners.CONFLICT, key + ": conflicts with other field managers: " + applied.conflicts());
     }
     if (!expected.isMetBy(live)) {
-      return Rejected.because(409, "Conflict", key + " is another object or version");
+      return Rejected.because(409, "Conflict", key + " has a different UID or resourceVersion");
     }
     JsonObject merged = FieldMerge.apply(kind, live.written(), what.body(), applied.dropped());
-    return judged(
+    return validated(
         by,
         key,
         ApiDefaults.filledIn(kind, merged),
         next -> replace(by, live, live.ownedBy(applied.after()), next));
   }
 
-  /** Why an apply would be refused for its content; none if it would not. */
+  /**
+   * Returns the validation error that an apply would cause, if any.
+   */
   public Optional<Rejected> review(StoreWriter by, ObjectKey key, JsonObject body) {
     JsonObject merged =
         get(key)
@@ -138,25 +148,31 @@ public final class ObjectStore {
     return refusal(by, key, ApiDefaults.filledIn(key.kind(), merged));
   }
 
-  /** What a write would come to; nothing happens. */
+  /**
+   * Runs a write as a dry run.
+   */
   public WriteResponse rehearsed(Supplier<WriteResponse> write) {
     long before = version;
-    rehearsing = true;
+    inDryRun = true;
     try {
       return write.get();
     } finally {
-      rehearsing = false;
+      inDryRun = false;
       version = before;
     }
   }
 
-  /** Changes metadata and spec as an update or a patch would. */
+  /**
+   * Updates metadata and spec.
+   */
   public WriteResponse edit(
       StoreWriter by, ObjectKey key, WriteCondition expected, UnaryOperator<JsonObject> change) {
     return edit(by, by.toString(), key, expected, change);
   }
 
-  /** Changes metadata and spec; the fields that differ are the manager's from then on. */
+  /**
+   * Updates metadata and spec. The field manager takes ownership of the changed fields.
+   */
   public WriteResponse edit(
       StoreWriter by,
       String manager,
@@ -170,7 +186,7 @@ public final class ObjectStore {
     StoredObject live = get(key).orElseThrow();
     JsonObject filled = ApiDefaults.filledIn(key.kind(), change.apply(live.written()));
     FieldOwners owners = live.owners().edited(key.kind(), manager, live.written(), filled);
-    return judged(
+    return validated(
         by,
         key,
         filled,
@@ -178,7 +194,7 @@ public final class ObjectStore {
   }
 
   /**
-   * Gives an object that was created just now the status it is born with: no version of its own.
+   * Sets the initial status of a new object without changing its resourceVersion.
    */
   public WriteResponse born(StoredObject fresh, ObjectStatus status) {
     StoredObject born = fresh.withStatus(status, fresh.version());
@@ -186,7 +202,9 @@ public final class ObjectStore {
     return new Accepted(born, true);
   }
 
-  /** Writes the status and nothing else. */
+  /**
+   * Updates the status subresource.
+   */
   public WriteResponse updateStatus(
       StoreWriter by, ObjectKey key, WriteCondition expected, ObjectStatus status) {
     Optional<Rejected> refusal = refusal(key, expected);
@@ -200,7 +218,9 @@ public final class ObjectStore {
     return accept(StoreChange.Kind.MODIFIED, by, live, live.withStatus(status, ++version));
   }
 
-  /** Deletes at once, or marks for deletion what a finalizer or a kubelet still holds. */
+  /**
+   * Deletes an object, or marks it as terminating if it has finalizers or is a scheduled pod.
+   */
   public WriteResponse delete(StoreWriter by, ObjectKey key, WriteCondition expected) {
     Optional<Rejected> refusal = refusal(key, expected);
     if (refusal.isPresent()) {
@@ -218,7 +238,9 @@ public final class ObjectStore {
         : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(world.now(), ++version));
   }
 
-  /** Takes a pod away whose processes have ended. */
+  /**
+   * Removes a pod whose containers have terminated.
+   */
   public void finish(StoreWriter by, ObjectKey key, Uid uid) {
     get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));
   }
@@ -233,7 +255,7 @@ public final class ObjectStore {
         : Optional.of(Rejected.because(409, "Conflict", key + " has changed"));
   }
 
-  private WriteResponse judged(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
+  private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
     Optional<Rejected> refusal = refusal(by, key, next);
     return refusal.isPresent() ? refusal.get() : storing.store(next);
   }
@@ -274,7 +296,7 @@ public final class ObjectStore {
 
   private Accepted accept(
       StoreChange.Kind kind, StoreWriter by, StoredObject before, StoredObject after) {
-    if (rehearsing) {
+    if (inDryRun) {
       return new Accepted(after, true);
     }
     if (kind == StoreChange.Kind.DELETED) {
@@ -283,7 +305,7 @@ public final class ObjectStore {
       ofKind(after.key().kind()).put(after.key(), after);
     }
     world.note(by.toString(), kind.name(), after.key() + "@" + after.version());
-    announcer.tell(new StoreChange(kind, by, before, after));
+    notifier.tell(new StoreChange(kind, by, before, after));
     return new Accepted(after, true);
   }
 
@@ -292,9 +314,8 @@ public final class ObjectStore {
   }
 
   /**
-   * An apply.
-   *
-   * @param force whether to take what others own
+   * A server-side apply request.
+   * @param force whether to take over fields from other managers
    */
   public record Application(String manager, boolean force, JsonObject body) {}
 

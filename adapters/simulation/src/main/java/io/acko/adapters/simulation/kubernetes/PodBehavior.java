@@ -2,12 +2,16 @@ package io.acko.adapters.simulation.kubernetes;
 
 import java.util.function.Predicate;
 
-/** What becomes of pods, as a scenario wants it. */
+/**
+ * Decides whether pods crash and whether their probes succeed.
+ */
 public interface PodBehavior {
   /** Pods start and become ready. */
   PodBehavior GOOD = readyIf(_ -> true);
 
-  /** Pods start, and those become ready whose probe succeeds. */
+  /**
+   * Pods start, and become ready if the predicate is true.
+   */
   static PodBehavior readyIf(Predicate<StoredObject> probe) {
     return new PodBehavior() {
       @Override
@@ -22,9 +26,13 @@ public interface PodBehavior {
     };
   }
 
-  /** Whether the server ends as soon as it is started. */
+  /**
+   * Whether the server exits immediately after starting.
+   */
   boolean crashes(StoredObject pod);
 
-  /** Whether the readiness probe succeeds once the server has had its time. */
+  /**
+   * Whether the readiness probe succeeds after startup.
+   */
   boolean answersProbes(StoredObject pod);
 }

@@ -9,20 +9,25 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Makes the claims and then the pod of one ordinal of a StatefulSet. */
+/**
+ * Creates the PVCs and the pod for one ordinal of a StatefulSet.
+ */
 final class PodFactory {
   private final ObjectStore store;
   private final Consumer<ObjectKey> forbidden;
 
   /**
-   * @param forbidden told of the set for which something may not be made, as over a quota
+   * Creates a factory.
+   * @param forbidden called with the StatefulSet when a create is forbidden, as by a quota
    */
   PodFactory(ObjectStore store, Consumer<ObjectKey> forbidden) {
     this.store = store;
     this.forbidden = forbidden;
   }
 
-  /** Makes what is missing; nothing while an old claim is on its way out. */
+  /**
+   * Creates the pod and its missing PVCs, unless an old PVC is still terminating.
+   */
   void make(StoredObject set, ObjectKey key, String revision, JsonObject template) {
     if (!makeClaims(set, key)) {
       return;
@@ -44,7 +49,9 @@ final class PodFactory {
     var _ = create(set, key, pod);
   }
 
-  /** Makes the claims that a pod lacks; false if one is on its way out or cannot be made. */
+  /**
+   * Creates the missing PVCs. Returns false if one is terminating or cannot be created.
+   */
   boolean makeClaims(StoredObject set, ObjectKey pod) {
     for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
       ObjectKey key = claimKey(pod, claim);

@@ -6,20 +6,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The status of a pod.
- *
- * @param node where it is bound; empty before
- * @param address its IP; empty before it has one
- * @param running whether its server process runs
+ * The status of a simulated pod.
+ * @param node the Kubernetes node; empty if unscheduled
+ * @param address the pod IP; empty if unassigned
+ * @param running whether the server process runs
  * @param containersReady whether the readiness probe succeeds
- * @param gateOpen whether the operator's readiness gate is satisfied
- * @param ready phase Running, probe and gates satisfied
- * @param notReadySince when it was last seen to be not ready
- * @param trouble why a container waits; empty if none does
- * @param lastEnd how the server's container last ended by itself, if it ever did
- * @param lost whether its kubelet is not heard of any more, so that nobody knows what runs
- * @param prepared whether the init container that empties volumes has ended well
- * @param copied the files of its ConfigMap when its init container ran; none before
+ * @param gateOpen whether the operator's readiness gate condition is true
+ * @param ready whether the pod is Ready
+ * @param trouble why a container is waiting, or empty
+ * @param lastEnd the last termination of the server container
+ * @param lost whether the Kubernetes node is unreachable
+ * @param prepared whether the volume init container has succeeded
+ * @param copied the ConfigMap data that the init container copied
  */
 public record PodState(
     String node,
@@ -35,11 +33,12 @@ public record PodState(
     boolean prepared,
     JsonObject copied)
     implements ObjectStatus {
-  /** A pod that nobody has looked at yet. */
+  /**
+   * A newly created pod.
+   */
   public static final PodState PENDING =
       new PodState("", "", false, false, false, false, Optional.empty(), "");
 
-  /** The state of a pod whose container never ended. */
   public PodState(
       String node,
       String address,
@@ -112,7 +111,6 @@ public record PodState(
         copied);
   }
 
-  /** The state with the probe's result; the gates decide too whether the pod is ready. */
   PodState probed(boolean succeeds, boolean gated, Instant now) {
     boolean all = running && succeeds && (gateOpen || !gated);
     Optional<Instant> since =
@@ -122,7 +120,6 @@ public record PodState(
         copied);
   }
 
-  /** Its init container has copied these files. */
   PodState initialised(JsonObject files) {
     return new PodState(
         node,
@@ -139,12 +136,13 @@ public record PodState(
         files);
   }
 
-  /** What its init container said at its end; empty before. */
+  /**
+   * Returns the configuration hash that the init container reported, or an empty string.
+   */
   public String copiedHash() {
     return ConfigHash.in(copied);
   }
 
-  /** Its volumes were emptied as it was told. */
   PodState withVolumesPrepared() {
     return new PodState(
         node,
@@ -161,7 +159,9 @@ public record PodState(
         copied);
   }
 
-  /** The state once whoever owns the readiness gate has given his word, or taken it back. */
+  /**
+   * Returns this state with the readiness gate condition set.
+   */
   public PodState gated(boolean open) {
     return new PodState(
         node,
@@ -178,7 +178,9 @@ public record PodState(
         copied);
   }
 
-  /** What the control plane says of a pod whose kubelet is silent. */
+  /**
+   * Returns the state after the Kubernetes node became unreachable.
+   */
   PodState unheard(Instant now) {
     return new PodState(
         node,

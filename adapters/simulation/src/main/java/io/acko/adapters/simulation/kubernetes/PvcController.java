@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Binds and grows claims after a while, and protects them from deletion while a pod uses them. */
+/**
+ * Binds and resizes PVCs after a delay, and protects PVCs in use from deletion.
+ */
 final class PvcController implements StoreChange.Listener {
   static final String PROTECTION = "kubernetes.io/pvc-protection";
 
@@ -86,7 +88,9 @@ final class PvcController implements StoreChange.Listener {
     }
   }
 
-  /** One that has no node yet holds no claim back ({@code podUsesPVC} of 1.35). */
+  /**
+   * An unscheduled pod does not block deletion ({@code podUsesPVC} in Kubernetes 1.35).
+   */
   private static boolean uses(StoredObject pod, StoredObject claim) {
     return !pod.pod().node().isEmpty()
         && pod.key().namespace().equals(claim.key().namespace())

@@ -10,7 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Binds pods to the open host that has fewest: claims bound, at most one where asked. */
+/**
+ * Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound.
+ */
 final class Scheduler implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
@@ -31,39 +33,41 @@ final class Scheduler implements StoreChange.Listener {
     if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
       agenda.add(change.key());
     } else if (change.isOf(Kinds.CLAIM) || isRoomAgain(change)) {
-      lookAgain();
+      requeueUnscheduled();
     }
   }
 
-  /** From now on there are these hosts. */
   void hosts(List<String> all) {
     hosts = List.copyOf(all);
   }
 
-  /** Lets no more pods onto a host, or lets them again. */
-  void close(String host, boolean shut) {
-    if (shut) {
+  /**
+   * Cordons or uncordons a node.
+   */
+  void close(String host, boolean cordoned) {
+    if (cordoned) {
       closed.add(host);
     } else {
       closed.remove(host);
-      lookAgain();
+      requeueUnscheduled();
     }
   }
 
-  /** From now on a host has this to give; who runs there stays. */
+  /**
+   * Sets a node's capacity. Running pods are not affected.
+   */
   void room(String host, NodeCapacity room) {
     rooms.put(host, room);
-    lookAgain();
+    requeueUnscheduled();
   }
 
-  /** The hosts that take pods. */
   SortedSet<String> open() {
     TreeSet<String> open = new TreeSet<>(hosts);
     open.removeAll(closed);
     return open;
   }
 
-  private void lookAgain() {
+  private void requeueUnscheduled() {
     store.list(Kinds.POD).stream()
         .filter(pod -> pod.pod().node().isEmpty())
         .forEach(pod -> agenda.add(pod.key()));
@@ -94,7 +98,9 @@ final class Scheduler implements StoreChange.Listener {
         .min(Comparator.comparingLong(this::load));
   }
 
-  /** Whether some term of the node affinity does not keep the pod off a host by its name. */
+  /**
+   * Evaluates node affinity, limited to {@code NotIn} on node names.
+   */
   private static boolean mayRunOn(JsonObject spec, String host) {
     List<JsonObject> terms =
         spec.map("affinity")

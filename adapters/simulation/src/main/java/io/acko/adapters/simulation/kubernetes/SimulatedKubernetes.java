@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
-/** A whole Kubernetes: store, watches, and the controllers over them. */
+/**
+ * A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet.
+ */
 public final class SimulatedKubernetes {
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
@@ -19,7 +21,6 @@ public final class SimulatedKubernetes {
   private final Scheduler scheduler;
   private final PvcController claims;
 
-  /** A Kubernetes in which everything works. */
   public SimulatedKubernetes(World world) {
     this(world, true);
   }
@@ -36,12 +37,16 @@ public final class SimulatedKubernetes {
     }
   }
 
-  /** An API server alone: nothing but what is written happens. */
+  /**
+   * Creates only an API server.
+   */
   public static SimulatedKubernetes withoutControllers(World world) {
     return new SimulatedKubernetes(world, false);
   }
 
-  /** An API server with its controllers, but nobody who binds or runs pods. */
+  /**
+   * Creates an API server with controllers, but without scheduler and kubelet.
+   */
   public static SimulatedKubernetes withoutNodes(World world) {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world, false);
     kubernetes.store.listen(new GarbageCollector(world, kubernetes.store));
@@ -66,57 +71,76 @@ public final class SimulatedKubernetes {
     return watches;
   }
 
-  /** What the operator talks to, faults included. */
+  /**
+   * Returns the API that the operator uses, with fault injection.
+   */
   public FaultInjectingApi front() {
     return front;
   }
 
-  /** Lets somebody decide which pods crash or stay mute. */
-  public void decideFatesBy(PodBehavior fate) {
-    kubelet.decideFatesBy(fate);
+  /**
+   * Sets which pods crash or fail their probes.
+   */
+  public void decideFatesBy(PodBehavior behavior) {
+    kubelet.decideFatesBy(behavior);
   }
 
-  /** Lets servers end at their start, as with a bad file; the kubelet tries again and again. */
+  /**
+   * Sets a check that can make a server exit at startup, as with an invalid configuration.
+   */
   public void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
     kubelet.askBeforeStart(server);
   }
 
-  /** Ends the server in a pod, which its kubelet starts again. */
+  /**
+   * Kills a pod's server container. The kubelet restarts it.
+   */
   public void crash(ObjectKey pod) {
     kubelet.crash(pod);
   }
 
-  /** Takes the host of a pod away; the control plane finds out by and by. */
+  /**
+   * Fails the Kubernetes node of a pod. The control plane detects this after a delay.
+   */
   public void loseHostOf(ObjectKey pod) {
     kubelet.loseHostOf(pod);
   }
 
-  /** From now on there are these hosts instead of the eight usual ones. */
+  /**
+   * Replaces the eight default Kubernetes nodes.
+   */
   public void hosts(List<String> names) {
     scheduler.hosts(names);
   }
 
-  /** The hosts to which pods may be bound. */
+  /**
+   * Returns the schedulable Kubernetes nodes.
+   */
   public SortedSet<String> openHosts() {
     return scheduler.open();
   }
 
-  /** Lets no more pods be bound to a host, as {@code kubectl cordon} does, or lets them again. */
-  public void cordon(String host, boolean shut) {
-    scheduler.close(host, shut);
+  /**
+   * Cordons or uncordons a Kubernetes node.
+   */
+  public void cordon(String host, boolean cordoned) {
+    scheduler.close(host, cordoned);
   }
 
-  /** Opens or shuts a pod's readiness gate. */
   public void gate(ObjectKey pod, boolean open) {
     kubelet.gate(pod, open);
   }
 
-  /** From now on a host has this to give to new pods. */
+  /**
+   * Sets a Kubernetes node's capacity for new pods.
+   */
   public void room(String host, NodeCapacity room) {
     scheduler.room(host, room);
   }
 
-  /** Volumes that are asked for from now on take so much longer to be made, or to grow. */
+  /**
+   * Adds a delay to future volume provisioning and resizing.
+   */
   public void delayVolumesBy(Duration time) {
     claims.delayBy(time);
   }

@@ -13,42 +13,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keeps keys and configurations in memory; can be made to answer nothing. */
+/**
+ * An in-memory webhook certificate store with fault injection.
+ */
 public final class SimulatedWebhookCertificateStore implements WebhookCertificateStore {
   private final Map<String, Registration> registrations = new TreeMap<>();
   private Optional<Keys> kept = Optional.empty();
-  private Optional<String> silence = Optional.empty();
+  private Optional<String> readFailure = Optional.empty();
   private long version;
   private int writes;
 
-  /** Installs a configuration of some webhooks that trust nobody yet. */
+  /**
+   * Adds a webhook configuration with empty CA bundles.
+   */
   public synchronized void install(String name, int webhooks) {
     put(name, false, Collections.nCopies(webhooks, ""));
   }
 
-  /** Says that somebody else looks after the bundle of a configuration. */
+  /**
+   * Marks a configuration's CA bundle as externally injected.
+   */
   public synchronized void inject(String name, String bundle) {
     put(name, true, List.of(bundle));
   }
 
-  /** Takes the keys away. */
+  /**
+   * Deletes the stored certificates.
+   */
   public synchronized void loseKeys() {
     kept = Optional.empty();
   }
 
-  /** Answers nothing from now on, or answers again. */
+  /**
+   * Makes reads fail with the given reason, or succeed again if it is empty.
+   */
   public synchronized void fallSilent(Optional<String> why) {
-    silence = why;
+    readFailure = why;
   }
 
-  /** How often something was written. */
   public synchronized int writes() {
     return writes;
   }
 
   @Override
   public synchronized ReadResult<Keys> keys() {
-    return silence
+    return readFailure
         .<ReadResult<Keys>>map(ReadResult.Unknown::new)
         .orElseGet(() -> ReadResult.of(kept));
   }
@@ -56,7 +65,7 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
   @Override
   public synchronized StepOutcome keep(Keys keys) {
     if (!kept.flatMap(Keys::seen).equals(keys.seen())) {
-      return new StepOutcome.Conflict("other keys have been kept");
+      return new StepOutcome.Conflict("the certificates have changed");
     }
     WritePrecondition now = next("keys");
     kept = Optional.of(new Keys(keys.entries(), Optional.of(now)));
@@ -66,7 +75,7 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
 
   @Override
   public synchronized Reading<List<Registration>> registrations() {
-    return silence
+    return readFailure
         .<Reading<List<Registration>>>map(Reading.Unknown::new)
         .orElseGet(() -> new Reading.Known<>(List.copyOf(registrations.values())));
   }

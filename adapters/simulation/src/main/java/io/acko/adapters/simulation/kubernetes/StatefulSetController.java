@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps every StatefulSet's pods, looking soon after each change of a set, a pod or a claim. */
+/**
+ * Syncs a StatefulSet shortly after it, one of its pods or a PVC changes.
+ */
 final class StatefulSetController implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(150);
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
@@ -60,7 +62,9 @@ final class StatefulSetController implements StoreChange.Listener {
         : update;
   }
 
-  /** Writes the status; a rolling update that reached every pod makes its revision current. */
+  /**
+   * Writes the status. A finished rolling update makes its revision the current one.
+   */
   private void report(StoredObject set, String update) {
     List<StoredObject> pods = new ArrayList<>();
     for (StoredObject pod : store.list(Kinds.POD)) {

@@ -6,11 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One look of the StatefulSet controller at one set, as in Kubernetes' {@code
- * stateful_set_control.go}: missing pods first, then those too many, then those out of date.
- *
- * <p>In order, each pod waits for the one before it to be ready, and nothing goes on while one
- * terminates; scaling precedes updating. Parallel does all at once, except updates.
+ * One sync of a StatefulSet, modeled on {@code stateful_set_control.go}: creates missing pods,
+ * deletes surplus pods, then updates outdated pods. OrderedReady handles one pod at a time.
  */
 final class StatefulSetSync {
   private final ObjectStore store;
@@ -45,14 +42,16 @@ final class StatefulSetSync {
     }
   }
 
-  /** Makes what is missing; false if the look ends here. */
+  /**
+   * Creates missing pods. Returns false if the sync must stop here.
+   */
   private boolean fillUp() {
     for (int ordinal = 0; ordinal < wanted; ordinal++) {
       Optional<StoredObject> pod = pod(ordinal);
       if (pod.isEmpty()) {
         make(ordinal);
       } else if (pod.get().pod().node().isEmpty()) {
-        // As createMissingPersistentVolumeClaims of 1.35 does for a pod that is pending.
+        // See createMissingPersistentVolumeClaims in Kubernetes 1.35.
         var _ = maker.makeClaims(set, key(ordinal));
       }
       if (inOrder && pod.filter(StatefulSetSync::isHealthy).isEmpty()) {
@@ -74,7 +73,9 @@ final class StatefulSetSync {
     return true;
   }
 
-  /** From the highest ordinal down to the partition, one at a time, each ready before the next. */
+  /**
+   * Updates one pod at a time, from the highest ordinal down to the partition.
+   */
   private void roll() {
     int partition =
         set.spec()
@@ -116,7 +117,9 @@ final class StatefulSetSync {
     store.delete(StoreWriter.STATEFUL_SET_CONTROLLER, pod.key(), same);
   }
 
-  /** Pods beyond the wanted number, the highest ordinal first. */
+  /**
+   * Returns the surplus pods, highest ordinal first.
+   */
   private List<StoredObject> condemned() {
     List<StoredObject> condemned = new ArrayList<>();
     for (StoredObject pod : store.list(Kinds.POD)) {

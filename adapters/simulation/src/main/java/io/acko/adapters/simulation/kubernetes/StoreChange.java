@@ -1,13 +1,14 @@
 package io.acko.adapters.simulation.kubernetes;
 
 /**
- * One change of the store.
- *
- * @param before the object before; the same as {@code after} where it was created
- * @param after the object after; of a deleted object, its last version
+ * One change in the store.
+ * @param before the previous object; equal to {@code after} for a create
+ * @param after the new object; the last version for a delete
  */
 public record StoreChange(Kind kind, StoreWriter by, StoredObject before, StoredObject after) {
-  /** What became of the object. */
+  /**
+   * The watch event type.
+   */
   public enum Kind {
     ADDED,
     MODIFIED,
@@ -22,7 +23,9 @@ public record StoreChange(Kind kind, StoreWriter by, StoredObject before, Stored
     return after.key().kind().equals(kindOfObject);
   }
 
-  /** Somebody who is told of every change as it happens. */
+  /**
+   * Receives every change synchronously.
+   */
   public interface Listener {
     void changed(StoreChange change);
   }

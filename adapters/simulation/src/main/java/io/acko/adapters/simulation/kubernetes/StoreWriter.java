@@ -2,7 +2,9 @@ package io.acko.adapters.simulation.kubernetes;
 
 import java.util.Locale;
 
-/** Who writes to the store. */
+/**
+ * The actor that made a write.
+ */
 public enum StoreWriter {
   USER,
   OPERATOR,

@@ -16,10 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of one object; never changes.
- *
- * <p>What users and controllers write of it is {@link #written}: metadata and spec as a document.
- * What the server adds stands beside it.
+ * An immutable version of an object. {@link #written} holds metadata and spec; server-managed
+ * fields are kept separately.
  */
 public final class StoredObject {
   private final ObjectKey key;
@@ -103,7 +101,9 @@ public final class StoredObject {
     return new ResourceVersion(Long.toString(version));
   }
 
-  /** How often what is wanted of it has changed; 0 where nobody counts. */
+  /**
+   * Returns {@code metadata.generation}, or 0 for kinds without one.
+   */
   public long generation() {
     return generation;
   }
@@ -112,7 +112,6 @@ public final class StoredObject {
     return deletedAt.isPresent();
   }
 
-  /** When it was marked for deletion. */
   public Optional<Instant> deletedAt() {
     return deletedAt;
   }
@@ -134,12 +133,16 @@ public final class StoredObject {
     return owner;
   }
 
-  /** The status of a pod; of anything else, that of a pod nobody has looked at. */
+  /**
+   * Returns the pod status, or {@link PodState#PENDING} for other kinds.
+   */
   public PodState pod() {
     return status instanceof PodState pod ? pod : PodState.PENDING;
   }
 
-  /** The status of a cluster; of anything else, an empty one. */
+  /**
+   * Returns the cluster status, or an empty status for other kinds.
+   */
   public ClusterStatus clusterStatus() {
     return status instanceof ObjectStatus.OfCluster(var known) ? known : ClusterStatus.NONE;
   }
@@ -174,7 +177,9 @@ public final class StoredObject {
     return (T) converted.computeIfAbsent(converter, _ -> converter.apply(this));
   }
 
-  /** The whole object as the API server would print it. */
+  /**
+   * Returns the object as the API server would serialize it.
+   */
   public JsonObject body() {
     JsonObject known = body;
     if (known == null) {
@@ -207,7 +212,9 @@ public final class StoredObject {
     return Optional.empty();
   }
 
-  /** The names of the claims that a pod mounts. */
+  /**
+   * Returns the names of the PVCs that a pod mounts.
+   */
   public List<String> claims() {
     return spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The latest changes, as etcd keeps them until it compacts: a watch can begin at any version of
- * this window, and a server that is behind serves one of it.
+ * The recent changes that etcd retains until compaction, used to resume watches and to serve stale
+ * reads.
  */
 final class WatchHistory implements StoreChange.Listener {
-  /** A real one keeps five minutes; a run's whole life is not much longer. */
+  /**
+   * The number of changes retained. A real API server retains five minutes.
+   */
   private static final int WINDOW = 100;
 
   private final World world;
@@ -38,12 +40,16 @@ final class WatchHistory implements StoreChange.Listener {
     }
   }
 
-  /** Whether everything after a version is still known; otherwise the API server says 410. */
+  /**
+   * Whether a watch can resume from this version. Otherwise the API server returns 410 Gone.
+   */
   boolean reaches(long version) {
     return version >= compacted;
   }
 
-  /** The newest version at a time, or the oldest that is still known. */
+  /**
+   * Returns the latest version at a time, or the oldest retained version.
+   */
   long versionAt(Instant time) {
     long version = compacted;
     for (Past past : window) {
@@ -63,7 +69,9 @@ final class WatchHistory implements StoreChange.Listener {
         .toList();
   }
 
-  /** All objects of a kind as they were at a version of the window. */
+  /**
+   * Lists the objects of a kind as of a retained version.
+   */
   Collection<StoredObject> list(String kind, long version) {
     TreeMap<ObjectKey, StoredObject> then = new TreeMap<>();
     store.list(kind).forEach(object -> then.put(object.key(), object));

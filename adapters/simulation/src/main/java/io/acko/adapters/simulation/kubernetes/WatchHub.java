@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Carries changes to watchers.
+ * Delivers changes to watchers with random delays.
  *
- * <p>One FIFO per kind and subscriber, each with a delay drawn by itself: order holds within a kind
- * and never across kinds. A stream may break and go on where it was, with what was told already
- * once more; where it was too long ago, it begins with a list again.
+ * <p>Order is preserved within a kind but not across kinds. A dropped watch resumes and may repeat
+ * events, or relists if its version was compacted.
  */
 public final class WatchHub {
   private static final Duration LONGEST_LIST = Duration.ofMillis(300);
@@ -41,62 +40,79 @@ public final class WatchHub {
     store.listen(change -> List.copyOf(feeds).forEach(feed -> feed.changed(change)));
   }
 
-  /** How far watchers may be behind from now on, of whatever kind. */
+  /**
+   * Sets the maximum delay for all kinds.
+   */
   public void delayUpTo(Duration longest) {
     longestDelay = longest;
     delays.clear();
   }
 
-  /** How far watchers of one kind may be behind from now on. */
+  /**
+   * Sets the maximum delay for one kind.
+   */
   public void delayUpTo(String kind, Duration longest) {
     delays.put(kind, longest);
   }
 
   /**
-   * From now on whoever connects reaches a server that is so far behind: it lists what was there
-   * then and tells of each change as much later, until that time has passed.
+   * Makes new connections reach an API server that lags by the given time.
    */
   public void connectToOneBehind(Duration lag) {
     behind = lag;
   }
 
-  /** How many of the versions told before are told again to whoever comes back to a stream. */
+  /**
+   * Sets how many versions a resumed watch repeats.
+   */
   public void repeat(int versions) {
     repeated = versions;
   }
 
-  /** Whether of several changes of one object that are under way only the last is told. */
+  /**
+   * Sets whether only the last of several pending changes of an object is delivered.
+   */
   public void coalesce(boolean on) {
     coalescing = on;
   }
 
-  /** Breaks every stream of a kind; each comes back after a while. */
+  /**
+   * Drops all watches of a kind. They reconnect after the given time.
+   */
   public void drop(String kind, Duration absence) {
     List.copyOf(feeds).stream()
         .filter(feed -> feed.kind.equals(kind))
         .forEach(feed -> feed.drop(absence));
   }
 
-  /** How often a stream was broken, after each of which everybody looks again. */
+  /**
+   * Returns the number of dropped watches.
+   */
   public int drops() {
     return drops;
   }
 
-  /** Lists a kind and follows it from there, until closed. */
+  /**
+   * Lists and watches a kind until the result is closed.
+   */
   public Feed follow(String kind, Watcher watcher) {
     Feed feed = new Feed(kind, watcher);
     world.after(chance.between(Duration.ZERO, LONGEST_LIST), feed::begin);
     return feed;
   }
 
-  /** Somebody who follows a kind. */
+  /**
+   * Receives the list and the changes of a kind.
+   */
   public interface Watcher {
     void listed(String kind, Collection<StoredObject> objects, long version);
 
     void changed(StoreChange change);
   }
 
-  /** One subscriber's stream of one kind. */
+  /**
+   * One watch of one kind.
+   */
   public final class Feed {
     private final String kind;
     private final Watcher watcher;
@@ -111,7 +127,9 @@ public final class WatchHub {
       this.watcher = watcher;
     }
 
-    /** Nothing is delivered any more, not even what is under way. */
+    /**
+     * Stops delivery, including of pending events.
+     */
     public void close() {
       open = false;
       feeds.remove(this);
@@ -147,10 +165,10 @@ public final class WatchHub {
       latest.clear();
       feeds.remove(this);
       world.note("watch", "dropped", kind);
-      world.after(absence, this::comeBack);
+      world.after(absence, this::reconnect);
     }
 
-    private void comeBack() {
+    private void reconnect() {
       if (!open || feeds.contains(this)) {
         return;
       }

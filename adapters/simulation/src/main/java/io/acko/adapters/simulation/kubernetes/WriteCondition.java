@@ -5,9 +5,13 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
-/** What a writer expects of the object it writes to; finding another is a conflict. */
+/**
+ * The optional UID and resourceVersion preconditions of a write.
+ */
 public record WriteCondition(Optional<Uid> uid, Optional<ResourceVersion> version) {
-  /** Whatever it is. */
+  /**
+   * No preconditions.
+   */
   public static final WriteCondition ANY = new WriteCondition(Optional.empty(), Optional.empty());
 
   public static WriteCondition of(WritePrecondition precondition) {

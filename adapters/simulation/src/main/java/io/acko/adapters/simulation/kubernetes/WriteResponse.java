@@ -3,16 +3,19 @@ package io.acko.adapters.simulation.kubernetes;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the API server answers to a write. */
+/**
+ * The API server's response to a write.
+ */
 public sealed interface WriteResponse {
   /**
-   * The write was accepted.
-   *
-   * @param changed false when the object was so already
+   * The write succeeded.
+   * @param changed false for a no-op
    */
   record Accepted(StoredObject object, boolean changed) implements WriteResponse {}
 
-  /** The write was refused, or the answer says so. */
+  /**
+   * An error response. With fault injection, the write may still have taken effect.
+   */
   record Rejected(int code, String reason, String message, Optional<Duration> retryAfter)
       implements WriteResponse {
     public static Rejected because(int code, String reason, String message) {
@@ -20,6 +23,8 @@ public sealed interface WriteResponse {
     }
   }
 
-  /** No answer came in time. */
+  /**
+   * A timeout or a connection failure.
+   */
   record NoResponse(String message) implements WriteResponse {}
 }

@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Observes from the caches of one operator process, by owner. */
+/**
+ * Reads a cluster and its objects from the informer caches of one operator process.
+ */
 final class CachedClusterObserver implements ClusterObserver {
   private static final Function<StoredObject, ClusterResource> RESOURCE =
       CachedClusterObserver::resource;
@@ -40,7 +42,7 @@ final class CachedClusterObserver implements ClusterObserver {
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     List<ObjectKind> missing = caches.missing();
     if (!missing.isEmpty()) {
-      return new ReadResult.Unknown<>("not listed yet: " + missing);
+      return new ReadResult.Unknown<>("caches not synced: " + missing);
     }
     return ReadResult.of(caches.get(ObjectKey.of(key))).map(stored -> view(stored));
   }
@@ -69,19 +71,23 @@ final class CachedClusterObserver implements ClusterObserver {
         .withHosts(hosts);
   }
 
-  /** Every host here has an address for the outside, and an administrator who wrote others. */
+  /**
+   * Every simulated Kubernetes node has an external address and the address annotations.
+   */
   private static Reading<KubernetesNodeAddresses> host(String name) {
     TreeMap<String, String> configured = new TreeMap<>();
     for (AccessAddressType channel : AccessAddressType.values()) {
       configured.put(channel.hostAnnotation(), name + "." + channel.addressSetting() + ".example");
     }
     return name.isEmpty()
-        ? new Reading.Unknown<>("it has no host yet")
+        ? new Reading.Unknown<>("the pod is not scheduled")
         : new Reading.Known<>(
             new KubernetesNodeAddresses(name, Optional.of(name + ".example"), configured));
   }
 
-  /** Claims have no owner, or they would go with it. */
+  /**
+   * PVCs have no owner reference, so they are matched by label.
+   */
   static boolean belongs(StoredObject part, StoredObject cluster) {
     return part.key().kind().equals(Kinds.CLAIM)
         ? part.key().namespace().equals(cluster.key().namespace())

@@ -1,23 +1,30 @@
 package io.acko.adapters.simulation.operator;
 
-/** When the process dies, counted in the writes that it has begun over all its lives. */
+/**
+ * Decides at which write the operator crashes. Writes are numbered across restarts.
+ */
 public interface CrashPlan {
-  /** It lives. */
   CrashPlan NEVER = _ -> Moment.NOT_NOW;
 
   Moment at(long write);
 
-  /** The process dies once, at one moment of the n-th write. */
+  /**
+   * Crashes once, at the n-th write.
+   */
   static CrashPlan once(long write, Moment moment) {
     return now -> now == write ? moment : Moment.NOT_NOW;
   }
 
-  /** A moment of a write. */
+  /**
+   * The point within a write at which the crash happens.
+   */
   enum Moment {
     NOT_NOW,
     /** Before the write is sent. */
     BEFORE,
-    /** After the write took effect, its answer unheard. */
+    /**
+     * After the write took effect, but before the response arrives.
+     */
     AFTER
   }
 }

@@ -5,32 +5,43 @@ import io.acko.application.reconcile.PortResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** A fault planted into the operator, to show that an oracle notices it. */
+/**
+ * A bug injected into the operator to verify that an oracle detects it.
+ */
 public interface InjectedBug {
-  /** The operator as it is. */
   InjectedBug NONE = new InjectedBug() {};
 
-  /** What is asked of the world instead. */
+  /**
+   * Returns the request to send instead.
+   */
   default PortRequest asked(PortRequest call) {
     return call;
   }
 
-  /** An answer made up without asking the world. */
+  /**
+   * Returns a fake response, in which case the request is not sent.
+   */
   default Optional<PortResponse> madeUp(PortRequest call) {
     return Optional.empty();
   }
 
-  /** Calls that are made besides, once this one has had its effect. */
+  /**
+   * Returns additional requests to send after this one.
+   */
   default List<PortRequest> besides(PortRequest call) {
     return List.of();
   }
 
-  /** Whether the process minds that it does not hold the lease any more. */
+  /**
+   * Whether the operator stops writing when it loses the lease.
+   */
   default boolean mindsTheLease() {
     return true;
   }
 
-  /** What the pass hears instead. */
+  /**
+   * Returns the response that the reconcile receives instead.
+   */
   default PortResponse heard(PortRequest call, PortResponse answer) {
     return answer;
   }

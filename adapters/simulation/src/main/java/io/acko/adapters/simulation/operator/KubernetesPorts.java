@@ -10,7 +10,9 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.spec.ClusterKey;
 import java.util.function.Consumer;
 
-/** The ports by which one process of the operator reaches Kubernetes, by whatever way. */
+/**
+ * The Kubernetes ports of one operator process.
+ */
 public interface KubernetesPorts {
   ClusterObserver observer();
 
@@ -26,12 +28,18 @@ public interface KubernetesPorts {
 
   EventRecorder notices();
 
-  /** The process ends. */
+  /**
+   * Called when the process ends.
+   */
   void close();
 
-  /** Connects each process anew. */
+  /**
+   * Creates the ports for each new process.
+   */
   interface Connector {
-    /** Ports that tell of every cluster whose view changed. */
+    /**
+     * Returns ports that call {@code onChange} when a cluster's cached state changes.
+     */
     KubernetesPorts connect(Consumer<ClusterKey> onChange);
   }
 }

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The clock of the operator's machine, which may be wrong, be set, or stand still. */
+/**
+ * The operator's clock, which can be skewed or stopped.
+ */
 public final class OperatorClock implements TimeSource {
   private final World world;
   private Duration ahead = Duration.ZERO;
@@ -22,7 +24,9 @@ public final class OperatorClock implements TimeSource {
     return stopped.orElseGet(() -> world.now().plus(ahead));
   }
 
-  /** Sets it so much ahead of the world, or behind it, and lets it go. */
+  /**
+   * Sets the offset from simulated time, and restarts the clock if it is stopped.
+   */
   public void set(Duration difference) {
     world.note("clock", "set", difference.toString());
     ahead = difference;
@@ -30,14 +34,18 @@ public final class OperatorClock implements TimeSource {
     settings++;
   }
 
-  /** Lets it stand still until it is set. */
+  /**
+   * Stops the clock until {@link #set} is called.
+   */
   public void stop() {
     world.note("clock", "stopped", "");
     stopped = Optional.of(now());
     settings++;
   }
 
-  /** How often it was set or stopped: between two different answers no times can be compared. */
+  /**
+   * Returns how often the clock was changed. Times are comparable only while this is constant.
+   */
   public int settings() {
     return settings;
   }

@@ -21,9 +21,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One life of the operator: the real loop, its passes run call by call on the event queue.
- *
- * <p>A call has its effect half way: a write may have happened before its process hears of it.
+ * One operator process. Runs the real reconcile loop with each port request as a separate event,
+ * so a write can take effect before its response arrives.
  */
 final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private static final Duration FASTEST = Duration.ofMillis(1);
@@ -36,9 +35,9 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
   private final Map<ClusterKey, PortRequest> decided = new TreeMap<>();
-  private Instant asleepUntil = Instant.MIN;
+  private Instant pausedUntil = Instant.MIN;
   private boolean alive = true;
-  private boolean overtaken;
+  private boolean replaced;
   private long wakes;
 
   OperatorInstance(SimulatedOperator operator, Reconciler reconciliation, OperatorWiring wiring) {
@@ -73,7 +72,9 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
   }
 
-  /** Runs the pass call by call instead of at once. */
+  /**
+   * Runs the reconcile one request at a time.
+   */
   @Override
   public void start(ClusterKey key, Runnable pass) {
     operator.watches().forEach(watch -> watch.passBegan(key));
@@ -84,7 +85,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   public void wakeAt(Instant at, Runnable wake) {
     long mine = ++wakes;
     Instant now = operator.clock().now();
-    // Never before the time: a part of a millisecond is a whole one.
+    // Round up, so that the timer never fires early.
     Duration wait = at.isAfter(now) ? Duration.between(now, at).plusMillis(1) : Duration.ZERO;
     after(
         wait,
@@ -133,12 +134,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       return;
     }
     operator.sabotage().besides(call).forEach(other -> perform(key, other));
-    Runnable hear = () -> hear(key, pass, call, operator.sabotage().heard(call, answer));
+    Runnable deliver = () -> deliver(key, pass, call, operator.sabotage().heard(call, answer));
     Duration wait = queued(call);
     if (wait.isZero()) {
-      later(hear);
+      later(deliver);
     } else {
-      after(wait, hear);
+      after(wait, deliver);
     }
   }
 
@@ -158,12 +159,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
         : Duration.ZERO;
   }
 
-  private void hear(ClusterKey key, ReconcileRun pass, PortRequest call, PortResponse answer) {
+  private void deliver(ClusterKey key, ReconcileRun pass, PortRequest call, PortResponse answer) {
     try {
       pass.feed(answer, operator.clock().now());
-    } catch (RuntimeException mistake) {
-      world.note("operator", "mistake", call + " answered " + answer + ": " + mistake);
-      finished(key, pass.abort(String.valueOf(mistake), operator.clock().now()));
+    } catch (RuntimeException error) {
+      world.note("operator", "exception", call + " returned " + answer + ": " + error);
+      finished(key, pass.abort(String.valueOf(error), operator.clock().now()));
       return;
     }
     proceed(key, pass);
@@ -179,12 +180,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void after(Duration wait, Runnable action) {
-    world.after(wait, () -> onceAwake(action));
+    world.after(wait, () -> whenResumed(action));
   }
 
-  private void onceAwake(Runnable action) {
-    if (alive && world.now().isBefore(asleepUntil)) {
-      world.at(asleepUntil, () -> onceAwake(action));
+  private void whenResumed(Runnable action) {
+    if (alive && world.now().isBefore(pausedUntil)) {
+      world.at(pausedUntil, () -> whenResumed(action));
     } else if (alive) {
       action.run();
     }
@@ -192,18 +193,22 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
   void pauseFor(Duration length) {
     world.note("operator", "paused", length.toString());
-    asleepUntil = world.now().plus(length);
+    pausedUntil = world.now().plus(length);
   }
 
-  /** Another process has taken over; this one does not know yet. */
+  /**
+   * Marks this process as replaced by a new leader.
+   */
   void leave() {
     end();
-    overtaken = true;
+    replaced = true;
   }
 
-  /** Does what it was about to do when it fell asleep, if another took over meanwhile. */
+  /**
+   * Sends the writes that were pending when this former leader was paused.
+   */
   void writeLate() {
-    if (overtaken) {
+    if (replaced) {
       decided.forEach(
           (key, call) -> {
             if (isWrite(call)) {

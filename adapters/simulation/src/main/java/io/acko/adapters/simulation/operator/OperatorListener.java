@@ -5,26 +5,33 @@ import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/** Somebody who sees everything that an operator does. */
+/**
+ * Observes everything that the simulated operator does.
+ */
 public interface OperatorListener {
-  /** A pass begins. */
   default void passBegan(ClusterKey key) {}
 
-  /** The world answered a call of a pass. */
+  /**
+   * Called when a port request has been executed.
+   */
   default void answered(ClusterKey key, PortRequest call, PortResponse answer) {}
 
-  /** A pass came to its end. */
   default void passEnded(ClusterKey key, ReconcileRunResult end) {}
 
-  /** A process that was overtaken in its sleep does now what it had decided long ago. */
+  /**
+   * Called before a paused former leader sends a pending write.
+   */
   default void lateWriteBegan(ClusterKey key) {}
 
-  /** It has done it. */
   default void lateWriteEnded(ClusterKey key) {}
 
-  /** The process died; passes under way never end. */
+  /**
+   * Called when the process dies. Running reconciles do not finish.
+   */
   default void died() {}
 
-  /** No process of this build is started any more. */
+  /**
+   * Called when the given operator version is replaced.
+   */
   default void upgradedFrom(String version) {}
 }

@@ -26,7 +26,9 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.util.function.Consumer;
 
-/** The ports of one operator process over the simulated world; its caches begin empty. */
+/**
+ * The simulated ports of one operator process. Its caches start empty.
+ */
 public final class OperatorProcess implements KubernetesPorts {
   private final World world;
   private final ObjectStore store;
@@ -43,7 +45,9 @@ public final class OperatorProcess implements KubernetesPorts {
   private final StoreClusterEditor editor;
   private final StoreTemplateRepository templates;
 
-  /** A process that is told of every cluster whose view changed. */
+  /**
+   * Creates ports that call {@code onChange} when a cluster's cached state changes.
+   */
   public OperatorProcess(
       World world,
       SimulatedKubernetes kubernetes,
@@ -54,7 +58,7 @@ public final class OperatorProcess implements KubernetesPorts {
     this.store = kubernetes.store();
     this.fabric = fabric;
     this.leadership = leadership;
-    caches = new Informers(kubernetes.watches(), object -> tell(object, onChange));
+    caches = new Informers(kubernetes.watches(), object -> enqueue(object, onChange));
     writer = new StoreResourceWriter(kubernetes.front());
     latest = new StoreLiveVersionReader(kubernetes.front());
     surveyor = new StoreUnwatchedResourceReader(kubernetes);
@@ -67,7 +71,7 @@ public final class OperatorProcess implements KubernetesPorts {
     notices = new StoreEventRecorder(kubernetes.front());
   }
 
-  private static void tell(StoredObject object, Consumer<ClusterKey> onChange) {
+  private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {
     String namespace = object.key().namespace();
     if (object.key().kind().equals(Kinds.CLUSTER)) {
       onChange.accept(new ClusterKey(namespace, object.key().name()));
@@ -78,14 +82,15 @@ public final class OperatorProcess implements KubernetesPorts {
     }
   }
 
-  /** Its caches see all that is there at this moment, however far behind they were. */
+  /**
+   * Syncs all caches with the store immediately.
+   */
   public void seeAtOnce() {
     for (ObjectKind kind : ObjectKind.followed()) {
       caches.listed(kind.kind(), store.list(kind.kind()), store.version());
     }
   }
 
-  /** Its caches follow no more. */
   @Override
   public void close() {
     caches.close();

@@ -2,11 +2,15 @@ package io.acko.adapters.simulation.operator;
 
 import io.acko.application.port.runtime.LeaderStatus;
 
-/** The right to write, which a scenario gives and takes. */
+/**
+ * The leader lease, controlled by the scenario.
+ */
 public final class SimulatedLease implements LeaderStatus {
   private boolean held = true;
 
-  /** Gives or takes the lease. */
+  /**
+   * Grants or revokes the lease.
+   */
   public void hold(boolean now) {
     held = now;
   }

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** An operator that lives, dies and is started again with nothing in its memory. */
+/**
+ * Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes.
+ */
 public final class SimulatedOperator {
   private final World world;
   private final SimulatedKubernetes kubernetes;
@@ -24,12 +26,12 @@ public final class SimulatedOperator {
   private final SimulatedLease lease = new SimulatedLease();
   private final OperatorClock clock;
   private final List<OperatorListener> watches = new ArrayList<>();
-  private Optional<OperatorInstance> life = Optional.empty();
-  private int sleepers;
+  private Optional<OperatorInstance> instance = Optional.empty();
+  private int pausedLeaders;
   private CrashPlan crashes = CrashPlan.NEVER;
   private InjectedBug sabotage = InjectedBug.NONE;
   private final Duration downtime = Duration.ofSeconds(3);
-  private KubernetesPorts.Connector connector = this::atThePorts;
+  private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
   private AerospikeInfoReader probe;
   private Supplier<Duration> slowness = () -> Duration.ZERO;
@@ -48,12 +50,13 @@ public final class SimulatedOperator {
     return lease;
   }
 
-  /** The clock that it goes by. */
   public OperatorClock clock() {
     return clock;
   }
 
-  /** How much longer each call takes than it would by itself. */
+  /**
+   * Adds latency to every port request.
+   */
   public void slowDownBy(Supplier<Duration> latency) {
     slowness = latency;
   }
@@ -66,48 +69,54 @@ public final class SimulatedOperator {
     crashes = plan;
   }
 
-  /** Plants a fault. */
   public void sabotage(InjectedBug planted) {
     sabotage = planted;
   }
 
   public boolean isAlive() {
-    return life.isPresent();
+    return instance.isPresent();
   }
 
-  /** Starts a fresh process. */
   public void start() {
-    if (life.isEmpty()) {
+    if (instance.isEmpty()) {
       world.note("operator", "started", "");
       Reconciler reconciliation = new Reconciler(version, CircuitBreakerConfig.DEFAULT);
-      life = Optional.of(new OperatorInstance(this, reconciliation, wiring));
+      instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
     }
   }
 
-  /** Ends the process where it is, and starts another later. */
+  /**
+   * Kills the process and starts a new one after a delay.
+   */
   public void crash() {
-    if (life.isPresent()) {
+    if (instance.isPresent()) {
       world.note("operator", "died", "");
-      life.get().end();
-      life = Optional.empty();
+      instance.get().end();
+      instance = Optional.empty();
       watches.forEach(OperatorListener::died);
       world.after(downtime, this::start);
     }
   }
 
-  /** Ends the process; the next is of another build, for which every input is new. */
+  /**
+   * Restarts the operator with a new version.
+   */
   public void upgrade() {
     watches.forEach(watch -> watch.upgradedFrom(version));
     version += "+";
     crash();
   }
 
-  /** From now on processes reach Kubernetes by this way instead of directly. */
+  /**
+   * Replaces the Kubernetes ports of future processes.
+   */
   public void connectBy(KubernetesPorts.Connector way) {
     connector = way;
   }
 
-  /** From now on processes ask this of the servers, instead of the simulated ones themselves. */
+  /**
+   * Replaces the Aerospike info reader of future processes.
+   */
   public void probeBy(AerospikeInfoReader own) {
     probe = own;
   }
@@ -125,55 +134,62 @@ public final class SimulatedOperator {
     return connector.connect(onChange);
   }
 
-  private KubernetesPorts atThePorts(Consumer<ClusterKey> onChange) {
+  private KubernetesPorts inMemoryPorts(Consumer<ClusterKey> onChange) {
     return new OperatorProcess(world, kubernetes, fabric, leadership(), onChange);
   }
 
-  /** The lease, unless the operator is one that does not mind it. */
+  /**
+   * Returns the lease, unless an injected bug ignores it.
+   */
   LeaderStatus leadership() {
     return () -> lease.holds() || !sabotage.mindsTheLease();
   }
 
-  /** The process stands still for a while, and goes on as if no time had passed. */
+  /**
+   * Pauses the process, as a long garbage collection would.
+   */
   public void pause(Duration length) {
-    life.ifPresent(one -> one.pauseFor(length));
+    instance.ifPresent(one -> one.pauseFor(length));
   }
 
   /**
-   * The process stands still for so long that another takes over. What it had decided to write when
-   * it stopped, it writes when it wakes, since it had asked for its lease just before; then it
-   * ends.
+   * Pauses the process until a new leader takes over. On resuming, it sends its pending writes and
+   * exits.
    */
   public void overtakeAfter(Duration lease, Duration pause) {
-    life.ifPresent(
+    instance.ifPresent(
         old -> {
           old.pauseFor(pause);
           world.after(lease, () -> overtake(old));
-          sleepers++;
+          pausedLeaders++;
           world.after(pause, () -> wake(old));
         });
   }
 
   private void wake(OperatorInstance old) {
     old.writeLate();
-    sleepers--;
+    pausedLeaders--;
   }
 
-  /** Whether a process stands still that may yet do what it decided before it was overtaken. */
+  /**
+   * Whether a paused former leader may still send a delayed write.
+   */
   public boolean mayWriteLate() {
-    return sleepers > 0;
+    return pausedLeaders > 0;
   }
 
-  /** The calls that the process is about to make. */
+  /**
+   * Returns the requests that the process is about to send.
+   */
   public List<PortRequest> decided() {
-    return life.map(OperatorInstance::decided).orElse(List.of());
+    return instance.map(OperatorInstance::decided).orElse(List.of());
   }
 
   private void overtake(OperatorInstance old) {
-    if (life.equals(Optional.of(old))) {
+    if (instance.equals(Optional.of(old))) {
       world.note("operator", "overtaken", "");
       old.leave();
-      life = Optional.empty();
+      instance = Optional.empty();
       watches.forEach(OperatorListener::died);
       start();
     }

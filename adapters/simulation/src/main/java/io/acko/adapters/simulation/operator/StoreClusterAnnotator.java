@@ -11,7 +11,9 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/** Annotates clusters in the store, as the user who runs a command does. */
+/**
+ * Annotates clusters in the store on behalf of the CLI user.
+ */
 final class StoreClusterAnnotator implements ClusterAnnotator {
   private final ObjectStore store;
 

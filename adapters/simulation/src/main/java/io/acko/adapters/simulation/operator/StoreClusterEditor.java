@@ -10,7 +10,9 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
-/** Changes clusters in the store, as the user who runs a command does. */
+/**
+ * Edits clusters in the store on behalf of the CLI user.
+ */
 final class StoreClusterEditor implements ClusterEditor {
   private final ObjectStore store;
 

@@ -17,7 +17,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the store as a user's tool reads the API server. */
+/**
+ * Reads clusters and their events from the store, for the CLI.
+ */
 final class StoreClusterReader implements ClusterReader {
   private final ObjectStore store;
 
@@ -45,11 +47,11 @@ final class StoreClusterReader implements ClusterReader {
         store.list(Kinds.EVENT).stream()
             .map(StoredObject::written)
             .filter(event -> event.text("regarding").equals(Optional.of(uid)))
-            .map(StoreClusterReader::told)
+            .map(StoreClusterReader::toEvent)
             .toList());
   }
 
-  private static Event told(JsonObject event) {
+  private static Event toEvent(JsonObject event) {
     return new Event(
         event.text("type").equals(Optional.of("Warning"))
             ? ClusterEvent.Severity.WARNING

@@ -10,7 +10,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 
-/** Keeps notices as events whose names follow from what they tell, so that none is told twice. */
+/**
+ * Stores events under names derived from their deduplication key.
+ */
 final class StoreEventRecorder implements EventRecorder {
   private final FaultInjectingApi front;
 

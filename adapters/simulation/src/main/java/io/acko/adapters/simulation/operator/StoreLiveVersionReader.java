@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads the store itself, however far behind the caches are. */
+/**
+ * Reads resourceVersions from the store, bypassing the caches.
+ */
 final class StoreLiveVersionReader implements LiveVersionReader {
   private final FaultInjectingApi front;
   private final ObjectStore store;

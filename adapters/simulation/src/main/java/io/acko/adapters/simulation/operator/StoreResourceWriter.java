@@ -29,7 +29,9 @@ import java.util.function.UnaryOperator;
 
 /** Runs the operator's steps against the store. */
 final class StoreResourceWriter implements ResourceWriter {
-  /** How soon a budget that allows no eviction is asked again. */
+  /**
+   * The retry delay after a PDB rejects an eviction.
+   */
   private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
 
   private final FaultInjectingApi front;
@@ -43,23 +45,23 @@ final class StoreResourceWriter implements ResourceWriter {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     return switch (step) {
       case Step.Apply(var manifest, var uid, var version) ->
-          strangerApart(owner, key, apply(key, manifest.body(), new WriteCondition(uid, version)));
-      case Step.PatchMetadata(var _, MetadataPatch amendment, WritePrecondition precondition) ->
-          lost(
-              amendment,
-              gone(WriteResponseMapper.of(amend(key, amendment, precondition)), superseded(key)));
+          checkOwner(owner, key, apply(key, manifest.body(), new WriteCondition(uid, version)));
+      case Step.PatchMetadata(var _, MetadataPatch patch, WritePrecondition precondition) ->
+          conflictIfUnchanged(
+              patch,
+              ifNotFound(WriteResponseMapper.of(amend(key, patch, precondition)), superseded(key)));
       case Step.Delete(var _, WritePrecondition precondition, var _) ->
-          gone(WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
+          ifNotFound(WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
       case Step.Scale(var _, var _, int replicas, WritePrecondition precondition, var _) ->
-          gone(WriteResponseMapper.of(rescale(key, replicas, precondition)), superseded(key));
+          ifNotFound(WriteResponseMapper.of(rescale(key, replicas, precondition)), superseded(key));
       case Step.RecordConfigHash mark ->
-          gone(WriteResponseMapper.of(mark(key, mark)), superseded(key));
+          ifNotFound(WriteResponseMapper.of(mark(key, mark)), superseded(key));
       case Step.Annotate annotate ->
-          gone(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
-      case Step.SetReadinessGate vouch ->
-          gone(WriteResponseMapper.of(vouch(key, vouch)), superseded(key));
-      case Step.RestartPod(var _, WritePrecondition precondition, var _, Step.Method manner) ->
-          gone(taken(key, precondition, manner), superseded(key));
+          ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
+      case Step.SetReadinessGate setGate ->
+          ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
+      case Step.RestartPod(var _, WritePrecondition precondition, var _, Step.Method method) ->
+          ifNotFound(disrupt(key, precondition, method), superseded(key));
     };
   }
 
@@ -67,7 +69,7 @@ final class StoreResourceWriter implements ResourceWriter {
   public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
     if (!front.store().get(key).map(StoredObject::uid).equals(step.expected())) {
-      return Optional.empty(); // An API server tells a conflict before it looks at the content.
+      return Optional.empty(); // The API server reports a conflict before it validates.
     }
     return front
         .store()
@@ -86,14 +88,14 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   /**
-   * A name that our own earlier write took is a lost race; one that a stranger has is in the way.
+   * AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one.
    */
-  private StepOutcome strangerApart(ClusterResource owner, ObjectKey key, WriteResponse answer) {
-    boolean taken =
+  private StepOutcome checkOwner(ClusterResource owner, ObjectKey key, WriteResponse answer) {
+    boolean disrupt =
         answer instanceof WriteResponse.Rejected refused
             && refused.reason().equals("AlreadyExists");
     boolean strange =
-        taken
+        disrupt
             && front
                 .store()
                 .get(key)
@@ -102,7 +104,7 @@ final class StoreResourceWriter implements ResourceWriter {
     return strange
         ? new StepOutcome.Failed(
             new Failure.Rejected(
-                FailureReason.CONFLICTING_OWNER, key + " exists and belongs to somebody else"))
+                FailureReason.CONFLICTING_OWNER, key + " exists and has a different owner"))
         : WriteResponseMapper.of(answer);
   }
 
@@ -142,8 +144,8 @@ final class StoreResourceWriter implements ResourceWriter {
         key, step.precondition(), written -> annotated(written, step.annotation(), step.value()));
   }
 
-  private WriteResponse vouch(ObjectKey key, Step.SetReadinessGate vouch) {
-    WriteCondition same = new WriteCondition(Optional.of(vouch.uid()), Optional.empty());
+  private WriteResponse setGate(ObjectKey key, Step.SetReadinessGate setGate) {
+    WriteCondition same = new WriteCondition(Optional.of(setGate.uid()), Optional.empty());
     return front.write(
         Verb.STATUS,
         key,
@@ -160,7 +162,7 @@ final class StoreResourceWriter implements ResourceWriter {
                         .get(key)
                         .map(StoredObject::pod)
                         .orElse(PodState.PENDING)
-                        .gated(vouch.holds())));
+                        .gated(setGate.holds())));
   }
 
   private static JsonObject marked(JsonObject pod, Step.RecordConfigHash mark) {
@@ -175,9 +177,9 @@ final class StoreResourceWriter implements ResourceWriter {
         metadata.with("annotations", metadata.map("annotations").with(name, JsonValue.of(value))));
   }
 
-  private StepOutcome taken(ObjectKey key, WritePrecondition precondition, Step.Method manner) {
-    return switch (manner) {
-      case EVICTED -> kept(evict(key, precondition));
+  private StepOutcome disrupt(ObjectKey key, WritePrecondition precondition, Step.Method method) {
+    return switch (method) {
+      case EVICTED -> deferIfProtected(evict(key, precondition));
       case DELETED -> WriteResponseMapper.of(delete(key, precondition));
     };
   }
@@ -191,8 +193,7 @@ final class StoreResourceWriter implements ResourceWriter {
         () -> new EvictionApi(front.store()).evict(StoreWriter.OPERATOR, key, expected));
   }
 
-  /** A pod that a budget protects is for somebody else to let go. */
-  private static StepOutcome kept(WriteResponse answer) {
+  private static StepOutcome deferIfProtected(WriteResponse answer) {
     return answer instanceof WriteResponse.Rejected refused
             && refused.reason().equals(EvictionApi.PROTECTED)
         ? new StepOutcome.Deferred(refused.message(), BUDGET_PAUSE)
@@ -200,13 +201,13 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   /**
-   * Taking an annotation away is tested by its value; the status write before it moved the version.
-   * Putting one there rests on nothing else of the resource.
+   * Annotation removal checks the value instead of the resourceVersion, which the preceding status
+   * write has changed.
    */
   private WriteResponse amend(
-      ObjectKey key, MetadataPatch amendment, WritePrecondition precondition) {
+      ObjectKey key, MetadataPatch patch, WritePrecondition precondition) {
     WriteCondition expected =
-        amendment instanceof MetadataPatch.RemoveAnnotation
+        patch instanceof MetadataPatch.RemoveAnnotation
             ? new WriteCondition(Optional.of(precondition.uid()), Optional.empty())
             : WriteCondition.of(precondition);
     return front.write(
@@ -216,14 +217,14 @@ final class StoreResourceWriter implements ResourceWriter {
         () ->
             front
                 .store()
-                .edit(StoreWriter.OPERATOR, key, expected, written -> amended(written, amendment)));
+                .edit(StoreWriter.OPERATOR, key, expected, written -> amended(written, patch)));
   }
 
-  private static JsonObject amended(JsonObject written, MetadataPatch amendment) {
+  private static JsonObject amended(JsonObject written, MetadataPatch patch) {
     JsonObject metadata = written.map("metadata");
     TreeSet<String> finalizers = new TreeSet<>(metadata.list("finalizers").texts());
     JsonObject changed =
-        switch (amendment) {
+        switch (patch) {
           case MetadataPatch.AddFinalizer(String finalizer) -> {
             finalizers.add(finalizer);
             yield metadata.with("finalizers", JsonArray.ofTexts(List.copyOf(finalizers)));
@@ -242,23 +243,27 @@ final class StoreResourceWriter implements ResourceWriter {
     return written.with("metadata", changed);
   }
 
-  /** An object that is not there is gone; an answer of any other kind says nothing of that. */
-  private static StepOutcome gone(StepOutcome outcome, StepOutcome instead) {
+  /**
+   * Replaces a NotFound failure with the given outcome.
+   */
+  private static StepOutcome ifNotFound(StepOutcome outcome, StepOutcome instead) {
     return outcome instanceof StepOutcome.Failed(Failure failure)
             && failure.reason() == FailureReason.NOT_FOUND
         ? instead
         : outcome;
   }
 
-  /** An annotation that does not have the handled value any more is a new wish. */
-  private static StepOutcome lost(MetadataPatch amendment, StepOutcome outcome) {
-    return amendment instanceof MetadataPatch.RemoveAnnotation
+  /**
+   * An annotation whose value has changed is a new request.
+   */
+  private static StepOutcome conflictIfUnchanged(MetadataPatch patch, StepOutcome outcome) {
+    return patch instanceof MetadataPatch.RemoveAnnotation
             && outcome instanceof StepOutcome.Unchanged
-        ? new StepOutcome.Conflict("the annotation has another value")
+        ? new StepOutcome.Conflict("the annotation has a different value")
         : outcome;
   }
 
   private static StepOutcome superseded(ObjectKey key) {
-    return new StepOutcome.Conflict(key + " is gone");
+    return new StepOutcome.Conflict(key + " no longer exists");
   }
 }

@@ -34,7 +34,7 @@ final class StoreStatusWriter implements StatusWriter {
                 same,
                 () -> front.store().updateStatus(StoreWriter.OPERATOR, key, same, next)));
     return outcome instanceof StepOutcome.Failed && front.store().get(key).isEmpty()
-        ? new StepOutcome.Conflict(key + " is gone")
+        ? new StepOutcome.Conflict(key + " no longer exists")
         : outcome;
   }
 }

@@ -11,7 +11,9 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds templates in the store; they belong to no namespace. */
+/**
+ * Reads the cluster-scoped templates from the store.
+ */
 final class StoreTemplateRepository implements TemplateRepository {
   private final ObjectStore store;
 
@@ -19,7 +21,9 @@ final class StoreTemplateRepository implements TemplateRepository {
     this.store = store;
   }
 
-  /** The clusters that refer to a template; none to any other object. */
+  /**
+   * Returns the clusters that reference the object, if it is a template.
+   */
   List<ClusterKey> users(ObjectKey template) {
     return template.kind().equals(Kinds.TEMPLATE)
         ? store.list(Kinds.CLUSTER).stream()

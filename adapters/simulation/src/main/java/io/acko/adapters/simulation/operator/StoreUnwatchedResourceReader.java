@@ -14,7 +14,9 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.Collections;
 import java.util.TreeMap;
 
-/** Looks up in the store. Every kind is known there, and every volume reached from everywhere. */
+/**
+ * Reads unwatched resources from the store. All CRDs are installed and no volume is node-local.
+ */
 final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
 
@@ -30,7 +32,7 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
         objects,
         inquiry.machines()
             ? new Reading.Known<>(kubernetes.openHosts())
-            : new Reading.Unknown<>("not asked"),
+            : new Reading.Unknown<>("not requested"),
         Collections.emptySortedMap());
   }
 

@@ -12,7 +12,9 @@ import io.acko.domain.plan.StepOutcome.Done;
 import io.acko.domain.plan.StepOutcome.Failed;
 import io.acko.domain.plan.StepOutcome.Unchanged;
 
-/** Reads the API server's answers as the core understands them. */
+/**
+ * Converts API server responses to step outcomes.
+ */
 final class WriteResponseMapper {
   private WriteResponseMapper() {}
 

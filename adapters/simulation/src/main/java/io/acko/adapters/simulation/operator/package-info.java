@@ -1,8 +1,6 @@
 /**
- * The operator itself inside the simulated world: its real loop and passes, driven as events.
- *
- * <p>Every call of a pass is an event of its own, so the world moves, or the process dies, between
- * any two of them.
+ * Runs the real reconcile loop inside the simulation. Each port request is a separate event, so
+ * state can change, or the process can crash, between any two requests.
  */
 @NullMarked
 package io.acko.adapters.simulation.operator;

@@ -13,14 +13,18 @@ import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 
-/** Plays acts on a cluster. */
+/**
+ * Schedules and executes random {@link ScenarioAction}s.
+ */
 final class ActionRunner {
   private static final int MOST_PODS = 5;
 
-  /** Its namespace has two copies, and a cluster of one would hold one. */
+  /**
+   * The replication factor is 2.
+   */
   private static final int FEWEST_PODS = 2;
 
-  private static final List<ScenarioAction> ACTS = List.of(ScenarioAction.values());
+  private static final List<ScenarioAction> ACTIONS = List.of(ScenarioAction.values());
 
   private final World world;
   private final FaultScheduler decider;
@@ -39,22 +43,24 @@ final class ActionRunner {
     this.chance = world.seed().stream("drama");
   }
 
-  /** Plans so many acts at random times within a while. */
-  void plan(int acts, Duration within) {
-    decider.plan("actions", acts, () -> drawn(within), this::play);
+  /**
+   * Schedules the given number of actions at random times.
+   */
+  void plan(int count, Duration within) {
+    decider.plan("actions", count, () -> drawn(within), this::play);
   }
 
   private Planned drawn(Duration within) {
-    ScenarioAction act = ACTS.get(chance.below(ACTS.size()));
-    return new Planned(act.name(), chance.between(Duration.ZERO, within));
+    ScenarioAction action = ACTIONS.get(chance.below(ACTIONS.size()));
+    return new Planned(action.name(), chance.between(Duration.ZERO, within));
   }
 
   private void play(ScheduledAction turn) {
     turn.begins();
-    ScenarioAction act = ScenarioAction.valueOf(turn.what());
-    world.note("actions", "act", act.name());
+    ScenarioAction action = ScenarioAction.valueOf(turn.what());
+    world.note("actions", "act", action.name());
     turns++;
-    switch (act) {
+    switch (action) {
       case GROW,
           SHRINK,
           CHANGE_LABELS,
@@ -64,7 +70,7 @@ final class ActionRunner {
           FIX_SPEC,
           PAUSE,
           RESUME ->
-          rewrite(act);
+          rewrite(action);
       case FORCE -> user.force();
       case RECREATE -> recreate();
       case FAIL_STATEFULSET_WRITES ->
@@ -83,9 +89,9 @@ final class ActionRunner {
     return turn.number("writes", () -> 1 + chance.below(most));
   }
 
-  private void rewrite(ScenarioAction act) {
+  private void rewrite(ScenarioAction action) {
     SpecBuilder sheet = user.sheet();
-    switch (act) {
+    switch (action) {
       case GROW -> sheet.size(Math.min(MOST_PODS, sheet.size() + 1));
       case SHRINK -> sheet.size(sheet.size() > FEWEST_PODS ? sheet.size() - 1 : sheet.size());
       case CHANGE_LABELS -> sheet.label("team", "t" + turns);
@@ -95,7 +101,7 @@ final class ActionRunner {
       case FIX_SPEC -> sheet.enterprise(false);
       case PAUSE -> sheet.paused(true);
       case RESUME -> sheet.paused(false);
-      default -> throw new IllegalArgumentException(act.name());
+      default -> throw new IllegalArgumentException(action.name());
     }
     if (!user.cluster().map(StoredObject::terminating).orElse(false)) {
       user.applySheet();

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Creation, growth with a change that restarts every pod, a shrink, a broken spec, a force, the
- * mended spec: each at its time.
+ * A fixed sequence: create, scale up with a rolling restart, scale down, invalid spec,
+ * force-reconcile, valid spec.
  */
 final class BasicWorkload {
   private static final Duration PATIENCE = Duration.ofMinutes(20);

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Calls that go wrong for a while or so many times. */
+/**
+ * API faults that last for a number of calls, or until the returned callback runs.
+ */
 final class CallFaults implements FaultInjectingApi.FaultSource {
   private int timeouts;
   private int resets;
@@ -17,36 +19,48 @@ final class CallFaults implements FaultInjectingApi.FaultSource {
   private boolean cutOff;
   private final Map<String, ApiFault> byKind = new TreeMap<>();
 
-  /** Lets so many of the next calls end at a gateway, after they took effect. */
+  /**
+   * Makes the next calls take effect but return 504.
+   */
   void gatewayTimeouts(int times) {
     timeouts = times;
   }
 
-  /** Lets the connection end under so many of the next calls, before or after they took effect. */
+  /**
+   * Resets the connection of the next calls, before or after they take effect.
+   */
   void resets(int times, boolean late) {
     resets = times;
     lateReset = late;
   }
 
-  /** Takes the operator's rights away, until what is returned has run. */
+  /**
+   * Rejects all writes with 403.
+   */
   Runnable forbid() {
     forbidden = true;
     return () -> forbidden = false;
   }
 
-  /** Every write of a kind is answered so, until what is returned has run. */
+  /**
+   * Fails all writes of one kind.
+   */
   Runnable refuse(String kind, ApiFault fault) {
     byKind.put(kind, fault);
     return () -> byKind.remove(kind);
   }
 
-  /** No read is answered, until what is returned has run. */
+  /**
+   * Makes reads time out.
+   */
   Runnable failReads() {
     unreadable = true;
     return () -> unreadable = false;
   }
 
-  /** Nothing arrives, until what is returned has run. */
+  /**
+   * Makes all calls time out.
+   */
   Runnable cutOff() {
     cutOff = true;
     return () -> cutOff = false;

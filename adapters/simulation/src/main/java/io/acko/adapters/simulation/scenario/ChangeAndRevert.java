@@ -10,7 +10,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 
-/** A user who wants something else of a cluster at rest, and then the same as before. */
+/**
+ * Changes the spec of a stable cluster, reverts it, and compares the result.
+ */
 final class ChangeAndRevert {
   private static final double SHARE = 0.2;
   private static final String CLAIMS = Kinds.CLAIM + "/";
@@ -25,7 +27,9 @@ final class ChangeAndRevert {
     this.chance = stage.world().seed().stream("excursion");
   }
 
-  /** Goes there and back in one run of five, and lets that be judged. */
+  /**
+   * Runs the check in one of five runs.
+   */
   void makeNowAndThen(Runnable afterwards) {
     if (chance.happens(SHARE)) {
       make();
@@ -37,13 +41,13 @@ final class ChangeAndRevert {
     RevertOracle back = jury.thereAndBack();
     JsonObject spec = stage.user().cluster().orElseThrow().spec();
     back.leave(picture());
-    want(other(spec));
-    want(spec);
+    applyAndAwait(other(spec));
+    applyAndAwait(spec);
     back.requireBack(picture());
   }
 
-  private void want(JsonObject spec) {
-    stage.world().note("user", "wants", "something else");
+  private void applyAndAwait(JsonObject spec) {
+    stage.world().note("user", "wants", "a different spec");
     stage
         .kubernetes()
         .store()
@@ -55,7 +59,9 @@ final class ChangeAndRevert {
     jury.stability().requireWithin(ConvergenceDeadline.of(stage));
   }
 
-  /** One thing of the spec is another: its size, its image, a label or a setting. */
+  /**
+   * Changes the size, the image, a label or a configuration parameter.
+   */
   private JsonObject other(JsonObject spec) {
     return switch (chance.below(4)) {
       case 0 ->

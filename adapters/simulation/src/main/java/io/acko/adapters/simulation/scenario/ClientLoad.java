@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A client that writes all the time, through whichever server it happens to reach. */
+/**
+ * An Aerospike client that writes continuously through random nodes.
+ */
 public final class ClientLoad {
   private static final int KEYS = 40;
   private static final Duration PAUSE = Duration.ofMillis(1_500);
@@ -30,7 +32,9 @@ public final class ClientLoad {
     this(stage, NAMESPACE, KEYS, PAUSE, "load");
   }
 
-  /** A client of one namespace that goes round among so many keys and rests after each write. */
+  /**
+   * Creates a client for one namespace that pauses after each write.
+   */
   public ClientLoad(
       SimulationEnvironment stage, String namespace, int keys, Duration pause, String chance) {
     this.stage = stage;
@@ -45,19 +49,16 @@ public final class ClientLoad {
     return client;
   }
 
-  /** How many writes it has tried. */
   public long tried() {
     return writes;
   }
 
-  /** How many of them were acknowledged. */
   public long acknowledged() {
     return acknowledged;
   }
 
   /**
-   * Writes as many records more, once: what is written again after its loss is found again, and
-   * hides that it was lost.
+   * Writes records that are never rewritten, because a rewrite would hide a loss.
    */
   void fill() {
     for (int key = 0; key < keys; key++) {
@@ -65,14 +66,15 @@ public final class ClientLoad {
     }
   }
 
-  /** Begins to write, and never ends: some records again and again, and others once. */
+  /**
+   * Starts writing until the end of the run.
+   */
   public void begin() {
     fill();
     rewrite();
     addNowAndThen();
   }
 
-  /** Goes round among its keys for ever. */
   private void rewrite() {
     write("key-" + chance.below(keys));
     stage.world().after(pause, this::rewrite);
@@ -85,13 +87,15 @@ public final class ClientLoad {
 
   private void write(String key) {
     long now = stage.world().now().toEpochMilli();
-    Write told = client.write(key, "value-" + writes++, now);
-    if (told instanceof Write.Acked) {
+    Write result = client.write(key, "value-" + writes++, now);
+    if (result instanceof Write.Acked) {
       acknowledged++;
     }
   }
 
-  /** How many acknowledged records are not found now; asking changes nothing. */
+  /**
+   * Returns the number of acknowledged records that are missing. Has no side effects.
+   */
   public long missing() {
     return lost().size();
   }

@@ -13,20 +13,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A cluster with two copies of every record, written to all the time: its user changes size, racks,
- * image and settings, and one node at a time fails. Nothing that was acknowledged may be lost.
+ * Random spec changes and single-node failures under continuous writes, with at least two
+ * replicas. No acknowledged write may be lost.
  */
 final class DurabilityWorkload {
   private static final Duration CREATION = Duration.ofMinutes(20);
   private static final Duration LENGTH = Duration.ofMinutes(20);
-  private static final int MOST_WISHES = 6;
-  private static final int MOST_MISHAPS = 4;
+  private static final int MAX_CHANGES = 6;
+  private static final int MAX_POD_FAULTS = 4;
   private static final int MOST_PODS = 4;
 
   /**
-   * Every family but what takes nodes away, which is for {@link PodFaults} with one at a time, and
-   * what lets clients write to two clusters that then become one: of two such writes Community
-   * Edition keeps one, whatever an operator does.
+   * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
+   * which Community Edition loses conflicting writes regardless of the operator.
    */
   private static final Set<Family> HARMLESS =
       EnumSet.complementOf(
@@ -70,8 +69,8 @@ final class DurabilityWorkload {
     goWrong(faults);
     EnvironmentFaults surroundings = new EnvironmentFaults(stage, 1);
     surroundings.begin(HARMLESS);
-    wishes.plan(1 + chance.below(MOST_WISHES), LENGTH.minusMinutes(1));
-    mishaps.plan(chance.below(MOST_MISHAPS + 1), LENGTH);
+    wishes.plan(1 + chance.below(MAX_CHANGES), LENGTH.minusMinutes(1));
+    mishaps.plan(chance.below(MAX_POD_FAULTS + 1), LENGTH);
     world.run(decider.time("workload", "length", LENGTH, LENGTH));
     unquiet = false;
     mishaps.end();
@@ -114,7 +113,6 @@ final class DurabilityWorkload {
         .equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
-  /** Only pods of the bad image crash. */
   private record ByImage() implements PodBehavior {
     @Override
     public boolean crashes(StoredObject pod) {

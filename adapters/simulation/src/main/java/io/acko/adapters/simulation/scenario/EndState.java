@@ -9,11 +9,15 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 
-/** What a run has led to, without versions, times and the identities of pods. */
+/**
+ * A comparable snapshot of the store, without versions, times and pod UIDs.
+ */
 final class EndState {
   private EndState() {}
 
-  /** One line for each object that somebody wants, sorted. */
+  /**
+   * Returns one sorted line per object, excluding events.
+   */
   static List<String> of(ObjectStore store) {
     return store.everything().stream()
         .filter(object -> !object.key().kind().equals(Kinds.EVENT))
@@ -22,8 +26,7 @@ final class EndState {
   }
 
   /**
-   * What a pod was wanted to be. Its revision is no measure: one that took a setting while it ran
-   * has the name of an older one, although it is as wanted.
+   * Compares hashes, not revisions: a dynamically reconfigured pod keeps an old revision.
    */
   private static String made(StoredObject pod) {
     return pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("")

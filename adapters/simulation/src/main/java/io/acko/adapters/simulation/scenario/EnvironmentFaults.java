@@ -17,11 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What goes wrong around the operator by chance, beside what its writes are answered: with watches,
- * with its process, its clock and its network, and with hosts.
- *
- * <p>Each family is there or not, and comes so often, by a stream of its own: one more family
- * leaves what all others do as it was. So does one strike less, since each has its own stream too.
+ * Injects random faults into watches, the operator's process, clock and network, and Kubernetes
+ * nodes. Each fault type and each occurrence has its own random stream.
  */
 final class EnvironmentFaults {
   private static final double SHARE = 0.3;
@@ -38,7 +35,9 @@ final class EnvironmentFaults {
   private final long pace;
   private boolean over;
 
-  /** What may go wrong. */
+  /**
+   * The fault types. Their names seed random streams, so renaming one changes known seeds.
+   */
   enum Family {
     WATCH_DROPPED,
     WATCH_REPEATS,
@@ -72,7 +71,8 @@ final class EnvironmentFaults {
   }
 
   /**
-   * @param pace how many times as often as in a long run things go wrong
+   * Creates the injector.
+   * @param pace multiplies the fault frequency
    */
   EnvironmentFaults(SimulationEnvironment stage, long pace) {
     this.stage = stage;
@@ -82,12 +82,16 @@ final class EnvironmentFaults {
     stage.kubernetes().front().add(answers);
   }
 
-  /** Lets some of these families begin, each if its stream says so. */
+  /**
+   * Enables a random subset of the given fault types.
+   */
   void begin(Collection<Family> families) {
     families.forEach(this::begin);
   }
 
-  /** Nothing goes wrong any more; the clock is right again. */
+  /**
+   * Stops all faults and corrects the clock.
+   */
   void end() {
     over = true;
     answers.end();
@@ -102,7 +106,9 @@ final class EnvironmentFaults {
     }
   }
 
-  /** Whether what has gone wrong has also shown by now. */
+  /**
+   * Whether all injected faults have taken full effect.
+   */
   boolean haveShown() {
     return hosts.haveShown();
   }
@@ -184,7 +190,9 @@ final class EnvironmentFaults {
     world.after(span, () -> watches.connectToOneBehind(Duration.ZERO));
   }
 
-  /** It reaches servers and no API server; who cannot renew its lease in time ends itself. */
+  /**
+   * Disconnects the operator from the API server. It exits if it cannot renew its lease.
+   */
   private void cutOperatorOff(Duration span) {
     KINDS.forEach(kind -> stage.kubernetes().watches().drop(kind.kind(), span));
     world.after(span, answers.cutOff());
@@ -193,7 +201,9 @@ final class EnvironmentFaults {
     }
   }
 
-  /** Mostly a few milliseconds, now and then ten seconds. */
+  /**
+   * Usually milliseconds, occasionally ten seconds.
+   */
   private Duration heavyTailed(RandomStream chance) {
     return over
         ? Duration.ZERO

@@ -14,17 +14,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What befalls the host of a pod, or what all pods need to start. */
+/**
+ * Faults of Kubernetes nodes, volumes, quotas and the Aerospike network.
+ */
 final class NodeFaults {
   private static final Duration LONGEST_LOSS = Duration.ofMinutes(5);
 
-  /** Until servers have found one another again, or missed one. */
+  /**
+   * Time for Aerospike nodes to detect a membership change.
+   */
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
   private final SimulationEnvironment stage;
   private final World world;
   private final Map<String, Instant> quotas = new TreeMap<>();
-  private Instant shown = Instant.MIN;
+  private Instant effectiveAt = Instant.MIN;
 
   NodeFaults(SimulationEnvironment stage) {
     this.stage = stage;
@@ -32,13 +36,15 @@ final class NodeFaults {
     stage.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
-  /** Whether what has gone wrong has also shown by now. */
+  /**
+   * Whether all injected faults have taken full effect.
+   */
   boolean haveShown() {
-    return !world.now().isBefore(shown);
+    return !world.now().isBefore(effectiveAt);
   }
 
   void lose(StoredObject pod) {
-    showsWithin(LONGEST_LOSS);
+    takesEffectWithin(LONGEST_LOSS);
     stage.fabric().kill(pod.key());
     stage.kubernetes().loseHostOf(pod.key());
   }
@@ -49,28 +55,32 @@ final class NodeFaults {
             .evict(StoreWriter.USER, pod.key(), WriteCondition.ANY);
   }
 
-  /** Its server hears no other; Kubernetes, the operator and clients still reach it. */
+  /**
+   * Isolates the server from its peers. The operator and clients can still reach it.
+   */
   void cutOff(StoredObject pod, Duration span) {
-    showsWithin(span.plus(NOTICED));
+    takesEffectWithin(span.plus(NOTICED));
     long until = world.now().plus(span).toEpochMilli();
     stage.fabric().server(pod.key()).ifPresent(one -> stage.fabric().mesh().cutOff(one, until));
   }
 
   /**
-   * The object goes at once and its server later, so that two have one node id. With a claim the
-   * second could not start before the first has let go of it.
+   * Force-deletes a pod while its server keeps running, which duplicates the node ID. A PVC
+   * prevents this, because it cannot be mounted twice.
    */
   void deleteByForce(StoredObject pod, Duration span) {
-    showsWithin(span.plus(NOTICED));
+    takesEffectWithin(span.plus(NOTICED));
     if (pod.claims().isEmpty()) {
       stage.fabric().outlive(pod, span);
     }
     stage.kubernetes().store().finish(StoreWriter.USER, pod.key(), pod.uid());
   }
 
-  /** Every host has no more than this to give. */
+  /**
+   * Limits the capacity of all Kubernetes nodes.
+   */
   void leaveRoom(NodeCapacity room, Duration span) {
-    showsWithin(span);
+    takesEffectWithin(span);
     for (String host : stage.kubernetes().openHosts()) {
       stage.kubernetes().room(host, room);
       world.after(span, () -> stage.kubernetes().room(host, NodeCapacity.AMPLE));
@@ -78,14 +88,16 @@ final class NodeFaults {
   }
 
   void delayVolumes(Duration span) {
-    showsWithin(span.multipliedBy(2));
+    takesEffectWithin(span.multipliedBy(2));
     stage.kubernetes().delayVolumesBy(span);
     world.after(span, () -> stage.kubernetes().delayVolumesBy(Duration.ZERO));
   }
 
-  /** A quota appears that allows no further object of a kind, but to the user. */
+  /**
+   * Rejects the creation of objects of a kind, except by the user.
+   */
   void exhaustQuota(String kind, Duration span) {
-    showsWithin(span.plus(NOTICED));
+    takesEffectWithin(span.plus(NOTICED));
     quotas.put(kind, world.now().plus(span));
   }
 
@@ -103,8 +115,8 @@ final class NodeFaults {
     stage.fabric().server(pod.key()).ifPresent(server -> server.skew(ahead));
   }
 
-  private void showsWithin(Duration time) {
+  private void takesEffectWithin(Duration time) {
     Instant then = world.now().plus(time);
-    shown = then.isAfter(shown) ? then : shown;
+    effectiveAt = then.isAfter(effectiveAt) ? then : effectiveAt;
   }
 }

@@ -7,17 +7,21 @@ import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** An operator that dies at writes. */
+/**
+ * Random operator crashes at writes.
+ */
 final class OperatorCrashes {
   private OperatorCrashes() {}
 
-  /** It dies at so large a share of them, by chance or as it is decided, while it may. */
-  static CrashPlan byChance(SimulationEnvironment stage, double rate, BooleanSupplier may) {
+  /**
+   * Crashes at the given fraction of writes while {@code enabled} is true.
+   */
+  static CrashPlan byChance(SimulationEnvironment stage, double rate, BooleanSupplier enabled) {
     RandomStream crashes = stage.world().seed().stream("crashes");
     FaultPoint writes = stage.decider().exposure("operator crash");
     return _ ->
         writes
-            .next(may.getAsBoolean(), () -> drawn(crashes, rate))
+            .next(enabled.getAsBoolean(), () -> drawn(crashes, rate))
             .map(Moment::valueOf)
             .orElse(Moment.NOT_NOW);
   }

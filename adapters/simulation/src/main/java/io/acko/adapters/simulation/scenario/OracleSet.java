@@ -29,7 +29,9 @@ import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import java.util.List;
 
-/** All oracles of a run, told of everything that happens on a stage. */
+/**
+ * Creates the oracles of a run and registers them as listeners.
+ */
 final class OracleSet {
   private final OracleViolations findings;
   private final ConvergenceOracle stability;
@@ -48,7 +50,7 @@ final class OracleSet {
     ownership = new OwnershipOracle(store, findings);
     thereAndBack = new RevertOracle(findings);
     economy = new WriteBudgetOracle(store, findings);
-    all = seat(stage);
+    all = createOracles(stage);
     for (Oracle oracle : all) {
       store.listen(oracle);
       stage.kubernetes().front().observe(oracle);
@@ -56,8 +58,10 @@ final class OracleSet {
     }
   }
 
-  /** The oracles; what they share hears of everything before they do. */
-  private List<Oracle> seat(SimulationEnvironment stage) {
+  /**
+   * Registers the shared listeners first, so that they are up to date for the oracles.
+   */
+  private List<Oracle> createOracles(SimulationEnvironment stage) {
     World world = stage.world();
     ObjectStore store = stage.kubernetes().store();
     DelayedWriteDetector late = new DelayedWriteDetector();
@@ -83,27 +87,30 @@ final class OracleSet {
         new FencingOracle(stage.operator().lease(), findings));
   }
 
-  /** Requires that servers run as wanted. */
   void requireSettings(SimulationEnvironment stage) {
     new RuntimeConfigOracle(stage.kubernetes().store(), stage.fabric(), findings).requireWanted();
   }
 
-  /** What judges a cluster that is written to. */
+  /**
+   * Adds the oracles for a client workload.
+   */
   DurabilityOracle judge(SimulationEnvironment stage, SimulatedClient client) {
     DurabilityOracle writes = new DurabilityOracle(client, findings);
-    judgeTaking(stage, client, false);
+    checkLastReplica(stage, client, false);
     return writes;
   }
 
-  /** What judges the operator where records are lost without it too. */
+  /**
+   * Adds the oracle for a client workload in which faults alone may lose records.
+   */
   void judgeInChaos(SimulationEnvironment stage, SimulatedClient client) {
-    judgeTaking(stage, client, true);
+    checkLastReplica(stage, client, true);
   }
 
-  private void judgeTaking(
-      SimulationEnvironment stage, SimulatedClient client, boolean anythingFails) {
+  private void checkLastReplica(
+      SimulationEnvironment stage, SimulatedClient client, boolean concurrentFailures) {
     ObjectStore store = stage.kubernetes().store();
-    store.listen(new LastReplicaOracle(store, stage.fabric(), client, findings, anythingFails));
+    store.listen(new LastReplicaOracle(store, stage.fabric(), client, findings, concurrentFailures));
   }
 
   OracleViolations findings() {

@@ -20,19 +20,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What goes wrong with pods and hosts by chance: one node at a time, and only while no other is
- * missing, for whatever reason.
+ * Injects random pod and Kubernetes node failures, one at a time and only into a stable cluster
+ * between reconciles. More would lose records regardless of the operator.
  *
- * <p>With two copies more than that loses records whatever an operator does. Nor does a node fail
- * between the look of a pass and what comes of it, which nobody could know of.
- *
- * <p>An eviction waits for the budget instead, also in the midst of a change. Only after another
- * mishap it lets the operator close that first: one that is away leaves it open (decision 0027).
+ * <p>Evictions rely on the PDB instead and may happen during a change. After a fault they wait
+ * until the operator has updated the PDB (ADR 0027).
  */
 final class PodFaults {
   private static final Duration AGAIN = Duration.ofMillis(700);
   private static final Duration EVICT_AGAIN = Duration.ofSeconds(5);
-  private static final Duration LONGEST_MISHAP = Duration.ofMinutes(5);
+  private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(5);
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(90);
 
   private final SimulationEnvironment stage;
@@ -43,7 +40,7 @@ final class PodFaults {
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
   private boolean unnoticed;
-  private Instant mended = Instant.MIN;
+  private Instant recoveredAt = Instant.MIN;
 
   private enum Kind {
     POD_DELETED,
@@ -77,15 +74,16 @@ final class PodFaults {
     return new Planned(kind.name(), chance.between(Duration.ZERO, within));
   }
 
-  /** Nothing goes wrong any more. */
   void end() {
     over = true;
     silent.clear();
   }
 
-  /** Whether what has gone wrong has also shown by now. */
+  /**
+   * Whether all injected faults have taken full effect.
+   */
   boolean haveShown() {
-    return !world.now().isBefore(mended);
+    return !world.now().isBefore(recoveredAt);
   }
 
   private void strike(ScheduledAction turn) {
@@ -102,7 +100,7 @@ final class PodFaults {
     if (kind == Kind.POD_EVICTED && !evict(pod)) {
       world.after(EVICT_AGAIN, () -> strike(turn));
     } else {
-      befall(turn, kind, pod);
+      apply(turn, kind, pod);
     }
   }
 
@@ -113,13 +111,13 @@ final class PodFaults {
             instanceof WriteResponse.Rejected);
   }
 
-  private void befall(ScheduledAction turn, Kind kind, StoredObject pod) {
+  private void apply(ScheduledAction turn, Kind kind, StoredObject pod) {
     turn.begins();
     unnoticed = true;
     world.note("pod fault", kind.name(), pod.key().name());
-    mended = world.now().plus(LONGEST_MISHAP);
+    recoveredAt = world.now().plus(MAX_RECOVERY_TIME);
     switch (kind) {
-      case POD_EVICTED -> {} // It goes already.
+      case POD_EVICTED -> {} // Already evicted.
       case POD_DELETED -> stage.user().delete(Kinds.POD, pod.key().name());
       case SERVER_CRASHED -> {
         stage.fabric().kill(pod.key());

@@ -8,9 +8,13 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.List;
 
-/** What a user of a cluster with records in it wants next, by chance. */
+/**
+ * Random spec changes to a cluster that holds data.
+ */
 final class RandomSpecChanges {
-  /** The image that ends as soon as it is started. */
+  /**
+   * An image that crashes at startup.
+   */
   static final String BAD_IMAGE = "aerospike:ce-8.1.2.bad";
 
   private static final int MOST_PODS = 6;
@@ -18,7 +22,7 @@ final class RandomSpecChanges {
   private static final int MOST_RACKS = 3;
   private static final List<String> ONE = List.of("test");
   private static final List<String> TWO = List.of("test", "more");
-  private static final Duration LONGEST_MISTAKE = Duration.ofMinutes(8);
+  private static final Duration MAX_REVERT_DELAY = Duration.ofMinutes(8);
 
   private final SimulationEnvironment stage;
   private final World world;
@@ -56,26 +60,28 @@ final class RandomSpecChanges {
   }
 
   void plan(int count, Duration within) {
-    stage.decider().plan("spec changes", count, () -> drawn(within), this::come);
+    stage.decider().plan("spec changes", count, () -> drawn(within), this::execute);
   }
 
   private Planned drawn(Duration within) {
-    Change wish = Change.values()[chance.below(Change.values().length)];
-    return new Planned(wish.name(), chance.between(Duration.ZERO, within));
+    Change change = Change.values()[chance.below(Change.values().length)];
+    return new Planned(change.name(), chance.between(Duration.ZERO, within));
   }
 
-  /** Nothing is wanted that cannot be had. */
+  /**
+   * Restores a valid image and unpauses the cluster.
+   */
   void end() {
     stage.user().sheet().image(image).paused(false);
   }
 
-  private void come(ScheduledAction turn) {
+  private void execute(ScheduledAction turn) {
     turn.begins();
-    Change wish = Change.valueOf(turn.what());
-    world.note("spec changes", "change", wish.name());
+    Change change = Change.valueOf(turn.what());
+    world.note("spec changes", "change", change.name());
     turns++;
     SpecBuilder sheet = stage.user().sheet();
-    switch (wish) {
+    switch (change) {
       case GROW -> sheet.size(Math.min(MOST_PODS, sheet.size() + more(turn)));
       case SHRINK -> sheet.size(Math.max(FEWEST_PODS, sheet.size() - 1));
       case SCALE_TO_MINIMUM -> sheet.size(FEWEST_PODS);
@@ -84,7 +90,7 @@ final class RandomSpecChanges {
       case TOGGLE_RACKS -> sheet.racks(sheet.racks() == 0 ? 2 : 0);
       case CHANGE_LABELS -> sheet.label("team", "t" + turns);
       case CHANGE_CONFIG -> sheet.files(15_000 + turns);
-      // Never one: nothing is promised for records of one copy.
+      // Never 1, which has no durability guarantee.
       case CHANGE_REPLICATION_FACTOR -> sheet.copies(sheet.copies() == 2 ? 3 : 2);
       case CHANGE_IMAGE -> {
         image = "aerospike:ce-8.1.2." + turns;
@@ -92,11 +98,11 @@ final class RandomSpecChanges {
       }
       case TEMPORARY_BAD_IMAGE -> {
         sheet.image(BAD_IMAGE);
-        world.after(mistake(turn), this::mend);
+        world.after(revertDelay(turn), this::restoreImage);
       }
       case TEMPORARY_PAUSE -> {
         sheet.paused(true);
-        world.after(mistake(turn), this::resume);
+        world.after(revertDelay(turn), this::resume);
       }
       case KILL_OPERATOR -> stage.operator().crash();
       case LOSE_LEASE -> loseLease(turn);
@@ -113,8 +119,8 @@ final class RandomSpecChanges {
     return turn.number("more", () -> 1 + chance.below(2));
   }
 
-  private Duration mistake(ScheduledAction turn) {
-    return turn.time("for", () -> chance.between(Duration.ZERO, LONGEST_MISTAKE));
+  private Duration revertDelay(ScheduledAction turn) {
+    return turn.time("for", () -> chance.between(Duration.ZERO, MAX_REVERT_DELAY));
   }
 
   private String anyPod(ScheduledAction turn) {
@@ -122,7 +128,7 @@ final class RandomSpecChanges {
     return pods.isEmpty() ? "nobody" : TargetPod.pod(turn, pods, chance).key().name();
   }
 
-  private void mend() {
+  private void restoreImage() {
     stage.user().sheet().image(image);
     stage.user().applySheet();
   }

@@ -5,7 +5,9 @@ import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/** Whether a pass has looked and is not over: what happens then, it could not know of. */
+/**
+ * Tracks whether a reconcile is running. It cannot account for faults injected meanwhile.
+ */
 final class ReconcileInProgress implements OperatorListener {
   private final SimulatedOperator operator;
   private boolean deciding;

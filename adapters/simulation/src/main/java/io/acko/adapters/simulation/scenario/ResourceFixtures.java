@@ -12,10 +12,14 @@ import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Whole resources that are put onto a stage, past any webhook. */
+/**
+ * Writes complete resources to the store, bypassing the webhook.
+ */
 record ResourceFixtures(SimulationEnvironment stage) {
 
-  /** Everything of a scene but an operator. */
+  /**
+   * Creates the templates and the cluster.
+   */
   void begin(InitialSpec scene) {
 
     scene.templates().forEach(this::put);
@@ -23,8 +27,7 @@ record ResourceFixtures(SimulationEnvironment stage) {
   }
 
   /**
-   * Creates a resource, or gives it this spec, as the API server stores it: with the definition's
-   * defaults.
+   * Creates a resource or replaces its spec, with CRD defaults applied.
    */
   void put(JsonObject object) {
     JsonObject whole = complete(object);
@@ -66,7 +69,7 @@ record ResourceFixtures(SimulationEnvironment stage) {
 
   private static void must(WriteResponse answer) {
     if (!(answer instanceof WriteResponse.Accepted)) {
-      throw new IllegalStateException("a write of the scenario's own was refused: " + answer);
+      throw new IllegalStateException("the scenario's write was rejected: " + answer);
     }
   }
 }

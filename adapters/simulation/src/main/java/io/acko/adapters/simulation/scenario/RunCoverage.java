@@ -14,7 +14,9 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts what a run has met, so that a run which meets nothing does not pass for a good one. */
+/**
+ * Counts the situations that a run exercised, so that tests can detect vacuous runs.
+ */
 final class RunCoverage
     implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
   private static final String RESET = "CircuitBreakerReset";

@@ -9,16 +9,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One run to be made.
- *
- * @param seed what it follows from
- * @param profile how much goes wrong
- * @param decisions what happens of all that is left to chance; absent lets the seed decide
- * @param crashes when the operator dies; absent lets the seed decide
- * @param unheard the write that is applied and answered by a timeout; 0 for none
- * @param sabotage a fault planted into the operator
- * @param servers what kind of servers there are
- * @param disturbance something odd to be done to the finished set-up
+ * The parameters of one simulation run.
+ * @param decisions scripted choices; if empty, they follow from the seed
+ * @param crashes when the operator crashes; if empty, this follows from the seed
+ * @param unheard the number of a write that takes effect but times out; 0 for none
+ * @param sabotage a bug injected into the operator
+ * @param servers the timing of the simulated Aerospike nodes
+ * @param disturbance a hook that runs after setup
  * @param wiring how the operator is connected to the simulated adapters
  */
 public record Scenario(
@@ -45,53 +42,55 @@ public record Scenario(
         OperatorWiring.DIRECT);
   }
 
-  /** Everything by chance, as most runs are. */
+  /**
+   * Returns a {@link Profile#SWARM} scenario.
+   */
   public static Scenario of(long seed) {
     return new Scenario(seed, Profile.SWARM, Optional.empty());
   }
 
-  /** The same within a minute. */
   public static Scenario brief(long seed) {
     return new Scenario(seed, Profile.SHORT, Optional.empty());
   }
 
-  /** A cluster in use, of which nothing may be lost. */
   public static Scenario promise(long seed) {
-    return new Scenario(seed, Profile.DURABILITY, Optional.empty()).ladenIf(seed % 3 == 0);
+    return new Scenario(seed, Profile.DURABILITY, Optional.empty()).withSlowMigrationsIf(seed % 3 == 0);
   }
 
-  /** Everything by chance while clients write: records are lost, and never by the operator. */
   public static Scenario chaos(long seed) {
-    return new Scenario(seed, Profile.CHAOS, Optional.empty()).ladenIf(seed % 3 == 0);
+    return new Scenario(seed, Profile.CHAOS, Optional.empty()).withSlowMigrationsIf(seed % 3 == 0);
   }
 
-  /** A user who writes whatever the definitions allow, and more. */
   public static Scenario driver(long seed) {
     return new Scenario(seed, Profile.SPEC_FUZZ, Optional.empty());
   }
 
-  /** One fixed course of events in which nothing goes wrong, for crashes to be planned into. */
   public static Scenario basic() {
     return basic(1);
   }
 
-  /** The fixed course with other delays. */
   public static Scenario basic(long seed) {
     return new Scenario(seed, Profile.BASIC, Optional.of(CrashPlan.NEVER));
   }
 
-  /** One change of a cluster in use in which nothing goes wrong, for crashes to be planned into. */
+  /**
+   * Returns a fault-free scenario with one change, for crash-point tests.
+   */
   public static Scenario change(long seed, Profile one) {
     return new Scenario(seed, one, Optional.of(CrashPlan.NEVER))
-        .ladenIf(one == Profile.ROLL || one == Profile.SHRINK);
+        .withSlowMigrationsIf(one == Profile.ROLL || one == Profile.SHRINK);
   }
 
-  /** Where few records move in no time, it would not show who does not wait for them. */
-  private Scenario ladenIf(boolean laden) {
+  /**
+   * Slows migrations down, to expose an operator that does not wait for them.
+   */
+  private Scenario withSlowMigrationsIf(boolean laden) {
     return laden ? withServers(MeshSettings.laden()) : this;
   }
 
-  /** The usual scenario of a profile. */
+  /**
+   * Returns the default scenario of a profile.
+   */
   public static Scenario of(Profile profile, long seed) {
     return switch (profile) {
       case BASIC -> basic(seed);
@@ -116,7 +115,9 @@ public record Scenario(
     };
   }
 
-  /** The same, but with this list for chance. */
+  /**
+   * Returns this scenario with scripted choices.
+   */
   public Scenario deciding(ChoiceScript list) {
     return new Scenario(
         seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance, wiring);
@@ -150,8 +151,8 @@ public record Scenario(
         seed, profile, decisions, crashes, unheard, planted, servers, disturbance, wiring);
   }
 
-  public Scenario with(Disturbance odd) {
-    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, servers, odd, wiring);
+  public Scenario with(Disturbance hook) {
+    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, servers, hook, wiring);
   }
 
   public Scenario wiredBy(OperatorWiring other) {
@@ -159,46 +160,68 @@ public record Scenario(
         seed, profile, decisions, crashes, unheard, sabotage, servers, disturbance, other);
   }
 
-  /** How much goes wrong. */
+  /**
+   * The workload and faults of a run.
+   */
   public enum Profile {
-    /** Creation, growth, restarts, a shrink, a broken spec, the mended one, a force. */
+    /**
+     * A fixed sequence of changes without faults.
+     */
     BASIC,
-    /** Acts and faults by chance. */
+    /**
+     * Random user actions and a random subset of all fault types.
+     */
     SWARM,
-    /** The same within a minute, so that many can be played. */
+    /**
+     * A one-minute version of {@link #SWARM}.
+     */
     SHORT,
-    /** The same under a load, so that several nodes fail at once. */
+    /**
+     * {@link #SWARM} with client writes.
+     */
     CHAOS,
-    /** Every field by chance, and much that is wrong, past the webhook. */
+    /**
+     * Random valid and invalid spec changes that bypass the webhook.
+     */
     SPEC_FUZZ,
-    /** Changes of all kinds under a load, and one node at a time that fails. */
+    /**
+     * Random spec changes with client writes and one node failure at a time.
+     */
     DURABILITY,
-    /** Another image for every pod of a cluster in use, and nothing goes wrong; as below. */
+    /**
+     * An image change. This and the following profiles make one change, without faults.
+     */
     ROLL,
-    /** The same with a claim for each pod. */
     ROLL_WITH_PVCS,
-    /** One pod more. */
     GROW,
-    /** One pod less. */
     SHRINK,
-    /** A second rack, and as many pods. */
+    /**
+     * Adds a second rack without changing the size.
+     */
     RACK_ADDITION,
-    /** One of two racks less, and as many pods. */
+    /**
+     * Removes one of two racks without changing the size.
+     */
     RACK_REMOVAL,
-    /** One more copy of every record. */
     REPLICATION_FACTOR_CHANGE,
-    /** A setting that servers take while they run. */
     DYNAMIC_CONFIG_CHANGE,
-    /** Every pod restarted by an operation. */
+    /**
+     * Restarts all pods with an operation.
+     */
     RESTART_ON_DEMAND,
-    /** A configuration that cannot be had, and the good one again. */
     INVALID_SPEC_REVERTED,
-    /** Another image wanted while the cluster is paused, and then no pause any more. */
+    /**
+     * Changes the image while paused, then unpauses.
+     */
     PAUSED_CHANGE,
-    /** No pod wanted for a while, with a claim for each, and then all of them again. */
+    /**
+     * Hibernates and resumes a cluster with PVCs.
+     */
     HIBERNATION;
 
-    /** As it is written on a command line. */
+    /**
+     * Returns the name used on the command line and in {@code seeds.txt}.
+     */
     public String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
 }
@@ -209,9 +232,10 @@ return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
   }
 
-  /** Something a test does to a run that no scenario does. */
+  /**
+   * A test hook that customizes the environment before the run starts.
+   */
   public interface Disturbance {
-    /** Nothing. */
     Disturbance NONE = _ -> {};
 
     void disturb(SimulationEnvironment stage);

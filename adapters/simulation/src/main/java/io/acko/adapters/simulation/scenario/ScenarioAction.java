@@ -1,6 +1,8 @@
 package io.acko.adapters.simulation.scenario;
 
-/** What happens to a cluster during the unquiet part of a run. */
+/**
+ * The random actions of {@link SwarmWorkload}.
+ */
 enum ScenarioAction {
   GROW,
   SHRINK,

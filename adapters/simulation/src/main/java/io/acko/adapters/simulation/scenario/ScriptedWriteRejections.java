@@ -5,20 +5,23 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.util.Optional;
 
-/** A scripted fault: so many writes of one kind of object, or of its status, are refused. */
+/**
+ * Fails a fixed number of writes of one kind.
+ */
 public final class ScriptedWriteRejections implements FaultInjectingApi.FaultSource {
   private String kind = "";
   private ApiFault fault = ApiFault.serverError();
   private int left;
 
-  /** Lets the next {@code times} writes of a kind go wrong. */
+  /**
+   * Fails the next {@code times} writes of a kind.
+   */
   public void refuse(String kindOfObject, ApiFault how, int times) {
     kind = kindOfObject;
     fault = how;
     left = times;
   }
 
-  /** Lets all go well again. */
   public void stop() {
     left = 0;
   }

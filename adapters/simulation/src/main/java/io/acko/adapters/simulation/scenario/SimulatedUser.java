@@ -15,7 +15,9 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 
-/** Somebody with a sheet and a shell, who is not the operator. */
+/**
+ * A user who edits the cluster and its objects, as with kubectl.
+ */
 public final class SimulatedUser {
   private static final String FORCE = "acko.io/force-reconcile";
 
@@ -35,7 +37,9 @@ public final class SimulatedUser {
     return sheet;
   }
 
-  /** Creates the cluster, or changes it to what the sheet says. */
+  /**
+   * Creates the cluster or updates it to the current spec.
+   */
   public void applySheet() {
     world.note("user", "applies", key.toString());
     ObjectKey at = ObjectKey.of(key);
@@ -44,7 +48,7 @@ public final class SimulatedUser {
           JsonObject.build()
               .put("name", key.name())
               .put("namespace", key.namespace())
-              .putUnlessEmpty("annotations", consent())
+              .putUnlessEmpty("annotations", dataLossAnnotation())
               .build();
       JsonObject whole =
           JsonObject.build()
@@ -59,14 +63,18 @@ public final class SimulatedUser {
     }
   }
 
-  /** A cluster of one node cannot be restarted without being away, which its user knows. */
-  private JsonObject consent() {
+  /**
+   * A single-node cluster can be restarted only if data loss is allowed.
+   */
+  private JsonObject dataLossAnnotation() {
     return sheet.size() == 1
         ? JsonObject.build().put("acko.io/allow-data-loss", "test").build()
         : JsonObject.EMPTY;
   }
 
-  /** Asks for one trial, as {@code kubectl annotate} does. */
+  /**
+   * Sets the force-reconcile annotation.
+   */
   public void force() {
     world.note("user", "forces", key.toString());
     annotate(FORCE, "true");
@@ -86,7 +94,6 @@ public final class SimulatedUser {
     store.delete(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY);
   }
 
-  /** Whether the resource is gone, so that another may bear its name. */
   public boolean isGone() {
     return store.get(ObjectKey.of(key)).isEmpty();
   }
@@ -95,13 +102,14 @@ public final class SimulatedUser {
     return store.get(ObjectKey.of(key));
   }
 
-  /** Deletes an object of the cluster, as somebody careless does. */
   public void delete(String kind, String name) {
     world.note("user", "deletes", kind + "/" + name);
     store.delete(StoreWriter.USER, new ObjectKey(kind, key.namespace(), name), WriteCondition.ANY);
   }
 
-  /** Writes nonsense into the data of an object that the operator keeps. */
+  /**
+   * Corrupts the data of an operator-managed ConfigMap.
+   */
   public void meddle(String kind, String name) {
     world.note("user", "meddles", kind + "/" + name);
     store.edit(
@@ -122,7 +130,9 @@ public final class SimulatedUser {
         .toList();
   }
 
-  /** Deletes one pod whose template has changed since, if all are ready. */
+  /**
+   * Deletes one outdated pod if all pods are ready.
+   */
   public void restartOneStalePod() {
     List<StoredObject> pods = pods();
     if (!pods.stream().allMatch(pod -> pod.pod().ready())) {
@@ -152,7 +162,7 @@ public final class SimulatedUser {
 
   private static void must(WriteResponse answer) {
     if (!(answer instanceof WriteResponse.Accepted)) {
-      throw new IllegalStateException("the scenario's own write was refused: " + answer);
+      throw new IllegalStateException("the scenario's write was rejected: " + answer);
     }
   }
 }

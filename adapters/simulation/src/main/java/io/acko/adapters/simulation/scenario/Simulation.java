@@ -14,22 +14,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plays one scenario: first everything goes wrong, then nothing any more, then nothing changes,
- * then the cluster goes.
+ * Runs one scenario in four phases: workload with faults, convergence, idle period and deletion.
  */
 public final class Simulation implements OperatorListener {
   private static final int TRACE_KEPT = 300;
 
-  /** A status that could not be written waits for so long at most. */
+  /**
+   * The maximum backoff of a failed status write.
+   */
   private static final Duration SETTLING = Duration.ofMinutes(6);
 
-  private static final Duration QUIET = Duration.ofMinutes(10);
-  private static final Duration BRIEFLY_QUIET = Duration.ofMinutes(3);
+  private static final Duration IDLE_TIME = Duration.ofMinutes(10);
+  private static final Duration SHORT_IDLE_TIME = Duration.ofMinutes(3);
 
-  /** Until a pass that has begun has written what it found, and so how long its breaker waits. */
-  private static final Duration UNDER_WAY = Duration.ofSeconds(30);
+  /**
+   * Time for a running reconcile to finish and store its backoff.
+   */
+  private static final Duration RECONCILE_TIME = Duration.ofSeconds(30);
 
-  private static final Duration GOING = Duration.ofMinutes(4);
+  private static final Duration DELETION_TIME = Duration.ofMinutes(4);
 
   private final Scenario scenario;
   private final SimulationEnvironment stage;
@@ -57,7 +60,9 @@ public final class Simulation implements OperatorListener {
     scenario.disturbance().disturb(stage);
   }
 
-  /** Plays everything that follows from a seed. */
+  /**
+   * Runs the swarm scenario of a seed.
+   */
   public static SimulationResult run(long seed) {
     return run(Scenario.of(seed));
   }
@@ -66,7 +71,9 @@ public final class Simulation implements OperatorListener {
     return run(scenario, TRACE_KEPT);
   }
 
-  /** Plays a scenario and keeps so much of its trace in words. */
+  /**
+   * Runs a scenario and retains the given number of trace entries.
+   */
   public static SimulationResult run(Scenario scenario, int traceKept) {
     return new Simulation(scenario, traceKept).play();
   }
@@ -77,9 +84,9 @@ public final class Simulation implements OperatorListener {
   }
 
   private SimulationResult play() {
-    Optional<DurabilityOracle> writes = unquiet();
-    calmDown();
-    stage.world().run(UNDER_WAY);
+    Optional<DurabilityOracle> writes = runWorkload();
+    stopFaults();
+    stage.world().run(RECONCILE_TIME);
     jury.stability().requireWithin(ConvergenceDeadline.of(stage));
     settle();
     requireQuiet();
@@ -93,13 +100,15 @@ public final class Simulation implements OperatorListener {
           .makeNowAndThen(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
     stage.user().deleteCluster();
-    stage.world().run(GOING);
+    stage.world().run(DELETION_TIME);
     jury.ownership().requireNothingLeft();
     return outcome();
   }
 
-  /** Plays what the profile has in store, and says who judges its writes, if there are any. */
-  private Optional<DurabilityOracle> unquiet() {
+  /**
+   * Runs the profile's workload. Returns the durability oracle if one applies.
+   */
+  private Optional<DurabilityOracle> runWorkload() {
     Optional<DurabilityOracle> writes = Optional.empty();
     switch (scenario.profile()) {
       case BASIC -> BasicWorkload.play(stage);
@@ -137,32 +146,38 @@ public final class Simulation implements OperatorListener {
     return writes;
   }
 
-  /** Until the status has caught up: that is with the next pass, which may be long in coming. */
+  /**
+   * Waits for the next reconcile, so that the status is up to date.
+   */
   private void settle() {
     long before = passes;
     stage.world().runUntil(() -> passes > before, SETTLING);
-    stage.world().run(UNDER_WAY);
+    stage.world().run(RECONCILE_TIME);
   }
 
-  /** Nobody wants anything else, so nothing is written. */
+  /**
+   * Requires that the idle cluster causes no writes.
+   */
   private void requireQuiet() {
     jury.idempotence().quiet(true);
-    stage.world().run(scenario.profile() == Profile.SHORT ? BRIEFLY_QUIET : QUIET);
+    stage.world().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
     jury.idempotence().quiet(false);
     jury.stability().requireStill();
   }
 
-  /** From now on nothing goes wrong, and the user wants something that can be had. */
-  private void calmDown() {
+  /**
+   * Stops all faults and applies a valid spec.
+   */
+  private void stopFaults() {
     stage.refusals().stop();
     stage.operator().lease().hold(true);
     SimulatedUser user = stage.user();
     user.sheet().enterprise(false).paused(false).asleep(false);
-    stage.world().runUntil(() -> !isGoing(), ConvergenceDeadline.of(stage));
+    stage.world().runUntil(() -> !isDeleting(), ConvergenceDeadline.of(stage));
     user.applySheet();
   }
 
-  private boolean isGoing() {
+  private boolean isDeleting() {
     return stage.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
   }
 

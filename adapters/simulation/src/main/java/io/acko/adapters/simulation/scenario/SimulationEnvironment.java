@@ -11,9 +11,13 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A whole simulated world with one user, one cluster to come and one operator. */
+/**
+ * Simulated Kubernetes and Aerospike with one operator and one user.
+ */
 public final class SimulationEnvironment {
-  /** The cluster that scenarios play with. */
+  /**
+   * The default cluster of scenarios.
+   */
   public static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
 
   private final World world;
@@ -29,12 +33,10 @@ public final class SimulationEnvironment {
     this(seed, traceKept, MeshSettings.fast());
   }
 
-  /** With servers of this kind. */
   public SimulationEnvironment(Seed seed, int traceKept, MeshSettings servers) {
     this(seed, traceKept, CLUSTER, servers);
   }
 
-  /** A stage for another cluster, with servers of some speed. */
   public SimulationEnvironment(Seed seed, int traceKept, ClusterKey cluster, MeshSettings servers) {
     world = new World(seed, traceKept);
     decider = new FaultScheduler(world);
@@ -50,7 +52,6 @@ public final class SimulationEnvironment {
     return world;
   }
 
-  /** What decides whatever is left to chance. */
   public FaultScheduler decider() {
     return decider;
   }
@@ -79,7 +80,6 @@ public final class SimulationEnvironment {
     loads.add(load);
   }
 
-  /** The clients that write to the cluster, as many as there are by now. */
   public List<ClientLoad> loads() {
     return List.copyOf(loads);
   }

@@ -7,13 +7,17 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A cluster in memory that is written to, and one change of it from beginning to end. */
+/**
+ * Applies one change to a cluster under client writes.
+ */
 final class SingleChangeWorkload {
   private static final Duration PATIENCE = Duration.ofMinutes(20);
   private static final Duration AT_LEAST = Duration.ofMinutes(2);
 
-  /** Those after which the user wants something else again. */
-  private static final Set<Profile> PASSING =
+  /**
+   * The changes that are reverted afterwards.
+   */
+  private static final Set<Profile> REVERTED =
       EnumSet.of(Profile.INVALID_SPEC_REVERTED, Profile.PAUSED_CHANGE, Profile.HIBERNATION);
 
   private SingleChangeWorkload() {}
@@ -26,10 +30,10 @@ final class SingleChangeWorkload {
     stage.world().runUntil(() -> isCompleted(stage), PATIENCE);
     load.begin();
     stage.world().run(AT_LEAST);
-    want(sheet, change);
+    applyChange(sheet, change);
     stage.user().applySheet();
     stage.world().run(AT_LEAST);
-    if (PASSING.contains(change)) {
+    if (REVERTED.contains(change)) {
       sheet.enterprise(false).paused(false).asleep(false);
       stage.user().applySheet();
       stage.world().run(AT_LEAST);
@@ -47,7 +51,7 @@ final class SingleChangeWorkload {
     sheet.live(change == Profile.DYNAMIC_CONFIG_CHANGE);
   }
 
-  private static void want(SpecBuilder sheet, Profile change) {
+  private static void applyChange(SpecBuilder sheet, Profile change) {
     switch (change) {
       case ROLL, ROLL_WITH_PVCS -> sheet.image("aerospike:ce-8.1.2.0");
       case GROW -> sheet.size(sheet.size() + 1);

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The cluster that the simulated user wants, to be changed line by line. */
+/**
+ * A mutable builder for the simulated user's cluster spec.
+ */
 public final class SpecBuilder {
   private int size = 3;
   private int racks;
@@ -40,7 +42,9 @@ public final class SpecBuilder {
     return size;
   }
 
-  /** How many copies of each record there are to be, as far as there are nodes for them. */
+  /**
+   * Sets the replication factor, which is capped at the cluster size.
+   */
   public SpecBuilder copies(int count) {
     copies = count;
     return this;
@@ -50,7 +54,9 @@ public final class SpecBuilder {
     return copies;
   }
 
-  /** Their names; all are alike in everything else. */
+  /**
+   * Sets the namespace names. All namespaces have the same configuration.
+   */
   public SpecBuilder namespaces(List<String> names) {
     namespaces = List.copyOf(names);
     return this;
@@ -60,13 +66,17 @@ public final class SpecBuilder {
     return namespaces;
   }
 
-  /** Whether two pods at a time are to be restarted. */
+  /**
+   * Sets whether two pods are restarted at a time.
+   */
   public SpecBuilder batches(boolean on) {
     batches = on;
     return this;
   }
 
-  /** How many racks are listed; without any there is the implicit one. */
+  /**
+   * Sets the number of racks; 0 omits {@code rackConfig}.
+   */
   public SpecBuilder racks(int count) {
     racks = count;
     return this;
@@ -81,19 +91,25 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** The value of {@code proto-fd-max}, which stands for any setting. */
+  /**
+   * Sets {@code proto-fd-max}, as an example of any parameter.
+   */
   public SpecBuilder files(int count) {
     files = count;
     return this;
   }
 
-  /** Where servers listen for clients. */
+  /**
+   * Sets the client port.
+   */
   public SpecBuilder port(int number) {
     port = number;
     return this;
   }
 
-  /** Whether a section stands in the configuration that only the Enterprise Edition knows. */
+  /**
+   * Sets whether the configuration has an Enterprise-only section, which makes it invalid.
+   */
   public SpecBuilder enterprise(boolean on) {
     enterprise = on;
     return this;
@@ -104,19 +120,22 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Whether no pod is to run. */
   public SpecBuilder asleep(boolean on) {
     asleep = on;
     return this;
   }
 
-  /** Whether records live in a claim per pod or in memory. */
+  /**
+   * Sets whether data is stored on PVCs instead of in memory.
+   */
   public SpecBuilder claims(boolean on) {
     claims = on;
     return this;
   }
 
-  /** Whether running servers are to be told what they can take without a restart. */
+  /**
+   * Sets {@code enableDynamicConfigUpdate}.
+   */
   public SpecBuilder live(boolean on) {
     live = on;
     return this;
@@ -132,19 +151,25 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** What {@code spec.circuitBreaker} says. */
+  /**
+   * Sets {@code spec.circuitBreaker}.
+   */
   public SpecBuilder breaker(JsonObject overrides) {
     breaker = overrides;
     return this;
   }
 
-  /** What {@code spec.aerospikeAccessControl} says; empty for nothing. */
-  public SpecBuilder access(JsonObject wish) {
-    access = wish;
+  /**
+   * Sets {@code spec.aerospikeAccessControl}.
+   */
+  public SpecBuilder access(JsonObject accessControl) {
+    access = accessControl;
     return this;
   }
 
-  /** An operation in the place of the one before; without pods it is for all. */
+  /**
+   * Replaces the operation. Without pods, it applies to all.
+   */
   public SpecBuilder operation(String kind, String id, String... pods) {
     operations =
         JsonArray.of(
@@ -161,13 +186,14 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** A spec in the place of all lines. */
+  /**
+   * Sets a complete spec that overrides all other values.
+   */
   SpecBuilder whole(JsonObject spec) {
     whole = spec;
     return this;
   }
 
-  /** The sheet as {@code spec}. */
   public JsonObject spec() {
     return whole.isEmpty() ? lines() : whole;
   }
@@ -257,7 +283,7 @@ public final class SpecBuilder {
             .put("name", "data-vol")
             .put("source", JsonObject.build().put("persistentVolume", claim).build())
             .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
-            // Or a pod that comes back would find what its predecessor left, and not be made.
+            // Otherwise a stale PVC would block a later scale-up.
             .put("cascadeDelete", true)
             .build();
     return JsonObject.build().put("volumes", JsonArray.of(volume)).build();

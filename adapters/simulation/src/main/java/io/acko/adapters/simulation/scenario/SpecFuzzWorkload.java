@@ -7,9 +7,8 @@ import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import java.time.Duration;
 
 /**
- * A user who writes whatever the definitions allow, several fields at once and one edit after the
- * other, and much that they or the rules do not allow, as when the webhook is down. In the end
- * everything is written as it was in the beginning.
+ * Applies random valid and invalid spec edits, as if the webhook were down, then restores the
+ * initial spec.
  */
 final class SpecFuzzWorkload {
   private static final Duration BEGINNING = Duration.ofMinutes(3);
@@ -32,24 +31,24 @@ final class SpecFuzzWorkload {
   }
 
   private void play() {
-    SpecFuzzer driver = new SpecFuzzer(stage);
+    SpecFuzzer fuzzer = new SpecFuzzer(stage);
     SwarmFaults faults = new SwarmFaults(world.seed(), stage.decider());
     faults.stop();
     stage.kubernetes().front().add(faults);
-    stage.kubernetes().decideFatesBy(driver);
+    stage.kubernetes().decideFatesBy(fuzzer);
     stage.operator().start();
-    driver.begin();
+    fuzzer.begin();
     if (chance.happens(0.7)) {
       world.run(BEGINNING);
     }
     goWrong(faults);
-    driver.plan(1 + chance.below(MOST_TURNS), LENGTH.minusMinutes(1));
+    fuzzer.plan(1 + chance.below(MOST_TURNS), LENGTH.minusMinutes(1));
     world.run(LENGTH);
     unquiet = false;
     faults.stop();
     stage.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     stage.operator().start();
-    driver.end();
+    fuzzer.end();
   }
 
   private void goWrong(SwarmFaults faults) {

@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Somebody who writes into a cluster and its template what comes to mind. */
+/**
+ * Makes random edits to a cluster and its template.
+ */
 final class SpecFuzzer implements PodBehavior {
-  private static final FieldValues REPERTOIRE = new FieldValues();
+  private static final FieldValues FIELD_VALUES = new FieldValues();
   private static final int MOST_AT_ONCE = 4;
   private static final int MOST_IN_A_ROW = 4;
   private static final Duration IN_A_ROW = Duration.ofSeconds(4);
@@ -36,15 +38,17 @@ final class SpecFuzzer implements PodBehavior {
   private final InitialSpec scene;
   private final List<FieldVariation> known;
 
-  /** What it comes back to in the end, with all that cannot be taken back. */
-  private JsonObject home;
+  /**
+   * The spec to restore at the end, including irreversible changes.
+   */
+  private JsonObject baseline;
 
-  private JsonObject homeTemplate;
+  private JsonObject baselineTemplate;
   private JsonObject cluster;
   private JsonObject template;
   private boolean over;
 
-  private enum Turn {
+  private enum Action {
     EDIT,
     EDITS_IN_A_ROW,
     REVERT,
@@ -62,13 +66,13 @@ final class SpecFuzzer implements PodBehavior {
     this.world = stage.world();
     this.chance = world.seed().stream("driver");
     this.props = new ResourceFixtures(stage);
-    List<InitialSpec> scenes = REPERTOIRE.scenes();
+    List<InitialSpec> scenes = FIELD_VALUES.scenes();
     this.scene = scenes.get(chance.below(scenes.size()));
-    this.known = REPERTOIRE.variationsOf(scene);
-    this.home = scene.cluster();
-    this.homeTemplate = scene.template().orElse(JsonObject.EMPTY);
-    this.cluster = home;
-    this.template = homeTemplate;
+    this.known = FIELD_VALUES.variationsOf(scene);
+    this.baseline = scene.cluster();
+    this.baselineTemplate = scene.template().orElse(JsonObject.EMPTY);
+    this.cluster = baseline;
+    this.template = baselineTemplate;
   }
 
   void begin() {
@@ -78,16 +82,18 @@ final class SpecFuzzer implements PodBehavior {
 
   void plan(int turns, Duration within) {
     for (int i = 0; i < turns; i++) {
-      Turn turn = Turn.values()[chance.below(Turn.values().length)];
+      Action turn = Action.values()[chance.below(Action.values().length)];
       world.after(chance.between(Duration.ZERO, within), () -> take(turn));
     }
   }
 
-  /** Everything is as it was, and nothing is planned any more that would change it. */
+  /**
+   * Restores the initial spec and cancels pending edits.
+   */
   void end() {
     over = true;
-    bringTemplateHome();
-    cluster = home;
+    restoreTemplate();
+    cluster = baseline;
     apply();
     if (!stage.user().isGone()) {
       allowClaimsThatWereLeft();
@@ -97,7 +103,9 @@ final class SpecFuzzer implements PodBehavior {
     }
   }
 
-  /** Whoever shrinks and grows a cluster whose claims stay is asked, and allows it. */
+  /**
+   * Allows reuse of the PVCs that a scale-down left behind.
+   */
   private void allowClaimsThatWereLeft() {
     String pods =
         stage.kubernetes().store().list(Kinds.CLAIM).stream()
@@ -108,7 +116,7 @@ final class SpecFuzzer implements PodBehavior {
     props.annotate(StalePvcCheck.ANNOTATION, pods);
   }
 
-  private void take(Turn turn) {
+  private void take(Action turn) {
     if (over) {
       return;
     }
@@ -117,10 +125,10 @@ final class SpecFuzzer implements PodBehavior {
       case EDIT -> edit();
       case EDITS_IN_A_ROW -> inARow(1 + chance.below(MOST_IN_A_ROW));
       case REVERT -> back();
-      case INVALID_EDIT -> blunder();
+      case INVALID_EDIT -> invalidEdit();
       case TEMPORARY_INVALID_EDIT -> {
         JsonObject before = cluster;
-        blunder();
+        invalidEdit();
         later(() -> cluster = before);
       }
       case TEMPORARY_PAUSE -> {
@@ -133,8 +141,8 @@ final class SpecFuzzer implements PodBehavior {
         world.after(chance.between(Duration.ZERO, IN_A_ROW), this::force);
       }
       case RECREATE -> {
-        cluster = home;
-        bringTemplateHome();
+        cluster = baseline;
+        restoreTemplate();
         liftProtection();
         stage.user().deleteCluster();
         applyWhenGone();
@@ -144,15 +152,19 @@ final class SpecFuzzer implements PodBehavior {
     }
   }
 
-  /** What a cluster is made with that it keeps for ever could not be taken back. */
-  private void bringTemplateHome() {
-    if (!template.equals(homeTemplate)) {
-      template = homeTemplate;
+  /**
+   * A cluster recreated from the edited template could get irreversible values.
+   */
+  private void restoreTemplate() {
+    if (!template.equals(baselineTemplate)) {
+      template = baselineTemplate;
       props.put(template);
     }
   }
 
-  /** Whoever wants a protected cluster to go has to say so first, as the webhook would have it. */
+  /**
+   * Removes deletion protection first, as the webhook requires.
+   */
   private void liftProtection() {
     boolean kept =
         stage
@@ -170,22 +182,24 @@ final class SpecFuzzer implements PodBehavior {
     for (int i = 0; i < fields; i++) {
       FieldVariation one = known.get(chance.below(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
-          && (isReached() || !isKept(one))) {
+          && (isApplied() || !isImmutable(one))) {
         world.note("fuzzer", "writes", one.toString());
         cluster = one.in(cluster);
-        home = one.stays() ? one.in(home) : home;
+        baseline = one.stays() ? one.in(baseline) : baseline;
       }
     }
     apply();
   }
 
-  /** What a StatefulSet keeps for ever could not be taken back if one were made with it. */
-  private static boolean isKept(FieldVariation one) {
+  /**
+   * Whether the field is immutable once a StatefulSet or PVC has been created with it.
+   */
+  private static boolean isImmutable(FieldVariation one) {
     ChangeEffect effect = one.leaf().field().effect();
     return effect == ChangeEffect.NEW_PVC || effect == ChangeEffect.IMMUTABLE;
   }
 
-  private boolean isReached() {
+  private boolean isApplied() {
     return stage
         .user()
         .cluster()
@@ -202,11 +216,11 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void back() {
-    cluster = home;
+    cluster = baseline;
     apply();
   }
 
-  private void blunder() {
+  private void invalidEdit() {
     InvalidEdit[] all = InvalidEdit.values();
     InvalidEdit one = all[chance.below(all.length)];
     world.note("fuzzer", "invalid edit", one.name());
@@ -239,19 +253,21 @@ final class SpecFuzzer implements PodBehavior {
     List<FieldVariation> ofTemplate =
         known.stream()
             .filter(one -> one.leaf().kind() == CustomResourceDefinitions.TEMPLATES)
-            .filter(one -> isReached())
+            .filter(one -> isApplied())
             .toList();
     if (!ofTemplate.isEmpty()) {
       FieldVariation one = ofTemplate.get(chance.below(ofTemplate.size()));
       template = one.in(template);
-      homeTemplate = one.stays() ? one.in(homeTemplate) : homeTemplate;
+      baselineTemplate = one.stays() ? one.in(baselineTemplate) : baselineTemplate;
       props.put(template);
     }
   }
 
-  /** Only once the cluster stands: what it keeps for ever could not be taken back. */
+  /**
+   * Waits until the cluster exists, so that no immutable value is taken from the template.
+   */
   private void resync() {
-    if (scene.template().isPresent() && isReached()) {
+    if (scene.template().isPresent() && isApplied()) {
       props.annotate(TemplateResolver.RESYNC, "true");
     }
   }

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Faults of the API server by chance; which families there are and how often follows the seed. */
+/**
+ * Injects random API server errors. The seed selects the error types and their rates.
+ */
 final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private static final double RAREST = 0.005;
   private static final double OFTENEST = 0.3;
@@ -59,7 +61,7 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private Optional<String> byChance() {
     Optional<String> found = Optional.empty();
     for (Family family : families) {
-      // Every family draws every time, so that what one draws does not depend on another.
+      // Always draw for every type, so that the streams stay independent.
       boolean hits = family.chance().happens(family.rate());
       boolean late = family.chance().happens(0.5);
       if (hits && found.isEmpty()) {

@@ -11,7 +11,9 @@ import io.acko.domain.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.List;
 
-/** The unquiet part of a run: what the user does and what goes wrong, all by chance. */
+/**
+ * Random user actions with a random subset of all fault types (swarm testing).
+ */
 final class SwarmWorkload {
   private static final Duration LENGTH = Duration.ofMinutes(5);
   private static final int MOST_ACTS = 7;
@@ -37,7 +39,9 @@ final class SwarmWorkload {
     new SwarmWorkload(stage, LENGTH, MOST_ACTS).play(scenario);
   }
 
-  /** Things go wrong as much faster as there is less time for them. */
+  /**
+   * Runs a shorter version with proportionally more frequent faults.
+   */
   static void playBriefly(SimulationEnvironment stage, Scenario scenario) {
     new SwarmWorkload(stage, BRIEF_LENGTH, MOST_BRIEF_ACTS).play(scenario);
   }
@@ -49,7 +53,7 @@ final class SwarmWorkload {
     stage.kubernetes().front().add(faults);
     EnvironmentFaults surroundings = new EnvironmentFaults(stage, LENGTH.dividedBy(length));
     surroundings.begin(List.of(EnvironmentFaults.Family.values()));
-    lagAndMutes(chance);
+    injectDelaysAndTimeouts(chance);
     if (scenario.crashes().isEmpty()) {
       double rate = chance.happens(0.5) ? chance.logarithmic(0.01, 0.2) : 0;
       stage.operator().crashBy(OperatorCrashes.byChance(stage, rate, () -> unquiet));
@@ -95,35 +99,37 @@ final class SwarmWorkload {
         : breaker.build();
   }
 
-  private void lagAndMutes(RandomStream chance) {
+  private void injectDelaysAndTimeouts(RandomStream chance) {
     WatchLag.byChance(stage, chance, Duration.ofMillis(1500));
-    double muteness = chance.happens(0.3) ? chance.share() : 0;
+    double timeoutRate = chance.happens(0.3) ? chance.share() : 0;
     RandomStream mutes = world.seed().stream("mutes");
-    FaultPoint questions = decider.exposure("info query");
-    stage.fabric().mute(_ -> questions.strikes(unquiet, () -> mutes.happens(muteness)));
-    double frailty = chance.happens(0.3) ? chance.share() : 0;
-    stage.kubernetes().decideFatesBy(new FaultKind(frailty));
+    FaultPoint queries = decider.exposure("info query");
+    stage.fabric().mute(_ -> queries.strikes(unquiet, () -> mutes.happens(timeoutRate)));
+    double failureRate = chance.happens(0.3) ? chance.share() : 0;
+    stage.kubernetes().decideFatesBy(new FlakyPods(failureRate));
   }
 
-  /** Pods that crash at their start, or do not become ready for a while. */
-  private final class FaultKind implements PodBehavior {
+  /**
+   * Makes pods crash at startup or fail their probes at random.
+   */
+  private final class FlakyPods implements PodBehavior {
     private final RandomStream chance = world.seed().stream("pod-crashes");
     private final FaultPoint starts = decider.exposure("pod start");
     private final FaultPoint probes = decider.exposure("readiness probe");
-    private final double frailty;
+    private final double failureRate;
 
-    FaultKind(double frailty) {
-      this.frailty = frailty;
+    FlakyPods(double failureRate) {
+      this.failureRate = failureRate;
     }
 
     @Override
     public boolean crashes(StoredObject pod) {
-      return starts.strikes(unquiet, () -> chance.happens(frailty));
+      return starts.strikes(unquiet, () -> chance.happens(failureRate));
     }
 
     @Override
     public boolean answersProbes(StoredObject pod) {
-      return !probes.strikes(unquiet, () -> chance.happens(frailty));
+      return !probes.strikes(unquiet, () -> chance.happens(failureRate));
     }
   }
 }

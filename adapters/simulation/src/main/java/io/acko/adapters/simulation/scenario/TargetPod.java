@@ -5,11 +5,15 @@ import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.util.List;
 
-/** The pod that something is done to. */
+/**
+ * Chooses the pod that an action targets.
+ */
 final class TargetPod {
   private TargetPod() {}
 
-  /** The decided one, or the last where the cluster has become too small to have it. */
+  /**
+   * Returns the chosen pod, or the last pod if it no longer exists.
+   */
   static StoredObject pod(ScheduledAction turn, List<StoredObject> pods, RandomStream chance) {
     String name = turn.text("pod", () -> pods.get(chance.below(pods.size())).key().name());
     return pods.stream()

@@ -8,20 +8,24 @@ import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether nothing is amiss with a cluster, as only somebody knows who sees into every server. */
+/**
+ * The actual health of the cluster, read directly from the simulated servers.
+ */
 public record TrueClusterHealth(SimulationEnvironment stage) {
 
-  /** Every pod there, ready and not going, all servers one cluster, and nothing to migrate. */
+  /**
+   * Whether all pods are ready and form one Aerospike cluster without migrations.
+   */
   public boolean holds() {
     List<StoredObject> pods = stage.user().pods();
     return !pods.isEmpty()
-        && pods.size() == told()
+        && pods.size() == desiredPods()
         && pods.stream().allMatch(this::serves)
-        && servers(pods).stream().allMatch(server -> isAtRest(server, pods.size()))
+        && servers(pods).stream().allMatch(server -> isStable(server, pods.size()))
         && servers(pods).stream().map(server -> server.standing().key()).distinct().count() == 1;
   }
 
-  private int told() {
+  private int desiredPods() {
     return stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
         .mapToInt(set -> set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0))
         .sum();
@@ -40,7 +44,7 @@ public record TrueClusterHealth(SimulationEnvironment stage) {
         .toList();
   }
 
-  private static boolean isAtRest(Server server, int size) {
+  private static boolean isStable(Server server, int size) {
     ClusterView standing = server.standing();
     return standing.size() == size
         && standing.isMember()

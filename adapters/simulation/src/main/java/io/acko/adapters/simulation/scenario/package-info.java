@@ -1,19 +1,12 @@
 /**
- * Whole runs: a user, faults and an operator from one seed, judged by all oracles.
+ * Complete simulation runs: a user, faults and the operator, checked by all oracles.
  *
- * <p>Not modelled, so that no run says anything of it:
- *
- * <ul>
- *   <li>what pods ask of a host beside memory, its taint, its name and to be alone on it;
- *   <li>losses beyond the number of copies: the operator answers there for what it takes itself
- *       (ADR 0043);
- *   <li>two operators that both go on: one that was overtaken makes the one write that it had
- *       decided on and ends. A lease is held or not; its renewal has tests of its own;
- *   <li>partitions of the network that cut off more than single servers or the operator, and
- *       servers that stop writes for their clocks;
- *   <li>the requests behind caches, which are lists and watches here, and are made at depth W;
- *   <li>TLS, DNS, the network of pods, the kernel, pauses below the ports.
- * </ul>
+ * <p>Not modeled: <ul> <li>scheduling constraints other than pod count, taints, node names and
+ * anti-affinity; <li>failures beyond the replication factor, where only the operator's own
+ * disruptions are checked (ADR 0043); <li>two active leaders (a former leader sends its pending
+ * write and exits) and lease renewal; <li>network partitions that isolate more than one server or
+ * the operator, and stop-writes from clock skew; <li>the HTTP requests of informers, which the
+ * Kubernetes adapter's tests cover; <li>TLS, DNS, pod networking and the kernel. </ul>
  */
 @NullMarked
 package io.acko.adapters.simulation.scenario;

@@ -10,16 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What is to be played instead of chance; written in code one after the other. */
+/**
+ * A fixed list of choices that replaces randomness in a run.
+ */
 public record ChoiceScript(List<RandomChoice> all) {
-  /** Nothing happens that is left to chance. */
+  /**
+   * No random action or fault happens.
+   */
   public static final ChoiceScript NONE = new ChoiceScript(List.of());
 
   public ChoiceScript {
     all = List.copyOf(all);
   }
 
-  /** What fired in a run, to be played again. */
+  /**
+   * Returns a script that replays the choices of a run.
+   */
   public static ChoiceScript of(List<FiredChoice> fired) {
     return new ChoiceScript(fired.stream().map(FiredChoice::decision).toList());
   }
@@ -28,16 +34,17 @@ public record ChoiceScript(List<RandomChoice> all) {
     return all.size();
   }
 
-  /** These, and how the world is from the start. */
+  /**
+   * Adds an initial setting.
+   */
   public ChoiceScript setting(String actor, String what, String value) {
     return and(new Setting(actor, what, value));
   }
 
   /**
-   * These, and a deed.
-   *
-   * @param after how long after the actor began, as {@code PT1M2S}
-   * @param details names and values in turn
+   * Adds a timed action.
+   * @param after the ISO 8601 delay from the actor's start, such as {@code PT1M2S}
+   * @param details alternating names and values
    */
   public ChoiceScript deed(String actor, int number, String after, String what, String... details) {
     TreeMap<String, String> named = new TreeMap<>();
@@ -47,7 +54,9 @@ public record ChoiceScript(List<RandomChoice> all) {
     return and(new TimedAction(actor, number, Duration.parse(after), what, named));
   }
 
-  /** These, and a hit at the n-th chance of one. */
+  /**
+   * Adds a fault at the n-th call of a fault point.
+   */
   public ChoiceScript hit(String actor, long number, String what) {
     return and(new Hit(actor, number, what));
   }
@@ -67,7 +76,6 @@ public record ChoiceScript(List<RandomChoice> all) {
         .findFirst();
   }
 
-  /** In the order in which they were planned. */
   List<TimedAction> deeds(String actor) {
     return all.stream()
         .filter(TimedAction.class::isInstance)

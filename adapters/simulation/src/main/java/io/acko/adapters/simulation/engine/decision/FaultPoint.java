@@ -5,9 +5,11 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Chance after chance of an actor to be hit, such as each write or each question. */
+/**
+ * A place where faults can be injected, such as an API write. Calls are numbered for replay.
+ */
 public final class FaultPoint {
-  private static final Optional<String> STRUCK = Optional.of("injected");
+  private static final Optional<String> INJECTED = Optional.of("injected");
 
   private final FaultScheduler decider;
   private final String actor;
@@ -22,24 +24,25 @@ public final class FaultPoint {
   }
 
   /**
-   * What hits it this time.
-   *
-   * @param open whether anything can; it is one chance more in any case
-   * @param byChance drawn whether it can or not
+   * Returns the fault for this call, if any.
+   * @param enabled whether faults are allowed now; the call is counted either way
+   * @param random draws a fault, even if disabled, to keep the stream aligned
    */
-  public Optional<String> next(boolean open, Supplier<Optional<String>> byChance) {
+  public Optional<String> next(boolean enabled, Supplier<Optional<String>> byChance) {
     number++;
     Optional<String> what =
         given.isPresent() ? Optional.ofNullable(given.get().get(number)) : byChance.get();
-    if (!open || what.isEmpty()) {
+    if (!enabled || what.isEmpty()) {
       return Optional.empty();
     }
     decider.hit(actor, number, what.get());
     return what;
   }
 
-  /** Whether it is hit this time, where there is one way only. */
-  public boolean strikes(boolean open, BooleanSupplier byChance) {
-    return next(open, () -> byChance.getAsBoolean() ? STRUCK : Optional.empty()).isPresent();
+  /**
+   * Like {@link #next}, for a point with only one type of fault.
+   */
+  public boolean strikes(boolean enabled, BooleanSupplier byChance) {
+    return next(enabled, () -> byChance.getAsBoolean() ? INJECTED : Optional.empty()).isPresent();
   }
 }

@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Decides what happens in a world, by chance or by a list, and writes down what fired. */
+/**
+ * Makes the choices of a run, randomly or from a script, and records those that take effect.
+ */
 public final class FaultScheduler {
   private final World world;
   private final List<FiredChoice> fired = new ArrayList<>();
@@ -22,54 +24,57 @@ public final class FaultScheduler {
     this.world = world;
   }
 
-  /** From now on this list decides instead of chance. */
+  /**
+   * Uses the script instead of randomness from now on.
+   */
   public void follow(ChoiceScript list) {
     given = Optional.of(list);
   }
 
-  /** Whether a list decides. */
   public boolean follows() {
     return given.isPresent();
   }
 
-  /** What fired, in this order. */
+  /**
+   * Returns the choices that took effect, in order.
+   */
   public List<FiredChoice> fired() {
     return List.copyOf(fired);
   }
 
   /**
-   * How something is from the start.
-   *
-   * @param byChance what chance says; drawn in any case, so that the next draw is the same
-   * @param plain how it is if nothing is decided
+   * Chooses an initial setting.
+   * @param random the random value, always drawn to keep the stream aligned
+   * @param fallback the value if the script has none
    */
-  public String text(String actor, String what, String byChance, String plain) {
-    String value = given.map(list -> list.setting(actor, what).orElse(plain)).orElse(byChance);
-    if (!value.equals(plain)) {
+  public String text(String actor, String what, String byChance, String fallback) {
+    String value = given.map(list -> list.setting(actor, what).orElse(fallback)).orElse(byChance);
+    if (!value.equals(fallback)) {
       note(new Setting(actor, what, value));
     }
     return value;
   }
 
-  public int number(String actor, String what, int byChance, int plain) {
-    return Integer.parseInt(text(actor, what, String.valueOf(byChance), String.valueOf(plain)));
+  public int number(String actor, String what, int byChance, int fallback) {
+    return Integer.parseInt(text(actor, what, String.valueOf(byChance), String.valueOf(fallback)));
   }
 
-  /** Whether something is so, which it plainly is not. */
+  /**
+   * Chooses an initial flag that defaults to false.
+   */
   public boolean flag(String actor, String what, boolean byChance) {
     return Boolean.parseBoolean(text(actor, what, String.valueOf(byChance), "false"));
   }
 
-  public Duration time(String actor, String what, Duration byChance, Duration plain) {
-    return Duration.parse(text(actor, what, byChance.toString(), plain.toString()));
+  public Duration time(String actor, String what, Duration byChance, Duration fallback) {
+    return Duration.parse(text(actor, what, byChance.toString(), fallback.toString()));
   }
 
   /**
-   * Plans what an actor does from now on.
-   *
-   * @param count how many deeds chance wants
-   * @param byChance draws one
-   * @param play does it, and says when it begins
+   * Schedules an actor's actions.
+   * @param count the number of random actions
+   * @param random draws one action
+   * @param play executes an action and marks it as started
    */
   public void plan(
       String actor, int count, Supplier<Planned> byChance, Consumer<ScheduledAction> play) {
@@ -90,7 +95,9 @@ public final class FaultScheduler {
     return deeds;
   }
 
-  /** The chances of something to be hit, counted from now on. */
+  /**
+   * Creates a fault point.
+   */
   public FaultPoint exposure(String actor) {
     return new FaultPoint(this, actor, given.map(list -> list.hits(actor)));
   }
@@ -99,7 +106,9 @@ public final class FaultScheduler {
     note(new Hit(actor, number, what));
   }
 
-  /** Where the deed stands in the list. */
+  /**
+   * Records the action and returns its index.
+   */
   int begun(TimedAction deed) {
     note(deed);
     return fired.size() - 1;
@@ -113,6 +122,8 @@ public final class FaultScheduler {
     fired.add(new FiredChoice(world.clock().elapsed(), decision));
   }
 
-  /** A deed that chance wants, and how long from now. */
+  /**
+   * A randomly drawn action and its delay.
+   */
   public record Planned(String what, Duration after) {}
 }

@@ -3,8 +3,7 @@ package io.acko.adapters.simulation.engine.decision;
 import java.time.Duration;
 
 /**
- * A decision as it fired.
- *
- * @param at when in the run
+ * A choice that took effect.
+ * @param at the time since the start of the run
  */
 public record FiredChoice(Duration at, RandomChoice decision) {}

@@ -5,21 +5,31 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One thing that chance decides: how the world is at first, a deed at a time, or a hit. */
+/**
+ * One random choice of a run: an initial setting, a timed action or an injected fault.
+ */
 public sealed interface RandomChoice {
 
-  /** Who does it, or what it befalls. */
+  /**
+   * The actor or fault point.
+   */
   String actor();
 
-  /** What it is, in the words of its actor. */
+  /**
+   * The name of the setting, action or fault.
+   */
   String what();
 
-  /** What it has in common with others of its sort, which are dropped together first. */
+  /**
+   * The group of similar choices that the shrinker first tries to remove together.
+   */
   default String family() {
     return actor() + " " + what();
   }
 
-  /** How the world is from the start, where that is not the plainest way. */
+  /**
+   * An initial setting that differs from the default.
+   */
   record Setting(String actor, String what, String value) implements RandomChoice {
     @Override
     public String toString() {
@@ -28,11 +38,10 @@ public sealed interface RandomChoice {
   }
 
   /**
-   * What somebody does.
-   *
-   * @param number which of the actor's deeds it was in the plan: two of one moment keep their order
-   * @param after how long after the actor began
-   * @param details what it is done to, and for how long
+   * An action at a point in time.
+   * @param number its position in the actor's plan, which orders simultaneous actions
+   * @param after the delay from the actor's start
+   * @param details parameters such as the target and the duration
    */
   record TimedAction(
       String actor, int number, Duration after, String what, SortedMap<String, String> details)
@@ -54,9 +63,8 @@ public sealed interface RandomChoice {
   }
 
   /**
-   * What befalls an actor.
-   *
-   * @param number at which chance of being hit, from 1: the n-th write, the n-th question
+   * A fault injected at a fault point.
+   * @param number the call that it affects, starting at 1
    */
   record Hit(String actor, long number, String what) implements RandomChoice {
     @Override

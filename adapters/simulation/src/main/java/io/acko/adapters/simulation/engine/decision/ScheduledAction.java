@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** A deed whose time has come; its details are decided when it is done. */
+/**
+ * An action that is due. Its parameters are chosen when it executes.
+ */
 public final class ScheduledAction {
   private final FaultScheduler decider;
   private TimedAction deed;
@@ -20,12 +22,16 @@ public final class ScheduledAction {
     return deed.what();
   }
 
-  /** It is done now; what never begins has not fired. */
+  /**
+   * Marks the action as started. Only started actions are recorded.
+   */
   public void begins() {
     place = decider.begun(deed);
   }
 
-  /** A detail in words: as the list has it, or else as chance wants. */
+  /**
+   * Returns a parameter from the script, or draws and records it.
+   */
   public String text(String detail, Supplier<String> byChance) {
     String value = deed.details().get(detail);
     if (value == null) {

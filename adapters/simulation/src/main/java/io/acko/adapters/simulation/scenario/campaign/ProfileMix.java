@@ -4,8 +4,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Which world a seed plays where all are to be met: of twenty seeds twelve are brief ones, four are
- * swarms, and each other world has one.
+ * Maps seeds to profiles. Of 20 seeds, 12 are short, 4 are swarm, and basic, durability, chaos and
+ * spec-fuzz get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -13,7 +13,6 @@ public final class ProfileMix {
 
   private ProfileMix() {}
 
-  /** The scenario of a seed; the same seed of the same profile is the same run anywhere. */
   public static Scenario of(long seed) {
     return Scenario.of(profile(seed), seed);
   }

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/** Adds up what the runs came to; the failures of the lowest seeds are kept, and all counted. */
+/**
+ * Aggregates run results. Counts all failures and keeps those with the lowest seeds.
+ */
 final class SeedResultCollector {
   private static final int KEPT = 20;
   private static final Comparator<SimulationResult> BY_SEED =

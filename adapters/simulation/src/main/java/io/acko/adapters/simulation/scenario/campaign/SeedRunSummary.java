@@ -10,12 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a range of seeds came to.
- *
- * @param failures how many runs failed
- * @param failed the first of them, by seed
- * @param met how many runs met each thing
- * @param took by the clock on the wall
+ * The aggregated result of a range of seeds.
+ * @param failures the number of failed runs
+ * @param failed the failed runs with the lowest seeds
+ * @param met the number of runs that exercised each situation
+ * @param took the wall-clock time
  */
 public record SeedRunSummary(
     long seeds,
@@ -30,7 +29,9 @@ public record SeedRunSummary(
     met = Collections.unmodifiableSortedMap(new TreeMap<>(met));
   }
 
-  /** Seeds, speed and how much faster than the world time went by, in all and for each profile. */
+  /**
+   * Formats the throughput, in total and per profile.
+   */
   public String text() {
     Duration virtual =
         shares.values().stream().map(Share::virtual).reduce(Duration.ZERO, Duration::plus);
@@ -57,7 +58,9 @@ public record SeedRunSummary(
     return text.toString();
   }
 
-  /** What the runs of one profile came to; the times of all are added. */
+  /**
+   * The totals of one profile.
+   */
   public record Share(long seeds, Duration virtual, Duration took) {
     Share plus(Share other) {
       return new Share(seeds + other.seeds, virtual.plus(other.virtual), took.plus(other.took));

@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/** Plays a range of seeds on all cores, and tells how far it has come. */
+/**
+ * Runs a range of seeds on all cores and reports progress.
+ */
 public final class SeedRunner {
   private final LongFunction<Scenario> scenarios;
   private final Function<Scenario, SimulationResult> play;
@@ -24,7 +26,9 @@ public final class SeedRunner {
     this(scenarios, Simulation::run, progress);
   }
 
-  /** One that plays each scenario in a way of its own. */
+  /**
+   * Creates a runner with a custom function to run each scenario.
+   */
   public SeedRunner(
       LongFunction<Scenario> scenarios,
       Function<Scenario, SimulationResult> play,
@@ -34,7 +38,9 @@ public final class SeedRunner {
     this.progress = progress;
   }
 
-  /** Plays so many seeds from one on; an exception of a run is thrown here and ends it all. */
+  /**
+   * Runs {@code count} seeds. An exception in any run aborts all of them.
+   */
   public SeedRunSummary play(long from, long count) {
     long began = System.nanoTime();
     int cores = Runtime.getRuntime().availableProcessors();
@@ -68,11 +74,11 @@ public final class SeedRunner {
       worker.get();
     } catch (ExecutionException broken) {
       next.set(end);
-      throw new IllegalStateException("a run broke off", broken.getCause());
+      throw new IllegalStateException("a simulation run threw an exception", broken.getCause());
     } catch (InterruptedException stopped) {
       next.set(end);
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("stopped while seeds were played", stopped);
+      throw new IllegalStateException("interrupted while running seeds", stopped);
     }
   }
 
@@ -80,7 +86,9 @@ public final class SeedRunner {
     return Duration.ofNanos(System.nanoTime() - nanos);
   }
 
-  /** Told after every run, one at a time. */
+  /**
+   * Called after every run, never concurrently.
+   */
   public interface Progress {
     Progress UNSEEN = (_, _, _, _) -> {};
 

@@ -1,8 +1,6 @@
 /**
- * Many runs at once, on all cores: what every build plays, and what a night plays.
- *
- * <p>Runs share nothing, so each follows from its seed however many go on beside it. Here alone is
- * a clock and are threads; what is below knows neither.
+ * Runs many seeds in parallel. Runs share no state. This is the only simulation package that uses
+ * threads and the wall clock.
  */
 @NullMarked
 package io.acko.adapters.simulation.scenario.campaign;

@@ -3,15 +3,14 @@ package io.acko.adapters.simulation.scenario.chart;
 import java.time.Duration;
 
 /**
- * How the servers stand at one moment.
- *
- * @param wanted how many servers the resource asks for
- * @param serving how many clients can connect to
- * @param migrating partitions that are still to be moved, as all servers together count them
- * @param tried writes that clients have tried so far
- * @param acknowledged writes that were acknowledged so far
- * @param missing acknowledged records that a client does not find now; they may come back; as it
- *     was seen last while no server serves
+ * The state of the Aerospike cluster at one time.
+ * @param wanted the desired size
+ * @param serving the number of nodes that accept clients
+ * @param migrating the remaining partition migrations, summed over all nodes
+ * @param tried the client writes attempted so far
+ * @param acknowledged the client writes acknowledged so far
+ * @param missing the acknowledged records that cannot be found; the last known value if no node is
+ * available
  */
 public record ClusterSample(
     Duration at,
@@ -22,10 +21,11 @@ public record ClusterSample(
     long acknowledged,
     long missing) {
 
-  /** What is known before anything was looked at. */
   static final ClusterSample NONE = new ClusterSample(Duration.ZERO, 0, 0, 0, 0, 0, 0);
 
-  /** Servers are wanted and none takes clients, so that nobody knows what is missing. */
+  /**
+   * Whether no node is available although some are desired, so missing records are unknown.
+   */
   public boolean isOutOfReach() {
     return wanted > 0 && serving == 0;
   }

@@ -4,10 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The pods and the servers over a time.
- *
- * @param lanes one for each pod there ever was, by name
- * @param levels in the order of time
+ * The history of the pods and the Aerospike cluster.
+ * @param lanes one timeline per pod name
+ * @param levels the samples in chronological order
  */
 public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> levels) {
   public ClusterTimeline {
@@ -15,7 +14,9 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
     levels = List.copyOf(levels);
   }
 
-  /** How the servers stood at a time: as they were last looked at before it. */
+  /**
+   * Returns the last sample at or before a time.
+   */
   public ClusterSample at(Duration time) {
     ClusterSample found = levels.isEmpty() ? ClusterSample.NONE : levels.getFirst();
     for (ClusterSample level : levels) {
@@ -27,12 +28,13 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
     return found;
   }
 
-  /** How the servers stood in the end. */
   public ClusterSample last() {
     return levels.isEmpty() ? ClusterSample.NONE : levels.getLast();
   }
 
-  /** The fewest servers that clients could connect to at once, since all that are wanted served. */
+  /**
+   * Returns the minimum number of available nodes since the cluster first reached its size.
+   */
   public int fewestServing() {
     return levels.stream()
         .dropWhile(level -> level.wanted() == 0 || level.serving() < level.wanted())
@@ -42,7 +44,9 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
         .orElse(0);
   }
 
-  /** The part between two times, counted from the first. */
+  /**
+   * Returns an interval, with times relative to its start.
+   */
   ClusterTimeline within(Duration begin, Duration end) {
     return new ClusterTimeline(
         lanes.stream()

@@ -4,35 +4,38 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What happened in a story, in the order in which it happened.
- *
- * @param entries everything worth a line
- * @param writes writes of the operator that reached the API server
- * @param took the virtual time of the whole story
+ * The chronological log of a run.
+ * @param writes the operator's API server writes
+ * @param took the virtual duration
  */
 public record EventLog(List<Entry> entries, long writes, Duration took) {
   public EventLog {
     entries = List.copyOf(entries);
   }
 
-  /** Who did something. */
+  /**
+   * The source of an entry.
+   */
   public enum Actor {
     USER,
-    /** What nobody wishes: a node that is lost, a server that ends. */
+    /**
+     * An injected fault.
+     */
     FATE,
     OPERATOR,
     KUBERNETES,
-    /** The database servers themselves. */
+    /**
+     * The Aerospike nodes.
+     */
     SERVERS
   }
 
   /**
-   * One happening, and how the cluster stood right after it.
-   *
-   * @param at since the beginning of the story
+   * One entry, with the cluster's state right after it.
+   * @param at the time since the start
    * @param breaker {@code Closed}, {@code Open} or {@code HalfOpen}
-   * @param failures failures in a row
-   * @param phase the phase in the status, {@code -} before there is one
+   * @param failures the consecutive reconcile failures
+   * @param phase the status phase, or {@code -} if there is none
    */
   public record Entry(
       Duration at,
@@ -43,7 +46,9 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
       String phase,
       int readyPods) {
 
-    /** The same, with its time counted from a later beginning. */
+    /**
+     * Returns this entry with its time relative to {@code begin}.
+     */
     public Entry since(Duration begin) {
       return new Entry(at.minus(begin), actor, text, breaker, failures, phase, readyPods);
     }

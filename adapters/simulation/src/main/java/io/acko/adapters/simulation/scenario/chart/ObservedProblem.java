@@ -2,5 +2,7 @@ package io.acko.adapters.simulation.scenario.chart;
 
 import java.time.Duration;
 
-/** Something that must not be, and when it was seen. */
+/**
+ * A failed check and its time.
+ */
 public record ObservedProblem(Duration at, String text) {}

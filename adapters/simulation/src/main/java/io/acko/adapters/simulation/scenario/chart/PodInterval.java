@@ -3,15 +3,16 @@ package io.acko.adapters.simulation.scenario.chart;
 import java.time.Duration;
 
 /**
- * A time during which a pod looked the same, on the same node.
- *
- * @param node empty while it has none
- * @param restarted whether the pod of this name is another than the one before
+ * An interval in which a pod's state and Kubernetes node did not change.
+ * @param node empty if unscheduled
+ * @param restarted whether the pod was recreated at the start of the interval
  */
 public record PodInterval(
     Duration from, Duration to, PodDisplayState look, String node, boolean restarted) {
 
-  /** The part that lies between two times, counted from the first; nothing if none does. */
+  /**
+   * Clips this interval, with times relative to {@code begin}.
+   */
   PodInterval within(Duration begin, Duration end) {
     Duration first = from.compareTo(begin) < 0 ? begin : from;
     Duration last = to.compareTo(end) > 0 ? end : to;

@@ -3,10 +3,8 @@ package io.acko.adapters.simulation.scenario.chart;
 import java.util.List;
 
 /**
- * A whole run as it can be shown.
- *
- * @param title what was run
- * @param problems empty if all went as promised
+ * Everything needed to display a run.
+ * @param problems empty if the run passed
  */
 public record RunRecording(
     String title,
@@ -18,7 +16,6 @@ public record RunRecording(
     problems = List.copyOf(problems);
   }
 
-  /** Whether all went as promised. */
   public boolean holds() {
     return problems.isEmpty();
   }

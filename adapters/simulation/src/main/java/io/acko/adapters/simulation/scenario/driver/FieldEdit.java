@@ -12,14 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One value for one place of an object.
- *
- * @param path from the top of the object, such as {@code spec.rackConfig.racks[0].zone}
- * @param value what is written there; null takes away what is
+ * Sets one field of an object.
+ * @param path such as {@code spec.rackConfig.racks[0].zone}
+ * @param value the new value; JSON null removes the field
  */
 public record FieldEdit(String path, JsonValue value) {
 
-  /** The object with it; what leads there is made where it is missing. */
+  /**
+   * Returns the edited object, creating missing parents.
+   */
   public JsonObject in(JsonObject object) {
     return put(object, FieldPath.parse(path).steps()).asMap();
   }

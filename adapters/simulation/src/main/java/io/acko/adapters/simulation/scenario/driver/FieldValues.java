@@ -16,23 +16,28 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Knows another value for every leaf: by its type where that says enough, else by the file.
- *
- * <p>The storage of a rack has the values of the cluster's, and the overrides of a cluster those of
- * a template.
+ * Provides alternative values for every spec field, derived from its type or listed in {@code
+ * field-values.yaml}. Rack storage reuses the values of cluster storage, and overrides reuse those
+ * of templates.
  */
 public final class FieldValues {
   private static final String RACK_STORAGE = "spec.rackConfig.racks[].storage.";
   private static final String STORAGE = "spec.storage.";
   private static final String OVERRIDES = "spec.overrides.";
 
-  /** What the name of a scene ends with in which the overrides say what the template says. */
+  /**
+   * The name suffix of an initial spec whose overrides repeat its template.
+   */
   private static final String OVERRIDDEN = "-overridden";
 
-  /** The scene whose variations fit any cluster. */
+  /**
+   * The initial spec whose variations apply to any cluster.
+   */
   private static final String ANY = "plain";
 
-  /** What stands for nothing where nothing stands. */
+  /**
+   * An enum value that is equivalent to an absent field.
+   */
   private static final String NO_CHOICE = "none";
 
   /** Valid as a name, a label value and free text. */
@@ -56,28 +61,32 @@ public final class FieldValues {
     }
   }
 
-  /** The scene of a name of the file. */
   public InitialSpec scene(String name) {
     return Objects.requireNonNull(scenes.get(name), name);
   }
 
-  /** Every scene of the file, by name. */
   public List<InitialSpec> scenes() {
     return List.copyOf(scenes.values());
   }
 
-  /** Every variation of what stands in a scene, or that fits any cluster. */
+  /**
+   * Returns the variations that apply to an initial spec.
+   */
   public List<FieldVariation> variationsOf(InitialSpec scene) {
     return Objects.requireNonNull(all.get(scene.name()));
   }
 
-  /** Paths of the file that no leaf has. */
+  /**
+   * Returns the paths in the file that match no field.
+   */
   public List<String> strays() {
     List<String> known = SpecLeafField.all().stream().map(FieldValues::rowOf).toList();
     return specials.keySet().stream().filter(path -> !known.contains(path)).toList();
   }
 
-  /** The ways in which a leaf can be otherwise; none where nobody has said any. */
+  /**
+   * Returns the variations of a field, or none if no alternative value is known.
+   */
   public List<FieldVariation> variations(SpecLeafField leaf) {
     JsonObject special = specials.getOrDefault(rowOf(leaf), JsonObject.EMPTY);
     String given = sceneOf(leaf, special);
@@ -99,7 +108,9 @@ public final class FieldValues {
     return all;
   }
 
-  /** The row of the file that is about a leaf. */
+  /**
+   * Returns a field's key in the file.
+   */
   private static String rowOf(SpecLeafField leaf) {
     String path = leaf.path();
     if (path.startsWith(RACK_STORAGE)) {
@@ -141,7 +152,9 @@ public final class FieldValues {
         .orElseGet(() -> leaf.path().replace("[]", "[0]"));
   }
 
-  /** A path of the file where the leaf has it: in a rack, or in the overrides. */
+  /**
+   * Relocates a path from the file into a rack or the overrides.
+   */
   private static String moved(SpecLeafField leaf, String path) {
     if (leaf.path().startsWith(RACK_STORAGE)) {
       return path.replace(STORAGE, RACK_STORAGE.replace("[]", "[0]"));

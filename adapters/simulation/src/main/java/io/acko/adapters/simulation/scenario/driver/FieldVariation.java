@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One way in which a leaf can be otherwise.
- *
- * @param scene what there is before
- * @param puts what is written into the cluster or, for a leaf of the template, into that
- * @param stays whether it cannot be taken back once a cluster has it
+ * An alternative value for one field.
+ * @param scene the initial spec
+ * @param puts the edits to the cluster, or to the template for a template field
+ * @param stays whether the change is irreversible
  */
 public record FieldVariation(
     SpecLeafField leaf, InitialSpec scene, List<FieldEdit> puts, boolean stays) {
@@ -17,7 +16,9 @@ public record FieldVariation(
     puts = List.copyOf(puts);
   }
 
-  /** The object that the leaf is of, with it. */
+  /**
+   * Returns the object with the edits applied.
+   */
   public JsonObject in(JsonObject object) {
     JsonObject changed = object;
     for (FieldEdit put : puts) {

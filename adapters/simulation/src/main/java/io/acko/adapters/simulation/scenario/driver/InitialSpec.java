@@ -5,17 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands before something is changed.
- *
- * @param cluster the whole cluster resource
- * @param templates whole templates, of which the cluster is built on the first if on any
+ * A named starting point for spec changes.
+ * @param templates the templates; the cluster references the first
  */
 public record InitialSpec(String name, JsonObject cluster, List<JsonObject> templates) {
   public InitialSpec {
     templates = List.copyOf(templates);
   }
 
-  /** The template that the cluster is built on. */
   public Optional<JsonObject> template() {
     return templates.stream().findFirst();
   }

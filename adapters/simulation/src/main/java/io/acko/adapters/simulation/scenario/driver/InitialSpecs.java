@@ -12,19 +12,22 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The scenes and the values of their file. */
+/**
+ * Loads {@code field-values.yaml}.
+ */
 final class InitialSpecs {
   private static final String FILE = "field-values.yaml";
   private static final JsonObject WHOLE = read();
 
   private InitialSpecs() {}
 
-  /** What the file says under a name. */
   static JsonObject section(String name) {
     return WHOLE.map(name);
   }
 
-  /** Every scene by its name; a scene is laid over the one that it is {@code like}. */
+  /**
+   * Returns the initial specs by name, each merged over the one that {@code like} names.
+   */
   static SortedMap<String, InitialSpec> all() {
     SortedMap<String, InitialSpec> scenes = new TreeMap<>();
     JsonObject given = section("scenes");

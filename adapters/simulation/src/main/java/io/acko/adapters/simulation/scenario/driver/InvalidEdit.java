@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What nobody should write and somebody does, past the webhook as when that is down. */
+/**
+ * Invalid or harmful spec edits that could be stored while the webhook is down.
+ */
 public enum InvalidEdit {
   SIZE_ZERO,
   SIZE_NEGATIVE,
@@ -26,12 +28,16 @@ public enum InvalidEdit {
   INVALID_DURATION,
   INVALID_PARAMETER_VALUE;
 
-  /** Its servers end as soon as they are started, if the world is told so. */
+  /**
+   * An image that scenarios make crash at startup.
+   */
   public static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
 
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
 
-  /** A cluster with it. */
+  /**
+   * Returns the cluster with this edit applied.
+   */
   public JsonObject in(JsonObject cluster) {
     return switch (this) {
       case SIZE_ZERO -> put(cluster, "spec.size", JsonValue.of(0));
@@ -71,7 +77,6 @@ public enum InvalidEdit {
     return new FieldEdit(path, value).in(cluster);
   }
 
-  /** With a second one, and that first. */
   private static JsonArray swapped(JsonObject cluster) {
     List<JsonValue> all =
         new ArrayList<>(cluster.map("spec").map("aerospikeConfig").list("namespaces").items());

@@ -5,10 +5,14 @@ import io.acko.adapters.crd.schema.Field;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import java.util.List;
 
-/** A field of a spec that has no fields inside, as far as the definition goes. */
+/**
+ * A spec field that has no child fields in the CRD schema.
+ */
 public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
 
-  /** Every leaf of the specs of both kinds, in the order of the definitions. */
+  /**
+   * Returns the leaf fields of both CRDs, in schema order.
+   */
   public static List<SpecLeafField> all() {
     return CustomResourceDefinitions.all().stream().flatMap(kind -> of(kind).stream()).toList();
   }
@@ -22,12 +26,16 @@ public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
         .toList();
   }
 
-  /** Its path from the top, with {@code []} for every item of a list. */
+  /**
+   * Returns the path, with {@code []} for list items.
+   */
   public String path() {
     return field.path();
   }
 
-  /** The kind and the path, by which people name it. */
+  /**
+   * Returns the path prefixed with the kind.
+   */
   public String name() {
     return switch (kind) {
       case CLUSTERS -> "cluster." + path();

@@ -5,7 +5,9 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import java.util.TreeSet;
 
-/** The pods that the operator has taken and whose successors are not ready yet. */
+/**
+ * Tracks the pods that the operator has deleted and that are not ready again.
+ */
 final class DisruptedPods implements StoreChange.Listener {
   private final TreeSet<String> away = new TreeSet<>();
 

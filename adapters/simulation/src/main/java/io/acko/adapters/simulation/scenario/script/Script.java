@@ -6,16 +6,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A rehearsal to be played.
- *
- * @param cluster its namespace and name
- * @param spec what the cluster has in the beginning, with defaults filled in
- * @param seed what all delays follow from
- * @param nodes how many nodes the Kubernetes cluster has
- * @param slower how many times longer partitions take to be moved than in an empty cluster
- * @param writers who writes to it
- * @param limit how long all may take
- * @param cues what happens, one after the other
+ * A parsed scenario file.
+ * @param spec the initial spec with defaults applied
+ * @param nodes the number of Kubernetes nodes
+ * @param slower multiplies the duration of migrations
+ * @param writers the client workloads
+ * @param limit the maximum virtual time
+ * @param cues the events, in order
  */
 public record Script(
     ClusterKey cluster,
@@ -26,7 +23,9 @@ public record Script(
     List<Writer> writers,
     Duration limit,
     List<ScriptEvent> cues) {
-  /** As many nodes as letters to name them by. */
+  /**
+   * Nodes are named by letters.
+   */
   public static final int MOST_NODES = 26;
 
   public Script {
@@ -34,15 +33,13 @@ public record Script(
     cues = List.copyOf(cues);
   }
 
-  /** The same with other delays. */
   public Script withSeed(long another) {
     return new Script(cluster, spec, another, nodes, slower, writers, limit, cues);
   }
 
   /**
-   * A client that writes all the time.
-   *
-   * @param pause from one write to the next
+   * A client workload.
+   * @param pause the time between writes
    */
   public record Writer(String namespace, int keys, Duration pause) {}
 }

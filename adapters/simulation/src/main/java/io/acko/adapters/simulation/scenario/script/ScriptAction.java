@@ -4,52 +4,67 @@ import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 
-/** What somebody does to a cluster, or what befalls it. */
+/**
+ * A user action or a fault in a scenario file.
+ */
 public sealed interface ScriptAction {
 
   /**
-   * Its owner gives it another spec.
-   *
-   * @param words what is told of it
+   * Replaces the spec.
+   * @param words the description for the timeline
    */
   record Apply(JsonObject spec, String words) implements ScriptAction {}
 
   /**
-   * Its pods are evicted from a node, which takes no more.
-   *
-   * @param place a node, or a pod that runs on it
+   * Cordons and drains a Kubernetes node.
+   * @param place a node name, or the name of a pod on that node
    */
   record Drain(String place) implements ScriptAction {}
 
-  /** A node is gone with everything on it. */
+  /**
+   * Fails a Kubernetes node with all its pods.
+   */
   record Lose(String place) implements ScriptAction {}
 
-  /** A node that was drained or lost takes pods again. */
+  /**
+   * Makes a drained or failed Kubernetes node schedulable again.
+   */
   record Back(String place) implements ScriptAction {}
 
-  /** The server in a pod ends by itself. */
+  /**
+   * Kills a pod's Aerospike server.
+   */
   record Crash(String pod) implements ScriptAction {}
 
-  /** Somebody deletes a pod. */
+  /**
+   * Deletes a pod.
+   */
   record Delete(String pod) implements ScriptAction {}
 
   /**
-   * The API server answers a share of the operator's writes with something else, for a while.
-   *
+   * Fails a fraction of the operator's API writes for some time.
    * @param share from 0 to 1
    */
   record ApiTrouble(String words, ApiFault fault, double share, Duration length)
       implements ScriptAction {}
 
-  /** The server in a pod answers so much later, for a while. */
+  /**
+   * Delays the responses of a pod's Aerospike server for some time.
+   */
   record Slow(String pod, Duration by, Duration length) implements ScriptAction {}
 
-  /** Its owner asks for one trial. */
+  /**
+   * Sets the force-reconcile annotation.
+   */
   record Force() implements ScriptAction {}
 
-  /** The process of the operator ends and is started again. */
+  /**
+   * Crashes and restarts the operator.
+   */
   record OperatorCrash() implements ScriptAction {}
 
-  /** The operator cannot write any more, and another takes over a while later. */
+  /**
+   * Revokes the leader lease. A new leader takes over when it expires.
+   */
   record LeaderChange() implements ScriptAction {}
 }

@@ -3,22 +3,28 @@ package io.acko.adapters.simulation.scenario.script;
 import java.time.Duration;
 
 /**
- * Something that happens, and when: after everything before it in the script, and not before its
- * moment.
- *
- * @param place where it stands, for messages
+ * An action and its trigger. Events run in file order.
+ * @param place the location in the file, for error messages
  */
 public record ScriptEvent(String place, Moment moment, ScriptAction deed) {
 
-  /** What is waited for. */
+  /**
+   * The condition that triggers an event.
+   */
   public sealed interface Moment {
-    /** So long after the cluster was ready for the first time. */
+    /**
+     * A time after the cluster first became ready.
+     */
     record At(Duration since) implements Moment {}
 
-    /** Nothing is under way any more, be it that the cluster sleeps. */
+    /**
+     * The cluster is stable or hibernated.
+     */
     record Settled() implements Moment {}
 
-    /** The operator has taken a pod, and its successor is not ready yet. */
+    /**
+     * The operator has deleted a pod that is not ready again yet.
+     */
     record Rolling() implements Moment {}
   }
 }

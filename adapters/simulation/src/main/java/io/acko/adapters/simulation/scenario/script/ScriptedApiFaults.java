@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The troubles of the API server that a script wants, each until its end. */
+/**
+ * Injects the API server faults of a scenario file.
+ */
 final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   private final World world;
   private final RandomStream chance;

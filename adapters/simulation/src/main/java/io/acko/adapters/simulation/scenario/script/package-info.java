@@ -1,10 +1,6 @@
 /**
- * A rehearsal of somebody's own: a cluster as it is, what is to be done to it and what goes wrong
- * meanwhile, played in virtual time.
- *
- * <p>The promise is checked that matters to its owner: every acknowledged write is found in the
- * end, and everything comes to rest. That the operator is right in every other respect is shown by
- * the random worlds.
+ * Runs user-written scenario files in virtual time. A scenario passes if no acknowledged write is
+ * lost and the cluster becomes stable.
  */
 @NullMarked
 package io.acko.adapters.simulation.scenario.script;

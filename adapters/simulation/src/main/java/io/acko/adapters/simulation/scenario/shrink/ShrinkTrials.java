@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Plays candidates and keeps the smallest in which the same is found. */
+/**
+ * Runs shrinking candidates and keeps the smallest that fails the same oracle.
+ */
 final class ShrinkTrials {
   private final Supplier<Scenario> scenario;
   private final String oracle;
@@ -37,7 +39,9 @@ final class ShrinkTrials {
     this.progress = progress;
   }
 
-  /** Whether the same is found with this list; then what fired of it is the list from now on. */
+  /**
+   * Runs a candidate, and makes it the current best if it still fails.
+   */
   boolean accepts(List<RandomChoice> candidate) {
     if (isExhausted()) {
       return false;
@@ -58,12 +62,16 @@ final class ShrinkTrials {
     return outcome.findings().stream().filter(one -> one.oracle().equals(oracle)).findFirst();
   }
 
-  /** What may still be left out. */
+  /**
+   * Returns the choices that can still be removed.
+   */
   List<RandomChoice> left() {
     return best.decisions().all().stream().filter(one -> !kept.contains(one)).toList();
   }
 
-  /** Lets the course of the world end soon after the last of what is left, if that is enough. */
+  /**
+   * Tries to end the workload shortly after the last remaining choice.
+   */
   void shorten() {
     Duration last =
         best.decided().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);

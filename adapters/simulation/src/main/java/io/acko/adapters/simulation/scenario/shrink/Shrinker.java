@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Takes out of a failing run whatever it fails without: whole families, then halves, quarters and
- * so on to single decisions, then sizes and durations, until nothing more can go.
- *
- * <p>Every choice is made in a fixed order, so the same run is always made small in the same way.
+ * Minimizes a failing run by delta debugging: removes groups of choices, then ever smaller ranges,
+ * then reduces sizes and durations. The result is deterministic.
  */
 public final class Shrinker {
-  /** Runs that are enough for most, in a minute or so. */
+  /**
+   * The default run limit, which takes about a minute.
+   */
   public static final int MOST_RUNS = 600;
 
   private final int mostRuns;
@@ -30,17 +30,15 @@ public final class Shrinker {
     this(MOST_RUNS, Progress.UNSEEN);
   }
 
-  /** One that gives up after so many runs, with what it has by then. */
   public Shrinker(int mostRuns, Progress progress) {
     this.mostRuns = mostRuns;
     this.progress = progress;
   }
 
   /**
-   * Makes a run small.
-   *
-   * @param scenario asked for each run anew, since what is planted into it may remember
-   * @return nothing if no oracle finds anything in it
+   * Shrinks a run.
+   * @param scenario supplies a fresh scenario for each run, since injected bugs may have state
+   * @return empty if the run passes
    */
   public Optional<ShrinkResult> shrink(Supplier<Scenario> scenario) {
     SimulationResult failing = Simulation.run(scenario.get());
@@ -67,7 +65,6 @@ public final class Shrinker {
         trials.isExhausted());
   }
 
-  /** The largest first. */
   private static boolean families(ShrinkTrials trials) {
     SortedMap<String, Integer> sizes = new TreeMap<>();
     trials.left().forEach(one -> sizes.merge(one.family(), 1, Integer::sum));
@@ -82,7 +79,6 @@ public final class Shrinker {
     return smaller;
   }
 
-  /** Delta debugging: what is left without one part of so many, with ever smaller parts. */
   private static boolean parts(ShrinkTrials trials) {
     boolean smaller = false;
     int size = (trials.left().size() + 1) / 2;
@@ -102,14 +98,15 @@ public final class Shrinker {
     return smaller;
   }
 
-  /** Told of every run that is tried. */
+  /**
+   * Called after each run.
+   */
   public interface Progress {
     Progress UNSEEN = (_, _, _) -> {};
 
     /**
-     * One more.
-     *
-     * @param left how many decisions the smallest run so far has
+     * Reports progress.
+     * @param left the number of choices in the smallest failing run so far
      */
     void tried(int runs, int mostRuns, int left);
   }

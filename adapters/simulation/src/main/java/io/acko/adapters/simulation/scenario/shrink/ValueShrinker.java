@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes sizes and durations of a list smaller. */
+/**
+ * Reduces the numbers and durations in the remaining choices.
+ */
 final class ValueShrinker {
   private final ShrinkTrials trials;
 
@@ -19,7 +21,9 @@ final class ValueShrinker {
     this.trials = trials;
   }
 
-  /** Whether anything is smaller now. */
+  /**
+   * Returns whether any value was reduced.
+   */
   boolean lessen() {
     boolean smaller = false;
     for (int i = 0; i < trials.left().size(); i++) {
@@ -47,7 +51,6 @@ final class ValueShrinker {
     };
   }
 
-  /** The first of its details that can be less. */
   private static Optional<RandomChoice> less(TimedAction deed) {
     for (String detail : deed.details().keySet()) {
       Optional<String> smaller = less(deed.details().getOrDefault(detail, ""));
@@ -61,7 +64,9 @@ final class ValueShrinker {
     return Optional.empty();
   }
 
-  /** One less of a number above 1, half of a duration above two seconds. */
+  /**
+   * Decrements a number above 1, or halves a duration of at least two seconds.
+   */
   static Optional<String> less(String value) {
     if (value.matches("\\d{1,9}")) {
       int number = Integer.parseInt(value);

@@ -26,15 +26,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster of the user's in an embedded world where everything works, to try a change on.
- *
- * <p>What it shows is what the operator does when nothing goes wrong, in an order and with delays
- * that follow from the seed alone.
+ * Simulates a user's cluster without faults, to preview a change for {@code acko plan}.
  */
 public final class PlanSimulation {
   private static final Duration PATIENCE = Duration.ofHours(4);
 
-  /** Long enough for every retry and every wait that ends by itself in such a world. */
+  /**
+   * Longer than any retry or delay in a fault-free run.
+   */
   private static final Duration QUIET = Duration.ofMinutes(5);
 
   private final ClusterKey cluster;
@@ -44,7 +43,6 @@ public final class PlanSimulation {
   private final SimulatedOperator operator;
   private final EventLogRecorder recorder;
 
-  /** A world with an operator and nothing else in it. */
   public PlanSimulation(ClusterKey cluster, long seed) {
     this(cluster, seed, OperatorWiring.DIRECT);
   }
@@ -63,13 +61,14 @@ public final class PlanSimulation {
     operator.start();
   }
 
-  /** Stores a template that clusters may refer to. */
   public void template(String name, JsonObject spec) {
     ObjectKey key = new ObjectKey(Kinds.TEMPLATE, "", name);
     var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
   }
 
-  /** Creates the cluster and lets everything happen; the times are those since. */
+  /**
+   * Creates the cluster and returns the resulting events.
+   */
   public EventLog create(JsonObject spec) {
     ObjectKey key = ObjectKey.of(cluster);
     return after(
@@ -78,7 +77,9 @@ public final class PlanSimulation {
         });
   }
 
-  /** Gives the cluster another spec and lets everything happen; the times are those since. */
+  /**
+   * Replaces the spec and returns the resulting events.
+   */
   public EventLog change(JsonObject spec) {
     return after(
         () -> {
@@ -93,19 +94,22 @@ public final class PlanSimulation {
         });
   }
 
-  /** What the status says now. */
   public ClusterStatus status() {
     return stored().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 
-  /** Whether everything asked for so far has come about. */
+  /**
+   * Whether the current generation has reached the Completed phase.
+   */
   public boolean isComplete() {
     ClusterStatus status = status();
     return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
         && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
   }
 
-  /** The ports of a process that only looks, with its caches filled. */
+  /**
+   * Returns ports with synced caches, for reading the simulated cluster.
+   */
   public OperatorProcess onlooker() {
     OperatorProcess process =
         new OperatorProcess(world, kubernetes, fabric, new SimulatedLease(), _ -> {});
@@ -113,11 +117,11 @@ public final class PlanSimulation {
     return process;
   }
 
-  private EventLog after(Runnable wish) {
+  private EventLog after(Runnable action) {
     int known = recorder.entries().size();
     long calls = kubernetes.front().calls();
     Duration begin = world.clock().elapsed();
-    wish.run();
+    action.run();
     var _ = world.runUntil(() -> isOver(begin), PATIENCE);
     List<Entry> entries =
         recorder.entries().stream().skip(known).map(entry -> entry.since(begin)).toList();

@@ -1,4 +1,6 @@
-/** The main job of the operator, told on the embedded world: what {@code acko simulate} shows. */
+/**
+ * The built-in demo of {@code acko simulate} and the simulation for {@code acko plan}.
+ */
 @NullMarked
 package io.acko.adapters.simulation.scenario.story;
 
