@@ -70,12 +70,15 @@ class SimulateCommandTest {
     Acko.Result result =
         new Acko().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
     assertThat(result.code()).isZero();
-    assertThat(result.out()).startsWith("3 seeds from 19: 0 failed").contains("  basic", "  durability");
+    assertThat(result.out())
+        .startsWith("3 seeds from 19: 0 failed")
+        .contains("  basic", "  durability");
   }
 
   @Test
   void doesNotShrinkPassingSeed() {
-    Acko.Result result = new Acko().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");
+    Acko.Result result =
+        new Acko().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");
     assertThat(result.code()).isZero();
     assertThat(result.out()).contains("This seed passes");
   }

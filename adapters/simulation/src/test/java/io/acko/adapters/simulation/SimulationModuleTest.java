@@ -19,7 +19,7 @@ class SimulationModuleTest {
           new SimulationModule(new StoreContractWorld().process()));
 
   @Test
-  void bindsTheProbeAndTheControlToTheSameServers() {
+  void bindsInfoReaderAndCommanderToSameNodes() {
     assertThat(injector.getInstance(AerospikeCommander.class))
         .isInstanceOf(InProcessAerospikeNodes.class)
         .isSameAs(injector.getInstance(AerospikeInfoReader.class));

@@ -4,37 +4,21 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.campaign.ProfileMix;
 import java.util.Locale;
 
-/**
- * The values of {@code acko simulate --profile}.
- */
+/** The values of {@code acko simulate --profile}. */
 public enum RandomWorld {
-  /**
-   * Client writes with one Aerospike node failing at a time. No write may be lost.
-   */
+  /** Client writes with one Aerospike node failing at a time. No write may be lost. */
   DURABILITY,
-  /**
-   * Random user actions and a random subset of all fault types.
-   */
+  /** Random user actions and a random subset of all fault types. */
   SWARM,
-  /**
-   * A one-minute version of {@link #SWARM}.
-   */
+  /** A one-minute version of {@link #SWARM}. */
   SHORT,
-  /**
-   * {@link #SWARM} with client writes. Several Aerospike nodes may fail at once.
-   */
+  /** {@link #SWARM} with client writes. Several Aerospike nodes may fail at once. */
   CHAOS,
-  /**
-   * Random valid and invalid spec changes.
-   */
+  /** Random valid and invalid spec changes. */
   SPEC_FUZZ,
-  /**
-   * A fixed sequence of changes without faults.
-   */
+  /** A fixed sequence of changes without faults. */
   BASIC,
-  /**
-   * The mix of profiles that the build runs.
-   */
+  /** The mix of profiles that the build runs. */
   MIXED;
 
   Scenario scenario(long seed) {
@@ -45,5 +29,12 @@ public enum RandomWorld {
       case CHAOS -> Scenario.chaos(seed);
       case SPEC_FUZZ -> Scenario.driver(seed);
       case BASIC -> Scenario.basic(seed);
-      case MIXED -> ProfileMix.of(seed); }; } @Override public String toString() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+      case MIXED -> ProfileMix.of(seed);
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 }

@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/**
- * Runs {@code acko simulate --profile}: replays one seed, runs a range, or shrinks a failure.
- */
+/** Runs {@code acko simulate --profile}: replays one seed, runs a range, or shrinks a failure. */
 final class RandomWorlds {
   private static final int PROGRESS_REPORTS = 10;
   private static final int RUNS_PER_REPORT = 5;
@@ -36,19 +34,21 @@ final class RandomWorlds {
 
   /**
    * Creates a runner.
+   *
    * @param presenter prints one run and returns the exit code
    */
   RandomWorlds(
-      PrintWriter out, PrintWriter err, ToIntFunction<RunRecording> presenter, OperatorWiring wiring) {
+      PrintWriter out,
+      PrintWriter err,
+      ToIntFunction<RunRecording> presenter,
+      OperatorWiring wiring) {
     this.out = out;
     this.err = err;
     this.presenter = presenter;
     this.wiring = wiring;
   }
 
-  /**
-   * Replays one run and lists its random choices.
-   */
+  /** Replays one run and lists its random choices. */
   int one(Scenario scenario) {
     return replay(scenario, "profile " + scenario.profile().text());
   }
@@ -66,12 +66,11 @@ final class RandomWorlds {
     return code;
   }
 
-  /**
-   * Runs a range of seeds on all cores and reports the first failures.
-   */
+  /** Runs a range of seeds on all cores and reports the first failures. */
   int many(RandomWorld world, long from, long count) {
     SeedRunSummary summary =
-        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::printProgress).play(from, count);
+        new SeedRunner(seed -> world.scenario(seed).wiredBy(wiring), this::printProgress)
+            .play(from, count);
     String report =
         FailureReport.of(
             summary,
@@ -85,11 +84,10 @@ final class RandomWorlds {
     return summary.failures() == 0 ? 0 : 1;
   }
 
-  /**
-   * Shrinks a failing run and prints the result.
-   */
+  /** Shrinks a failing run and prints the result. */
   int shrunk(Supplier<Scenario> scenario) {
-    Optional<ShrinkResult> small = new Shrinker(Shrinker.MOST_RUNS, this::printProgress).shrink(scenario);
+    Optional<ShrinkResult> small =
+        new Shrinker(Shrinker.MOST_RUNS, this::printProgress).shrink(scenario);
     if (small.isEmpty()) {
       out.println("This seed passes, so there is nothing to shrink.");
       out.flush();
@@ -101,7 +99,8 @@ final class RandomWorlds {
     out.println();
     out.println(ShrinkReport.of(small.get()));
     out.println(
-        "Regression test for " + "adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"
+        "Regression test for "
+            + "adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"
             + source.className()
             + ".java:");
     out.println();

@@ -18,9 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A scenario file. The files that it references are resolved relative to it.
- */
+/** A scenario file. The files that it references are resolved relative to it. */
 final class ScriptFile implements Clusters {
   private final String name;
   private final InputStream input;
@@ -31,14 +29,15 @@ final class ScriptFile implements Clusters {
     this.input = input;
   }
 
-  /**
-   * Reads a scenario file, or standard input if the name is {@code -}.
-   */
+  /** Reads a scenario file, or standard input if the name is {@code -}. */
   static Script read(String name, InputStream input) {
     List<ParsedResource> documents = InputFiles.documents(name, input);
     if (documents.size() != 1) {
       throw new UsageException(
-          name + " has " + documents.size() + " YAML documents. A scenario file must have exactly one.");
+          name
+              + " has "
+              + documents.size()
+              + " YAML documents. A scenario file must have exactly one.");
     }
     try {
       return ScriptReader.read(documents.getFirst(), new ScriptFile(name, input));
@@ -54,12 +53,12 @@ final class ScriptFile implements Clusters {
       List<InputCluster> all =
           InputCluster.all(InputFiles.read(List.of(beside), input), "default", beside);
       if (all.size() > 1) {
-        throw new UsageException(beside + " has " + all.size() + " clusters. Use a file with exactly one.");
+        throw new UsageException(
+            beside + " has " + all.size() + " clusters. Use a file with exactly one.");
       }
       return all.getFirst().given();
     } catch (InvalidPathException noName) {
-      throw new UnusableScriptException(
-          List.of("invalid file name: " + noName.getReason()));
+      throw new UnusableScriptException(List.of("invalid file name: " + noName.getReason()));
     } catch (UsageException unusable) { // Reported at the line that references the file.
       throw new UnusableScriptException(List.of(String.valueOf(unusable.getMessage())));
     }

@@ -3,9 +3,7 @@ package io.acko.adapters.simulation.command;
 import java.io.PrintWriter;
 import java.util.Optional;
 
-/**
- * Counts finished seeds and prints the progress every ten percent.
- */
+/** Counts finished seeds and prints the progress every ten percent. */
 final class SeedCount {
   private static final int PROGRESS_REPORTS = 10;
 
@@ -19,9 +17,7 @@ final class SeedCount {
     this.err = err;
   }
 
-  /**
-   * Records a finished seed and its failure, if any.
-   */
+  /** Records a finished seed and its failure, if any. */
   void done(long seed, Optional<String> problem) {
     done++;
     if (problem.isPresent()) {

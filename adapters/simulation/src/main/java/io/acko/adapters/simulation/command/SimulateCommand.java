@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.chart.RunRecording;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
-import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.story.DemoScenario;
 import io.acko.adapters.ui.file.OutputFile;
 import io.acko.adapters.ui.file.UsageException;
 import java.io.Console;
@@ -29,16 +29,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Runs the operator against the simulator and prints a timeline.
- */
+/** Runs the operator against the simulator and prints a timeline. */
 @Command(
     name = "simulate",
     description = {
       "Run the operator against simulated Kubernetes and Aerospike in virtual time.",
-      "Without arguments, runs a demo: a cluster of three pods becomes ready, an " + "Enterprise-only setting opens the circuit breaker, ten transient failures " + "open it again, and it recovers both times.",
-      "With FILE, runs your own scenario of spec changes, node drains and faults " + "while clients write (see samples/scenario-drain.yaml). The scenario passes " + "if no acknowledged write is lost and the cluster becomes stable.",
-      "With --profile, runs a randomized test and lists its random choices. Add " + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed" + " to a minimal timeline and a regression test.",
+      "Without arguments, runs a demo: a cluster of three pods becomes ready, an "
+          + "Enterprise-only setting opens the circuit breaker, ten transient failures "
+          + "open it again, and it recovers both times.",
+      "With FILE, runs your own scenario of spec changes, node drains and faults "
+          + "while clients write (see samples/scenario-drain.yaml). The scenario passes "
+          + "if no acknowledged write is lost and the cluster becomes stable.",
+      "With --profile, runs a randomized test and lists its random choices. Add "
+          + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed"
+          + " to a minimal timeline and a regression test.",
       "Example: acko simulate --profile mixed --seeds 5000"
     },
     mixinStandardHelpOptions = true,
@@ -67,7 +71,10 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--profile",
       paramLabel = "PROFILE",
       description =
-          "Randomized test to run: durability (client writes, one failure at a time), " + "swarm (all fault types), short (one minute of swarm), chaos (swarm with " + "client writes), spec-fuzz (valid and invalid spec changes), basic (fixed " + "changes, no faults) or mixed (a mix of all).")
+          "Randomized test to run: durability (client writes, one failure at a time), "
+              + "swarm (all fault types), short (one minute of swarm), chaos (swarm with "
+              + "client writes), spec-fuzz (valid and invalid spec changes), basic (fixed "
+              + "changes, no faults) or mixed (a mix of all).")
   private Optional<RandomWorld> profile = Optional.empty();
 
   @Option(
@@ -86,7 +93,8 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Run N seeds and print only the result. The demo runs each seed twice to " + "check determinism.")
+          "Run N seeds and print only the result. The demo runs each seed twice to "
+              + "check determinism.")
   private long seeds = 0;
 
   @Option(
@@ -135,9 +143,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::demo) : demo();
   }
 
-  /**
-   * Rejects an empty or ignored range, which would otherwise be reported as passed.
-   */
+  /** Rejects an empty or ignored range, which would otherwise be reported as passed. */
   private void requireSeeds() {
     boolean given = spec.commandLine().getParseResult().hasMatchedOption("--seeds");
     if (given && seeds < 1) {
@@ -147,7 +153,8 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new UsageException("--from requires --seeds. Use --seed to run a single seed.");
     }
     if (from.or(() -> seed).orElse(1L) > Long.MAX_VALUE - seeds) {
-      throw new UsageException(seeds + " seeds would exceed the largest possible seed. Use a lower --from.");
+      throw new UsageException(
+          seeds + " seeds would exceed the largest possible seed. Use a lower --from.");
     }
   }
 
@@ -157,17 +164,17 @@ public final class SimulateCommand implements Callable<Integer> {
         : one(play.apply(first));
   }
 
-  private static Optional<String> problem(RunRecording performance) {
-    return performance.problems().stream().map(problem -> problem.text()).findFirst();
+  private static Optional<String> problem(RunRecording recording) {
+    return recording.problems().stream().map(problem -> problem.text()).findFirst();
   }
 
-  private int one(RunRecording performance) {
-    timeline().print(performance);
-    int written = write(SimulationReport.render(performance));
+  private int one(RunRecording recording) {
+    timeline().print(recording);
+    int written = write(SimulationReport.render(recording));
     PrintWriter out = spec.commandLine().getOut();
-    SimulationSummary.of(performance).print(out);
+    SimulationSummary.of(recording).print(out);
     out.flush();
-    return performance.holds() ? written : 1;
+    return recording.holds() ? written : 1;
   }
 
   private int demo() {

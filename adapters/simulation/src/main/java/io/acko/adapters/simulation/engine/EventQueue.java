@@ -2,9 +2,7 @@ package io.acko.adapters.simulation.engine;
 
 import java.util.PriorityQueue;
 
-/**
- * Scheduled events, ordered by time and then by insertion.
- */
+/** Scheduled events, ordered by time and then by insertion. */
 final class EventQueue {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long sequence;

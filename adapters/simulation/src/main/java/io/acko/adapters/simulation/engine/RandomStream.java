@@ -21,38 +21,28 @@ public final class RandomStream {
     return mix(state);
   }
 
-  /**
-   * Returns a value in [0, 1).
-   */
+  /** Returns a value in [0, 1). */
   public double share() {
     return (next() >>> 11) * UNIT;
   }
 
-  /**
-   * Returns a value in [0, bound).
-   */
+  /** Returns a value in [0, bound). */
   public int below(int bound) {
     return (int) (share() * bound);
   }
 
-  /**
-   * Returns true with the given probability.
-   */
+  /** Returns true with the given probability. */
   public boolean happens(double probability) {
     return share() < probability;
   }
 
-  /**
-   * Returns a uniformly distributed duration, with inclusive bounds.
-   */
+  /** Returns a uniformly distributed duration, with inclusive bounds. */
   public Duration between(Duration shortest, Duration longest) {
     long spread = longest.toMillis() - shortest.toMillis() + 1;
     return Duration.ofMillis(shortest.toMillis() + (long) (share() * spread));
   }
 
-  /**
-   * Returns a log-uniformly distributed value, as used for fault rates.
-   */
+  /** Returns a log-uniformly distributed value, as used for fault rates. */
   public double logarithmic(double least, double most) {
     return least * Math.exp(share() * Math.log(most / least));
   }

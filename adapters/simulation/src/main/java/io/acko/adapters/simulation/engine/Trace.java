@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The most recent events of a run, and a hash of all events for comparing runs.
- */
+/** The most recent events of a run, and a hash of all events for comparing runs. */
 public final class Trace {
   private final @Nullable Entry[] ring;
   private long hash = 1;
@@ -27,9 +25,7 @@ public final class Trace {
     return hash;
   }
 
-  /**
-   * Returns the retained entries, oldest first.
-   */
+  /** Returns the retained entries, oldest first. */
   public List<Entry> latest() {
     List<Entry> entries = new ArrayList<>();
     for (long i = Math.max(0, count - ring.length); i < count; i++) {
@@ -41,9 +37,7 @@ public final class Trace {
     return entries;
   }
 
-  /**
-   * One traced event.
-   */
+  /** One traced event. */
   public record Entry(long atMillis, String actor, String what, String subject) {
     @Override
     public String toString() {

@@ -4,9 +4,7 @@ import io.acko.application.port.runtime.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * Simulated time, which advances from one event to the next.
- */
+/** Simulated time, which advances from one event to the next. */
 public final class VirtualClock implements TimeSource {
   public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -3,9 +3,7 @@ package io.acko.adapters.simulation.engine;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * The discrete-event engine: a virtual clock, an event queue, a trace and a seed.
- */
+/** The discrete-event engine: a virtual clock, an event queue, a trace and a seed. */
 public final class World {
   private static final int TRACE_KEPT = 400;
 
@@ -19,9 +17,7 @@ public final class World {
     this(seed, TRACE_KEPT);
   }
 
-  /**
-   * Creates an engine that retains the given number of trace entries.
-   */
+  /** Creates an engine that retains the given number of trace entries. */
   public World(Seed seed, int traceKept) {
     this.seed = seed;
     trace = new Trace(traceKept);
@@ -43,25 +39,19 @@ public final class World {
     return trace;
   }
 
-  /**
-   * Schedules an action after a delay.
-   */
+  /** Schedules an action after a delay. */
   public void after(Duration wait, Runnable action) {
     queue.add(clock.elapsedMillis() + Math.max(0, wait.toMillis()), action);
   }
 
-  /**
-   * Schedules an action at a time, or immediately if that time has passed.
-   */
+  /** Schedules an action at a time, or immediately if that time has passed. */
   public void at(Instant time, Runnable action) {
     Duration ahead = Duration.between(VirtualClock.START, time);
     long millis = ahead.toMillis() + (ahead.toNanosPart() % 1_000_000 == 0 ? 0 : 1);
     queue.add(Math.max(clock.elapsedMillis(), millis), action);
   }
 
-  /**
-   * Adds a trace entry.
-   */
+  /** Adds a trace entry. */
   public void note(String actor, String what, String subject) {
     trace.note(clock.elapsedMillis(), actor, what, subject);
   }
@@ -74,9 +64,7 @@ public final class World {
     onlooker = looking;
   }
 
-  /**
-   * Runs all events within the given duration.
-   */
+  /** Runs all events within the given duration. */
   public void run(Duration wait) {
     long until = clock.elapsedMillis() + wait.toMillis();
     while (!queue.isEmptyUntil(until)) {
@@ -85,9 +73,7 @@ public final class World {
     clock.advanceTo(until);
   }
 
-  /**
-   * Runs events until the condition is true. Returns false on timeout.
-   */
+  /** Runs events until the condition is true. Returns false on timeout. */
   public boolean runUntil(Condition condition, Duration within) {
     long until = clock.elapsedMillis() + within.toMillis();
     while (!condition.holds()) {
@@ -107,9 +93,7 @@ public final class World {
     onlooker.run();
   }
 
-  /**
-   * A condition to wait for.
-   */
+  /** A condition to wait for. */
   public interface Condition {
     boolean holds();
   }

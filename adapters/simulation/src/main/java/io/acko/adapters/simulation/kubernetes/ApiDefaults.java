@@ -6,9 +6,7 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * API server defaulting. It exposes an operator that compares whole objects.
- */
+/** API server defaulting. It exposes an operator that compares whole objects. */
 final class ApiDefaults {
   private static final int LEAST_PORT = 30_000;
   private static final int PORTS = 2_768;
@@ -40,9 +38,7 @@ final class ApiDefaults {
     return kind.equals(Kinds.SERVICE) ? service(written, SERVICE.overlaidBy(spec)) : written;
   }
 
-  /**
-   * Adds the PVC protection finalizer, which no field manager owns.
-   */
+  /** Adds the PVC protection finalizer, which no field manager owns. */
   static JsonObject atBirth(String kind, JsonObject written) {
     if (!kind.equals(Kinds.CLAIM)) {
       return written;
@@ -51,9 +47,7 @@ final class ApiDefaults {
     return written.with("metadata", written.map("metadata").with("finalizers", finalizers));
   }
 
-  /**
-   * Derives node ports from the name, and gives a LoadBalancer its address immediately.
-   */
+  /** Derives node ports from the name, and gives a LoadBalancer its address immediately. */
   private static JsonObject service(JsonObject written, JsonObject spec) {
     String type = spec.text("type").orElse("");
     String name = written.text("metadata", "name").orElse("");

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * A fault injected into one API call.
+ *
  * @param answer the response that the caller receives
  * @param applied whether the write takes effect despite the error
  */
@@ -33,16 +34,12 @@ public record ApiFault(WriteResponse answer, boolean applied) {
     return new ApiFault(new WriteResponse.NoResponse("connection reset by peer"), false);
   }
 
-  /**
-   * Missing RBAC permissions.
-   */
+  /** Missing RBAC permissions. */
   public static ApiFault forbidden() {
     return new ApiFault(WriteResponse.Rejected.because(403, "Forbidden", "injected"), false);
   }
 
-  /**
-   * The CRD is not served, for example while it is being replaced.
-   */
+  /** The CRD is not served, for example while it is being replaced. */
   public static ApiFault undefined() {
     return new ApiFault(
         WriteResponse.Rejected.because(
@@ -63,9 +60,7 @@ public record ApiFault(WriteResponse answer, boolean applied) {
     return new ApiFault(WriteResponse.Rejected.because(409, "Conflict", "injected"), false);
   }
 
-  /**
-   * Returns the same error for a write that does take effect.
-   */
+  /** Returns the same error for a write that does take effect. */
   public ApiFault althoughApplied() {
     return new ApiFault(answer, true);
   }

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Delivers each change to all listeners before the next, even if a listener causes a change.
- */
+/** Delivers each change to all listeners before the next, even if a listener causes a change. */
 final class ChangeNotifier {
   private final List<StoreChange.Listener> listeners = new ArrayList<>();
   private final Deque<StoreChange> pending = new ArrayDeque<>();

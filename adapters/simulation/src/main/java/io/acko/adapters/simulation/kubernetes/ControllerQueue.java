@@ -6,19 +6,17 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * A controller's work queue, with deduplication and a random delay.
- */
+/** A controller's work queue, with deduplication and a random delay. */
 final class ControllerQueue<T extends Comparable<T>> {
   private final World world;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final Duration longestWait;
   private final Consumer<T> handler;
   private final TreeSet<T> waiting = new TreeSet<>();
 
   ControllerQueue(World world, String controller, Duration longestWait, Consumer<T> handler) {
     this.world = world;
-    this.chance = world.seed().stream(controller);
+    this.random = world.seed().stream(controller);
     this.longestWait = longestWait;
     this.handler = handler;
   }
@@ -26,7 +24,7 @@ final class ControllerQueue<T extends Comparable<T>> {
   void add(T key) {
     if (waiting.add(key)) {
       world.after(
-          chance.between(Duration.ofMillis(5), longestWait),
+          random.between(Duration.ofMillis(5), longestWait),
           () -> {
             waiting.remove(key);
             handler.accept(key);

@@ -5,9 +5,7 @@ import io.acko.domain.json.JsonObject;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Stores StatefulSet pod templates by revision name.
- */
+/** Stores StatefulSet pod templates by revision name. */
 final class ControllerRevisions {
   static final String LABEL = "controller-revision-hash";
 
@@ -25,9 +23,7 @@ final class ControllerRevisions {
         });
   }
 
-  /**
-   * Returns a revision's template, or the current template if the revision is unknown.
-   */
+  /** Returns a revision's template, or the current template if the revision is unknown. */
   JsonObject template(String revision, StoredObject set) {
     return templates.getOrDefault(revision, set.spec().map("template"));
   }

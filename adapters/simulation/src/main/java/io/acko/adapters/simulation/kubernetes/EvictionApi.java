@@ -7,13 +7,9 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The eviction API: a pod deletion that a PDB may reject.
- */
+/** The eviction API: a pod deletion that a PDB may reject. */
 public final class EvictionApi {
-  /**
-   * The reason of a rejection by a PDB.
-   */
+  /** The reason of a rejection by a PDB. */
   public static final String PROTECTED = "DisruptionBudget";
 
   private final ObjectStore store;
@@ -22,9 +18,7 @@ public final class EvictionApi {
     this.store = store;
   }
 
-  /**
-   * Deletes the pod if its PDB allows it. Fails if several PDBs select the pod.
-   */
+  /** Deletes the pod if its PDB allows it. Fails if several PDBs select the pod. */
   public WriteResponse evict(StoreWriter by, ObjectKey key, WriteCondition expected) {
     List<StoredObject> budgets =
         store.get(key).filter(expected::isMetBy).map(this::budgetsOf).orElse(List.of());
@@ -53,9 +47,7 @@ public final class EvictionApi {
     return !enoughOthers && healthy <= desired;
   }
 
-  /**
-   * Returns the PDB status that the disruption controller would write.
-   */
+  /** Returns the PDB status that the disruption controller would write. */
   public JsonObject status(StoredObject budget) {
     return JsonObject.build()
         .put("observedGeneration", budget.generation())

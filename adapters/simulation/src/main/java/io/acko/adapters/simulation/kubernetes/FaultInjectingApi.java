@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Counts the operator's API calls and injects faults into them.
- */
+/** Counts the operator's API calls and injects faults into them. */
 public final class FaultInjectingApi {
   private final ObjectStore store;
   private final List<FaultSource> sources = new ArrayList<>();
@@ -22,30 +20,22 @@ public final class FaultInjectingApi {
     return store;
   }
 
-  /**
-   * Adds a fault source. The first source that returns a fault wins.
-   */
+  /** Adds a fault source. The first source that returns a fault wins. */
   public void add(FaultSource source) {
     sources.add(source);
   }
 
-  /**
-   * Adds an observer of all calls, including failed ones.
-   */
+  /** Adds an observer of all calls, including failed ones. */
   public void observe(Observer observer) {
     observers.add(observer);
   }
 
-  /**
-   * Returns the number of writes received.
-   */
+  /** Returns the number of writes received. */
   public long calls() {
     return calls;
   }
 
-  /**
-   * Returns the injected error for an uncached read, if any.
-   */
+  /** Returns the injected error for an uncached read, if any. */
   public Optional<WriteResponse> failedRead() {
     return sources.stream()
         .flatMap(source -> source.ofReads().stream())
@@ -53,16 +43,12 @@ public final class FaultInjectingApi {
         .findFirst();
   }
 
-  /**
-   * Performs a write without preconditions, unless a fault prevents it.
-   */
+  /** Performs a write without preconditions, unless a fault prevents it. */
   public WriteResponse write(Verb verb, ObjectKey key, Supplier<WriteResponse> effect) {
     return write(verb, key, WriteCondition.ANY, effect);
   }
 
-  /**
-   * Performs a write with preconditions, unless a fault prevents it.
-   */
+  /** Performs a write with preconditions, unless a fault prevents it. */
   public WriteResponse write(
       Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect) {
     calls++;
@@ -71,14 +57,12 @@ public final class FaultInjectingApi {
         sources.stream().flatMap(source -> source.fault(verb, key).stream()).findFirst();
     Optional<WriteResponse> actual =
         fault.map(ApiFault::applied).orElse(true) ? Optional.of(effect.get()) : Optional.empty();
-    WriteResponse answer = fault.map(ApiFault::answer).or(() -> actual).orElseThrow();
-    observers.forEach(observer -> observer.called(verb, key, answer));
-    return answer;
+    WriteResponse response = fault.map(ApiFault::answer).or(() -> actual).orElseThrow();
+    observers.forEach(observer -> observer.called(verb, key, response));
+    return response;
   }
 
-  /**
-   * The type of a write.
-   */
+  /** The type of a write. */
   public enum Verb {
     CREATE,
     APPLY,
@@ -87,9 +71,7 @@ public final class FaultInjectingApi {
     STATUS
   }
 
-  /**
-   * Decides which calls fail.
-   */
+  /** Decides which calls fail. */
   public interface FaultSource {
     Optional<ApiFault> fault(Verb verb, ObjectKey key);
 
@@ -98,15 +80,11 @@ public final class FaultInjectingApi {
     }
   }
 
-  /**
-   * Observes every write and its response.
-   */
+  /** Observes every write and its response. */
   public interface Observer {
-    /**
-     * Called before a write, with its preconditions.
-     */
+    /** Called before a write, with its preconditions. */
     default void asked(Verb verb, ObjectKey key, WriteCondition expected) {}
 
-    void called(Verb verb, ObjectKey key, WriteResponse answer);
+    void called(Verb verb, ObjectKey key, WriteResponse response);
   }
 }

@@ -10,13 +10,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/**
- * The merge step of server-side apply. Keyed lists merge by key; other lists are atomic.
- */
+/** The merge step of server-side apply. Keyed lists merge by key; other lists are atomic. */
 final class FieldMerge {
-  /**
-   * Key fields are removed last, because an item cannot be found without them.
-   */
+  /** Key fields are removed last, because an item cannot be found without them. */
   private static final List<String> KEYS =
       List.of("name", "protocol", "port", "containerPort", "uid", "mountPath");
 
@@ -66,9 +62,7 @@ final class FieldMerge {
     return JsonArray.of(merged);
   }
 
-  /**
-   * Removes a field and any parents that become empty.
-   */
+  /** Removes a field and any parents that become empty. */
   private static JsonValue without(JsonValue document, List<String> steps) {
     String step = steps.getFirst();
     List<String> rest = steps.subList(1, steps.size());
@@ -100,9 +94,7 @@ final class FieldMerge {
     return JsonArray.of(items);
   }
 
-  /**
-   * An item keeps its key while it has other fields.
-   */
+  /** An item keeps its key while it has other fields. */
   private static JsonValue unlessNameless(JsonValue item, JsonValue left) {
     boolean same = FieldPaths.key(left).equals(FieldPaths.key(item));
     return same || left.isEmpty() ? left : item;

@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * are never applied.
  */
 public final class FieldOwners {
-  /**
-   * The reason of a server-side apply conflict.
-   */
+  /** The reason of a server-side apply conflict. */
   public static final String CONFLICT = "FieldManagerConflict";
 
   static final FieldOwners NONE = new FieldOwners("", new TreeMap<>(), null);
@@ -34,14 +32,10 @@ public final class FieldOwners {
     this.edits = edits;
   }
 
-  /**
-   * A write other than an apply.
-   */
+  /** A write other than an apply. */
   private record Edit(String by, JsonObject before, JsonObject after, @Nullable Edit earlier) {}
 
-  /**
-   * The result of an apply: removed fields, conflicts and the new ownership.
-   */
+  /** The result of an apply: removed fields, conflicts and the new ownership. */
   record Application(SortedSet<String> dropped, SortedSet<String> conflicts, FieldOwners after) {}
 
   FieldOwners edited(String of, String by, JsonObject before, JsonObject after) {
@@ -51,17 +45,17 @@ public final class FieldOwners {
   Application applied(String of, String by, JsonObject live, JsonObject body) {
     String applier = by + " by apply";
     SortedMap<String, SortedSet<String>> known = resolved();
-    SortedMap<String, JsonValue> wanted = FieldPaths.of(of, body);
+    SortedMap<String, JsonValue> desired = FieldPaths.of(of, body);
     SortedMap<String, JsonValue> present = FieldPaths.of(of, live);
     SortedSet<String> changed = new TreeSet<>();
-    wanted.forEach(
+    desired.forEach(
         (path, value) -> {
           if (present.containsKey(path) && !value.equals(present.get(path))) {
             changed.add(path);
           }
         });
     SortedSet<String> dropped = new TreeSet<>(known.getOrDefault(applier, new TreeSet<>()));
-    dropped.removeAll(wanted.keySet());
+    dropped.removeAll(desired.keySet());
     SortedSet<String> conflicts = new TreeSet<>();
     TreeMap<String, SortedSet<String>> next = new TreeMap<>();
     known.forEach(
@@ -72,16 +66,14 @@ public final class FieldOwners {
             keep(next, owner, minus(paths, changed));
           }
         });
-    dropped.addAll(items(dropped, wanted.keySet(), next));
-    keep(next, applier, Collections.unmodifiableSortedSet(new TreeSet<>(wanted.keySet())));
+    dropped.addAll(items(dropped, desired.keySet(), next));
+    keep(next, applier, Collections.unmodifiableSortedSet(new TreeSet<>(desired.keySet())));
     return new Application(dropped, conflicts, new FieldOwners(of, next, null));
   }
 
-  /**
-   * Returns the list items without any owned field. They are removed with their defaults.
-   */
+  /** Returns the list items without any owned field. They are removed with their defaults. */
   private static SortedSet<String> items(
-      SortedSet<String> dropped, Set<String> wanted, SortedMap<String, SortedSet<String>> others) {
+      SortedSet<String> dropped, Set<String> desired, SortedMap<String, SortedSet<String>> others) {
     TreeSet<String> items = new TreeSet<>();
     for (String path : dropped) {
       int item = path.lastIndexOf(FieldPaths.STEP + FieldPaths.ITEM);
@@ -89,7 +81,7 @@ public final class FieldOwners {
       if (end > 0) {
         String whole = path.substring(0, end);
         boolean isWanted =
-            Stream.concat(wanted.stream(), others.values().stream().flatMap(Set::stream))
+            Stream.concat(desired.stream(), others.values().stream().flatMap(Set::stream))
                 .anyMatch(one -> one.startsWith(whole + FieldPaths.STEP));
         if (!isWanted) {
           items.add(whole);

@@ -15,21 +15,15 @@ import java.util.TreeMap;
  * lists in custom resources are atomic.
  */
 final class FieldPaths {
-  /**
-   * The path separator.
-   */
+  /** The path separator. */
   static final String STEP = "\n";
 
-  /**
-   * The prefix of a list item's path segment.
-   */
+  /** The prefix of a list item's path segment. */
   static final String ITEM = "[";
 
   private static final Set<String> ATOMIC = Set.of("selector", "nodeSelector");
 
-  /**
-   * Identity fields have no owner.
-   */
+  /** Identity fields have no owner. */
   private static final Set<String> UNOWNED =
       Set.of(
           "apiVersion",
@@ -72,9 +66,7 @@ final class FieldPaths {
         && list.items().stream().allMatch(item -> key(item).isPresent());
   }
 
-  /**
-   * Returns a list item's merge key. A finalizer is its own key.
-   */
+  /** Returns a list item's merge key. A finalizer is its own key. */
   static Optional<String> key(JsonValue item) {
     if (item instanceof JsonString(String text) && text.contains("/")) {
       return Optional.of(text);

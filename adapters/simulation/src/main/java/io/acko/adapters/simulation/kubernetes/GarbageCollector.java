@@ -8,19 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Deletes objects whose owner is gone, matching by UID.
- */
+/** Deletes objects whose owner is gone, matching by UID. */
 final class GarbageCollector implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 
   private final ObjectStore store;
   private final Set<String> living = new TreeSet<>();
-  private final ControllerQueue<String> agenda;
+  private final ControllerQueue<String> queue;
 
   GarbageCollector(World world, ObjectStore store) {
     this.store = store;
-    this.agenda = new ControllerQueue<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
+    this.queue = new ControllerQueue<>(world, "garbage-collector", LONGEST_WAIT, this::collect);
   }
 
   @Override
@@ -29,11 +27,11 @@ final class GarbageCollector implements StoreChange.Listener {
     switch (change.kind()) {
       case ADDED -> {
         living.add(object.uid().text());
-        object.owner().map(Uid::text).filter(uid -> !living.contains(uid)).ifPresent(agenda::add);
+        object.owner().map(Uid::text).filter(uid -> !living.contains(uid)).ifPresent(queue::add);
       }
       case DELETED -> {
         living.remove(object.uid().text());
-        agenda.add(object.uid().text());
+        queue.add(object.uid().text());
       }
       case MODIFIED -> {}
     }

@@ -7,13 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Rejects changes to immutable fields with HTTP 422, as Kubernetes does.
- */
+/** Rejects changes to immutable fields with HTTP 422, as Kubernetes does. */
 final class ImmutableFields {
-  /**
-   * The mutable fields, from {@code ValidateStatefulSetUpdate} in Kubernetes 1.35.
-   */
+  /** The mutable fields, from {@code ValidateStatefulSetUpdate} in Kubernetes 1.35. */
   private static final Set<String> OF_STATEFUL_SETS =
       Set.of(
           "replicas",
@@ -24,15 +20,11 @@ final class ImmutableFields {
           "persistentVolumeClaimRetentionPolicy",
           "minReadySeconds");
 
-  /**
-   * From {@code ValidatePodUpdate}. Of the containers, only the image is mutable.
-   */
+  /** From {@code ValidatePodUpdate}. Of the containers, only the image is mutable. */
   private static final Set<String> OF_PODS =
       Set.of("containers", "tolerations", "activeDeadlineSeconds", "terminationGracePeriodSeconds");
 
-  /**
-   * From {@code ValidatePersistentVolumeClaimUpdate}. Only a bound PVC can be resized.
-   */
+  /** From {@code ValidatePersistentVolumeClaimUpdate}. Only a bound PVC can be resized. */
   private static final Set<String> OF_BOUND_CLAIMS = Set.of("resources");
 
   private ImmutableFields() {}

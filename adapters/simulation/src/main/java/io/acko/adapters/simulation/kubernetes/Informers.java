@@ -11,18 +11,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * The informer caches of one operator process. They start empty and lag behind the store.
- */
+/** The informer caches of one operator process. They start empty and lag behind the store. */
 public final class Informers implements WatchHub.Watcher {
   private final Map<String, TreeMap<ObjectKey, StoredObject>> caches = new TreeMap<>();
   private final Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
   private final List<WatchHub.Feed> feeds = new ArrayList<>();
   private final Consumer<StoredObject> onChange;
 
-  /**
-   * Starts a cache for each watched kind. Calls {@code onChange} for every changed object.
-   */
+  /** Starts a cache for each watched kind. Calls {@code onChange} for every changed object. */
   public Informers(WatchHub hub, Consumer<StoredObject> onChange) {
     this.onChange = onChange;
     for (ObjectKind kind : ObjectKind.followed()) {
@@ -34,9 +30,7 @@ public final class Informers implements WatchHub.Watcher {
     feeds.forEach(WatchHub.Feed::close);
   }
 
-  /**
-   * Returns the kinds whose caches have not synced yet.
-   */
+  /** Returns the kinds whose caches have not synced yet. */
   public List<ObjectKind> missing() {
     return ObjectKind.followed().stream().filter(kind -> !seenUpTo.containsKey(kind)).toList();
   }

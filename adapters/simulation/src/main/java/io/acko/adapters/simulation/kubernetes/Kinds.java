@@ -4,9 +4,7 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The names of commonly used object kinds.
- */
+/** The names of commonly used object kinds. */
 public final class Kinds {
   public static final String CLUSTER = ObjectKind.AEROSPIKE_CLUSTER.kind();
   public static final String TEMPLATE = "AerospikeClusterTemplate";
@@ -17,9 +15,7 @@ public final class Kinds {
   public static final String EVENT = "Event";
   public static final String SECRET = "Secret";
 
-  /**
-   * The kinds that belong to a cluster, excluding pods.
-   */
+  /** The kinds that belong to a cluster, excluding pods. */
   public static final List<ObjectKind> PARTS =
       List.of(
           ObjectKind.SERVICE,
@@ -30,9 +26,7 @@ public final class Kinds {
           ObjectKind.CILIUM_NETWORK_POLICY,
           ObjectKind.PERSISTENT_VOLUME_CLAIM);
 
-  /**
-   * The kinds that have {@code metadata.generation}.
-   */
+  /** The kinds that have {@code metadata.generation}. */
   static final Set<String> COUNTED =
       Set.of(
           CLUSTER,

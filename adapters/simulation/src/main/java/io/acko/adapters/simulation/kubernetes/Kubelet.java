@@ -11,9 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Simulates the kubelet: starts, probes and terminates the containers of pods.
- */
+/** Simulates the kubelet: starts, probes and terminates the containers of pods. */
 final class Kubelet implements StoreChange.Listener {
   private static final Duration FIRST_CRASH_WAIT = Duration.ofSeconds(10);
   private static final Duration LONGEST_CRASH_WAIT = Duration.ofMinutes(5);
@@ -24,7 +22,7 @@ final class Kubelet implements StoreChange.Listener {
 
   private final World world;
   private final ObjectStore store;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
   private PodBehavior behavior = PodBehavior.GOOD;
@@ -34,11 +32,11 @@ final class Kubelet implements StoreChange.Listener {
   Kubelet(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
-    this.chance = world.seed().stream("kubelet");
+    this.random = world.seed().stream("kubelet");
   }
 
-  void decideFatesBy(PodBehavior decider) {
-    behavior = decider;
+  void decideFatesBy(PodBehavior scheduler) {
+    behavior = scheduler;
   }
 
   void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
@@ -57,16 +55,14 @@ final class Kubelet implements StoreChange.Listener {
     } else if (pod.terminating()) {
       end(pod);
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
-      Duration pull = chance.between(Duration.ofMillis(500), Duration.ofSeconds(15));
+      Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
       world.after(pull, () -> start(pod, FIRST_CRASH_WAIT));
     } else if (isGated(pod) && !pod.pod().lost()) {
       updateReadiness(pod);
     }
   }
 
-  /**
-   * Updates pod readiness after a readiness gate change.
-   */
+  /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
     PodState heeded = pod.pod().probed(pod.pod().containersReady(), true, world.now());
     if (heeded.ready() != pod.pod().ready()) {
@@ -91,14 +87,12 @@ final class Kubelet implements StoreChange.Listener {
               update(
                   pod,
                   state -> state.initialised(PodFiles.of(store, pod)).started(ip, world.now()));
-              Duration warming = chance.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
+              Duration warming = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20));
               world.after(warming, () -> probe(pod));
             });
   }
 
-  /**
-   * The init container waits for the access address annotation.
-   */
+  /** The init container waits for the access address annotation. */
   private static boolean awaitsAddresses(StoredObject pod) {
     return pod.annotation(ObjectNames.ADVERTISED).isEmpty()
         && pod.spec().list("volumes").maps().stream()
@@ -106,9 +100,7 @@ final class Kubelet implements StoreChange.Listener {
                 volume -> volume.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
   }
 
-  /**
-   * Simulates the volume init containers. Returns true while they block the start.
-   */
+  /** Simulates the volume init containers. Returns true while they block the start. */
   private boolean waitsForItsVolumes(StoredObject pod) {
     String order = pod.annotation(ObjectNames.VOLUME_ORDER).orElse("");
     boolean allowed = pod.annotation(ObjectNames.CLAIM_MARK).isEmpty() || order.equals("start");
@@ -148,9 +140,7 @@ final class Kubelet implements StoreChange.Listener {
             });
   }
 
-  /**
-   * Kills the server container. It restarts in the same pod after a short delay.
-   */
+  /** Kills the server container. It restarts in the same pod after a short delay. */
   void crash(ObjectKey key) {
     store
         .get(key)
@@ -161,7 +151,7 @@ final class Kubelet implements StoreChange.Listener {
                   pod,
                   state ->
                       state.failing("Error: exit code 137", ContainerExit.KILLED, world.now()));
-              Duration wait = chance.between(Duration.ofMillis(300), FIRST_CRASH_WAIT);
+              Duration wait = random.between(Duration.ofMillis(300), FIRST_CRASH_WAIT);
               world.after(wait, () -> start(pod, FIRST_CRASH_WAIT));
             });
   }
@@ -178,7 +168,7 @@ final class Kubelet implements StoreChange.Listener {
             pod -> {
               ending.add(pod.uid().text());
               world.after(NODE_GRACE_PERIOD, () -> markUnreachable(pod));
-              Duration forced = chance.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
+              Duration forced = random.between(Duration.ofSeconds(10), Duration.ofMinutes(4));
               world.after(
                   NODE_GRACE_PERIOD.plus(forced),
                   () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
@@ -192,7 +182,7 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             now ->
                 store.updateStatus(
-                    StoreWriter.KUBELET, pod.key(), same, now.pod().markUnreachable(world.now())));
+                    StoreWriter.KUBELET, pod.key(), same, now.pod().unheard(world.now())));
   }
 
   void gate(ObjectKey key, boolean open) {
@@ -221,7 +211,7 @@ final class Kubelet implements StoreChange.Listener {
           most.compareTo(Duration.ofSeconds(1)) > 0 ? Duration.ofSeconds(1) : Duration.ofMillis(50);
       update(pod, state -> state.probed(false, isGated(pod), world.now()));
       world.after(
-          chance.between(least, most),
+          random.between(least, most),
           () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
     }
   }

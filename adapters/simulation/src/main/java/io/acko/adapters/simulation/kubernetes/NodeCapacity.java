@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * The scheduling capacity of a Kubernetes node.
+ *
  * @param pods the maximum number of pods
  * @param taint the key of its {@code NoSchedule} taint, if any
  */
@@ -18,16 +19,12 @@ public record NodeCapacity(int pods, Optional<String> taint) {
     return new NodeCapacity(AMPLE.pods, Optional.of(key));
   }
 
-  /**
-   * Whether a pod with this spec fits next to the given number of pods.
-   */
+  /** Whether a pod with this spec fits next to the given number of pods. */
   boolean takes(JsonObject spec, long others) {
     return others < pods && taint.stream().allMatch(key -> tolerates(spec, key));
   }
 
-  /**
-   * A toleration without a key matches every taint.
-   */
+  /** A toleration without a key matches every taint. */
   private static boolean tolerates(JsonObject spec, String key) {
     return spec.list("tolerations").maps().stream()
         .anyMatch(one -> one.text("key").orElse(key).equals(key));

@@ -5,9 +5,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 
-/**
- * The kind, namespace and name of an object.
- */
+/** The kind, namespace and name of an object. */
 public record ObjectKey(String kind, String namespace, String name)
     implements Comparable<ObjectKey> {
   public static ObjectKey of(String namespace, ObjectRef ref) {
@@ -18,16 +16,12 @@ public record ObjectKey(String kind, String namespace, String name)
     return new ObjectKey(Kinds.CLUSTER, cluster.namespace(), cluster.name());
   }
 
-  /**
-   * Returns a key in the same namespace.
-   */
+  /** Returns a key in the same namespace. */
   public ObjectKey beside(String otherKind, String otherName) {
     return new ObjectKey(otherKind, namespace, otherName);
   }
 
-  /**
-   * Returns a minimal object with this key and the given spec.
-   */
+  /** Returns a minimal object with this key and the given spec. */
   public JsonObject with(JsonObject spec) {
     JsonObject named = JsonObject.build().put("name", name).build();
     JsonObject metadata =

@@ -3,9 +3,7 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterStatus;
 
-/**
- * The status of a stored object. Frequently read kinds have a typed status.
- */
+/** The status of a stored object. Frequently read kinds have a typed status. */
 public sealed interface ObjectStatus permits ObjectStatus.OfCluster, ObjectStatus.Fields, PodState {
   Fields NONE = new Fields(JsonObject.EMPTY);
 
@@ -17,9 +15,7 @@ public sealed interface ObjectStatus permits ObjectStatus.OfCluster, ObjectStatu
   /** Any other status, as a document. */
   record Fields(JsonObject document) implements ObjectStatus {}
 
-  /**
-   * Returns the status of a newly created object.
-   */
+  /** Returns the status of a newly created object. */
   static ObjectStatus initial(String kind) {
     if (kind.equals(Kinds.POD)) {
       return PodState.PENDING;

@@ -16,9 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/**
- * The simulated API server and etcd, with one resourceVersion counter for all objects.
- */
+/** The simulated API server and etcd, with one resourceVersion counter for all objects. */
 public final class ObjectStore {
   private final World world;
   private final RandomStream uids;
@@ -37,16 +35,12 @@ public final class ObjectStore {
     admissions.add(admission);
   }
 
-  /**
-   * Adds a listener. Listeners are called in registration order.
-   */
+  /** Adds a listener. Listeners are called in registration order. */
   public void listen(StoreChange.Listener listener) {
     notifier.add(listener);
   }
 
-  /**
-   * Returns the latest resourceVersion.
-   */
+  /** Returns the latest resourceVersion. */
   public long version() {
     return version;
   }
@@ -68,9 +62,7 @@ public final class ObjectStore {
     return create(by, by.toString(), key, body);
   }
 
-  /**
-   * Creates an object whose fields all belong to the given field manager.
-   */
+  /** Creates an object whose fields all belong to the given field manager. */
   public WriteResponse create(StoreWriter by, String manager, ObjectKey key, JsonObject body) {
     if (get(key).isPresent()) {
       return Rejected.because(409, "AlreadyExists", key + " already exists");
@@ -93,9 +85,7 @@ public final class ObjectStore {
     return apply(by, key, body, new WriteCondition(expected, Optional.empty()));
   }
 
-  /**
-   * Server-side apply with preconditions.
-   */
+  /** Server-side apply with preconditions. */
   public WriteResponse apply(
       StoreWriter by, ObjectKey key, JsonObject body, WriteCondition expected) {
     if (expected.uid().isEmpty() && get(key).isPresent()) {
@@ -124,7 +114,9 @@ public final class ObjectStore {
         live.owners().applied(kind, what.manager(), live.written(), what.body());
     if (!what.force() && !applied.conflicts().isEmpty()) {
       return Rejected.because(
-          409, FieldOwners.CONFLICT, key + ": conflicts with other field managers: " + applied.conflicts());
+          409,
+          FieldOwners.CONFLICT,
+          key + ": conflicts with other field managers: " + applied.conflicts());
     }
     if (!expected.isMetBy(live)) {
       return Rejected.because(409, "Conflict", key + " has a different UID or resourceVersion");
@@ -137,9 +129,7 @@ public final class ObjectStore {
         next -> replace(by, live, live.ownedBy(applied.after()), next));
   }
 
-  /**
-   * Returns the validation error that an apply would cause, if any.
-   */
+  /** Returns the validation error that an apply would cause, if any. */
   public Optional<Rejected> review(StoreWriter by, ObjectKey key, JsonObject body) {
     JsonObject merged =
         get(key)
@@ -148,9 +138,7 @@ public final class ObjectStore {
     return refusal(by, key, ApiDefaults.filledIn(key.kind(), merged));
   }
 
-  /**
-   * Runs a write as a dry run.
-   */
+  /** Runs a write as a dry run. */
   public WriteResponse rehearsed(Supplier<WriteResponse> write) {
     long before = version;
     inDryRun = true;
@@ -162,26 +150,22 @@ public final class ObjectStore {
     }
   }
 
-  /**
-   * Updates metadata and spec.
-   */
+  /** Updates metadata and spec. */
   public WriteResponse edit(
       StoreWriter by, ObjectKey key, WriteCondition expected, UnaryOperator<JsonObject> change) {
     return edit(by, by.toString(), key, expected, change);
   }
 
-  /**
-   * Updates metadata and spec. The field manager takes ownership of the changed fields.
-   */
+  /** Updates metadata and spec. The field manager takes ownership of the changed fields. */
   public WriteResponse edit(
       StoreWriter by,
       String manager,
       ObjectKey key,
       WriteCondition expected,
       UnaryOperator<JsonObject> change) {
-    Optional<Rejected> refusal = refusal(key, expected);
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Optional<Rejected> rejection = refusal(key, expected);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     StoredObject live = get(key).orElseThrow();
     JsonObject filled = ApiDefaults.filledIn(key.kind(), change.apply(live.written()));
@@ -193,23 +177,19 @@ public final class ObjectStore {
         next -> replace(by, live, next.equals(live.written()) ? live : live.ownedBy(owners), next));
   }
 
-  /**
-   * Sets the initial status of a new object without changing its resourceVersion.
-   */
+  /** Sets the initial status of a new object without changing its resourceVersion. */
   public WriteResponse born(StoredObject fresh, ObjectStatus status) {
     StoredObject born = fresh.withStatus(status, fresh.version());
     ofKind(born.key().kind()).put(born.key(), born);
     return new Accepted(born, true);
   }
 
-  /**
-   * Updates the status subresource.
-   */
+  /** Updates the status subresource. */
   public WriteResponse updateStatus(
       StoreWriter by, ObjectKey key, WriteCondition expected, ObjectStatus status) {
-    Optional<Rejected> refusal = refusal(key, expected);
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Optional<Rejected> rejection = refusal(key, expected);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     StoredObject live = get(key).orElseThrow();
     if (live.status().equals(status)) {
@@ -218,13 +198,11 @@ public final class ObjectStore {
     return accept(StoreChange.Kind.MODIFIED, by, live, live.withStatus(status, ++version));
   }
 
-  /**
-   * Deletes an object, or marks it as terminating if it has finalizers or is a scheduled pod.
-   */
+  /** Deletes an object, or marks it as terminating if it has finalizers or is a scheduled pod. */
   public WriteResponse delete(StoreWriter by, ObjectKey key, WriteCondition expected) {
-    Optional<Rejected> refusal = refusal(key, expected);
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Optional<Rejected> rejection = refusal(key, expected);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     StoredObject live = get(key).orElseThrow();
     boolean held =
@@ -238,9 +216,7 @@ public final class ObjectStore {
         : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(world.now(), ++version));
   }
 
-  /**
-   * Removes a pod whose containers have terminated.
-   */
+  /** Removes a pod whose containers have terminated. */
   public void finish(StoreWriter by, ObjectKey key, Uid uid) {
     get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));
   }
@@ -256,8 +232,8 @@ public final class ObjectStore {
   }
 
   private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject next, Storing storing) {
-    Optional<Rejected> refusal = refusal(by, key, next);
-    return refusal.isPresent() ? refusal.get() : storing.store(next);
+    Optional<Rejected> rejection = refusal(by, key, next);
+    return rejection.isPresent() ? rejection.get() : storing.store(next);
   }
 
   private Optional<Rejected> refusal(StoreWriter by, ObjectKey key, JsonObject next) {
@@ -315,6 +291,7 @@ public final class ObjectStore {
 
   /**
    * A server-side apply request.
+   *
    * @param force whether to take over fields from other managers
    */
   public record Application(String manager, boolean force, JsonObject body) {}

@@ -2,16 +2,12 @@ package io.acko.adapters.simulation.kubernetes;
 
 import java.util.function.Predicate;
 
-/**
- * Decides whether pods crash and whether their probes succeed.
- */
+/** Decides whether pods crash and whether their probes succeed. */
 public interface PodBehavior {
   /** Pods start and become ready. */
   PodBehavior GOOD = readyIf(_ -> true);
 
-  /**
-   * Pods start, and become ready if the predicate is true.
-   */
+  /** Pods start, and become ready if the predicate is true. */
   static PodBehavior readyIf(Predicate<StoredObject> probe) {
     return new PodBehavior() {
       @Override
@@ -26,13 +22,9 @@ public interface PodBehavior {
     };
   }
 
-  /**
-   * Whether the server exits immediately after starting.
-   */
+  /** Whether the server exits immediately after starting. */
   boolean crashes(StoredObject pod);
 
-  /**
-   * Whether the readiness probe succeeds after startup.
-   */
+  /** Whether the readiness probe succeeds after startup. */
   boolean answersProbes(StoredObject pod);
 }

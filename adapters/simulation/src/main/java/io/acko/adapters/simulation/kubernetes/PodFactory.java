@@ -9,15 +9,14 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Creates the PVCs and the pod for one ordinal of a StatefulSet.
- */
+/** Creates the PVCs and the pod for one ordinal of a StatefulSet. */
 final class PodFactory {
   private final ObjectStore store;
   private final Consumer<ObjectKey> forbidden;
 
   /**
    * Creates a factory.
+   *
    * @param forbidden called with the StatefulSet when a create is forbidden, as by a quota
    */
   PodFactory(ObjectStore store, Consumer<ObjectKey> forbidden) {
@@ -25,9 +24,7 @@ final class PodFactory {
     this.forbidden = forbidden;
   }
 
-  /**
-   * Creates the pod and its missing PVCs, unless an old PVC is still terminating.
-   */
+  /** Creates the pod and its missing PVCs, unless an old PVC is still terminating. */
   void make(StoredObject set, ObjectKey key, String revision, JsonObject template) {
     if (!makeClaims(set, key)) {
       return;
@@ -49,9 +46,7 @@ final class PodFactory {
     var _ = create(set, key, pod);
   }
 
-  /**
-   * Creates the missing PVCs. Returns false if one is terminating or cannot be created.
-   */
+  /** Creates the missing PVCs. Returns false if one is terminating or cannot be created. */
   boolean makeClaims(StoredObject set, ObjectKey pod) {
     for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
       ObjectKey key = claimKey(pod, claim);
@@ -70,11 +65,11 @@ final class PodFactory {
   }
 
   private boolean create(StoredObject set, ObjectKey key, JsonObject object) {
-    WriteResponse answer = store.create(StoreWriter.STATEFUL_SET_CONTROLLER, key, object);
-    if (answer instanceof WriteResponse.Rejected refused && refused.code() == 403) {
+    WriteResponse response = store.create(StoreWriter.STATEFUL_SET_CONTROLLER, key, object);
+    if (response instanceof WriteResponse.Rejected rejected && rejected.code() == 403) {
       forbidden.accept(set.key());
     }
-    return answer instanceof WriteResponse.Accepted;
+    return response instanceof WriteResponse.Accepted;
   }
 
   private static JsonObject claim(ObjectKey key, JsonObject template) {

@@ -3,15 +3,11 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 
-/**
- * The configuration files that a pod's server starts with.
- */
+/** The configuration files that a pod's server starts with. */
 public final class PodFiles {
   private PodFiles() {}
 
-  /**
-   * Returns the files that the init container copied, or else the current ConfigMap data.
-   */
+  /** Returns the files that the init container copied, or else the current ConfigMap data. */
   public static JsonObject of(ObjectStore store, StoredObject pod) {
     if (!pod.pod().copied().isEmpty()) {
       return pod.pod().copied();

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /**
  * The status of a simulated pod.
+ *
  * @param node the Kubernetes node; empty if unscheduled
  * @param address the pod IP; empty if unassigned
  * @param running whether the server process runs
@@ -33,9 +34,7 @@ public record PodState(
     boolean prepared,
     JsonObject copied)
     implements ObjectStatus {
-  /**
-   * A newly created pod.
-   */
+  /** A newly created pod. */
   public static final PodState PENDING =
       new PodState("", "", false, false, false, false, Optional.empty(), "");
 
@@ -136,9 +135,7 @@ public record PodState(
         files);
   }
 
-  /**
-   * Returns the configuration hash that the init container reported, or an empty string.
-   */
+  /** Returns the configuration hash that the init container reported, or an empty string. */
   public String copiedHash() {
     return ConfigHash.in(copied);
   }
@@ -159,9 +156,7 @@ public record PodState(
         copied);
   }
 
-  /**
-   * Returns this state with the readiness gate condition set.
-   */
+  /** Returns this state with the readiness gate condition set. */
   public PodState gated(boolean open) {
     return new PodState(
         node,
@@ -178,9 +173,7 @@ public record PodState(
         copied);
   }
 
-  /**
-   * Returns the state after the Kubernetes node became unreachable.
-   */
+  /** Returns the state after the Kubernetes node became unreachable. */
   PodState unheard(Instant now) {
     return new PodState(
         node,

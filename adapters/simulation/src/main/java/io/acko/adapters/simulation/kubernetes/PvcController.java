@@ -8,9 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Binds and resizes PVCs after a delay, and protects PVCs in use from deletion.
- */
+/** Binds and resizes PVCs after a delay, and protects PVCs in use from deletion. */
 final class PvcController implements StoreChange.Listener {
   static final String PROTECTION = "kubernetes.io/pvc-protection";
 
@@ -30,13 +28,13 @@ final class PvcController implements StoreChange.Listener {
 
   private final World world;
   private final ObjectStore store;
-  private final RandomStream chance;
+  private final RandomStream random;
   private Duration delay = Duration.ZERO;
 
   PvcController(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
-    this.chance = world.seed().stream("claims");
+    this.random = world.seed().stream("claims");
   }
 
   static boolean isBound(StoredObject claim) {
@@ -66,7 +64,7 @@ final class PvcController implements StoreChange.Listener {
 
   private void provide(StoredObject claim) {
     world.after(
-        chance.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
+        random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
   }
 
   private void report(StoredObject claim, ObjectStatus status) {
@@ -88,9 +86,7 @@ final class PvcController implements StoreChange.Listener {
     }
   }
 
-  /**
-   * An unscheduled pod does not block deletion ({@code podUsesPVC} in Kubernetes 1.35).
-   */
+  /** An unscheduled pod does not block deletion ({@code podUsesPVC} in Kubernetes 1.35). */
   private static boolean uses(StoredObject pod, StoredObject claim) {
     return !pod.pod().node().isEmpty()
         && pod.key().namespace().equals(claim.key().namespace())

@@ -10,9 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound.
- */
+/** Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound. */
 final class Scheduler implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
@@ -20,18 +18,18 @@ final class Scheduler implements StoreChange.Listener {
   private List<String> hosts;
   private final TreeSet<String> closed = new TreeSet<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
-  private final ControllerQueue<ObjectKey> agenda;
+  private final ControllerQueue<ObjectKey> queue;
 
   Scheduler(World world, ObjectStore store, List<String> hosts) {
     this.store = store;
     this.hosts = hosts;
-    this.agenda = new ControllerQueue<>(world, "scheduler", LONGEST_WAIT, this::schedule);
+    this.queue = new ControllerQueue<>(world, "scheduler", LONGEST_WAIT, this::schedule);
   }
 
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.POD) && change.kind() == StoreChange.Kind.ADDED) {
-      agenda.add(change.key());
+      queue.add(change.key());
     } else if (change.isOf(Kinds.CLAIM) || isRoomAgain(change)) {
       requeueUnscheduled();
     }
@@ -41,9 +39,7 @@ final class Scheduler implements StoreChange.Listener {
     hosts = List.copyOf(all);
   }
 
-  /**
-   * Cordons or uncordons a node.
-   */
+  /** Cordons or uncordons a node. */
   void close(String host, boolean cordoned) {
     if (cordoned) {
       closed.add(host);
@@ -53,9 +49,7 @@ final class Scheduler implements StoreChange.Listener {
     }
   }
 
-  /**
-   * Sets a node's capacity. Running pods are not affected.
-   */
+  /** Sets a node's capacity. Running pods are not affected. */
   void room(String host, NodeCapacity room) {
     rooms.put(host, room);
     requeueUnscheduled();
@@ -70,7 +64,7 @@ final class Scheduler implements StoreChange.Listener {
   private void requeueUnscheduled() {
     store.list(Kinds.POD).stream()
         .filter(pod -> pod.pod().node().isEmpty())
-        .forEach(pod -> agenda.add(pod.key()));
+        .forEach(pod -> queue.add(pod.key()));
   }
 
   private static boolean isRoomAgain(StoreChange change) {
@@ -98,9 +92,7 @@ final class Scheduler implements StoreChange.Listener {
         .min(Comparator.comparingLong(this::load));
   }
 
-  /**
-   * Evaluates node affinity, limited to {@code NotIn} on node names.
-   */
+  /** Evaluates node affinity, limited to {@code NotIn} on node names. */
   private static boolean mayRunOn(JsonObject spec, String host) {
     List<JsonObject> terms =
         spec.map("affinity")

@@ -7,16 +7,14 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
-/**
- * A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet.
- */
+/** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
 
   private final ObjectStore store;
   private final WatchHub watches;
-  private final FaultInjectingApi front;
+  private final FaultInjectingApi api;
   private final Kubelet kubelet;
   private final Scheduler scheduler;
   private final PvcController claims;
@@ -28,7 +26,7 @@ public final class SimulatedKubernetes {
   private SimulatedKubernetes(World world, boolean controlled) {
     store = new ObjectStore(world);
     watches = new WatchHub(world, store);
-    front = new FaultInjectingApi(store);
+    api = new FaultInjectingApi(store);
     kubelet = new Kubelet(world, store);
     scheduler = new Scheduler(world, store, HOSTS);
     claims = new PvcController(world, store);
@@ -37,16 +35,12 @@ public final class SimulatedKubernetes {
     }
   }
 
-  /**
-   * Creates only an API server.
-   */
+  /** Creates only an API server. */
   public static SimulatedKubernetes withoutControllers(World world) {
     return new SimulatedKubernetes(world, false);
   }
 
-  /**
-   * Creates an API server with controllers, but without scheduler and kubelet.
-   */
+  /** Creates an API server with controllers, but without scheduler and kubelet. */
   public static SimulatedKubernetes withoutNodes(World world) {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world, false);
     kubernetes.store.listen(new GarbageCollector(world, kubernetes.store));
@@ -71,58 +65,42 @@ public final class SimulatedKubernetes {
     return watches;
   }
 
-  /**
-   * Returns the API that the operator uses, with fault injection.
-   */
+  /** Returns the API that the operator uses, with fault injection. */
   public FaultInjectingApi front() {
-    return front;
+    return api;
   }
 
-  /**
-   * Sets which pods crash or fail their probes.
-   */
+  /** Sets which pods crash or fail their probes. */
   public void decideFatesBy(PodBehavior behavior) {
     kubelet.decideFatesBy(behavior);
   }
 
-  /**
-   * Sets a check that can make a server exit at startup, as with an invalid configuration.
-   */
+  /** Sets a check that can make a server exit at startup, as with an invalid configuration. */
   public void askBeforeStart(Function<StoredObject, Optional<ContainerExit>> server) {
     kubelet.askBeforeStart(server);
   }
 
-  /**
-   * Kills a pod's server container. The kubelet restarts it.
-   */
+  /** Kills a pod's server container. The kubelet restarts it. */
   public void crash(ObjectKey pod) {
     kubelet.crash(pod);
   }
 
-  /**
-   * Fails the Kubernetes node of a pod. The control plane detects this after a delay.
-   */
+  /** Fails the Kubernetes node of a pod. The control plane detects this after a delay. */
   public void loseHostOf(ObjectKey pod) {
     kubelet.loseHostOf(pod);
   }
 
-  /**
-   * Replaces the eight default Kubernetes nodes.
-   */
+  /** Replaces the eight default Kubernetes nodes. */
   public void hosts(List<String> names) {
     scheduler.hosts(names);
   }
 
-  /**
-   * Returns the schedulable Kubernetes nodes.
-   */
+  /** Returns the schedulable Kubernetes nodes. */
   public SortedSet<String> openHosts() {
     return scheduler.open();
   }
 
-  /**
-   * Cordons or uncordons a Kubernetes node.
-   */
+  /** Cordons or uncordons a Kubernetes node. */
   public void cordon(String host, boolean cordoned) {
     scheduler.close(host, cordoned);
   }
@@ -131,16 +109,12 @@ public final class SimulatedKubernetes {
     kubelet.gate(pod, open);
   }
 
-  /**
-   * Sets a Kubernetes node's capacity for new pods.
-   */
+  /** Sets a Kubernetes node's capacity for new pods. */
   public void room(String host, NodeCapacity room) {
     scheduler.room(host, room);
   }
 
-  /**
-   * Adds a delay to future volume provisioning and resizing.
-   */
+  /** Adds a delay to future volume provisioning and resizing. */
   public void delayVolumesBy(Duration time) {
     claims.delayBy(time);
   }

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * An in-memory webhook certificate store with fault injection.
- */
+/** An in-memory webhook certificate store with fault injection. */
 public final class SimulatedWebhookCertificateStore implements WebhookCertificateStore {
   private final Map<String, Registration> registrations = new TreeMap<>();
   private Optional<Keys> kept = Optional.empty();
@@ -23,30 +21,22 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
   private long version;
   private int writes;
 
-  /**
-   * Adds a webhook configuration with empty CA bundles.
-   */
+  /** Adds a webhook configuration with empty CA bundles. */
   public synchronized void install(String name, int webhooks) {
     put(name, false, Collections.nCopies(webhooks, ""));
   }
 
-  /**
-   * Marks a configuration's CA bundle as externally injected.
-   */
+  /** Marks a configuration's CA bundle as externally injected. */
   public synchronized void inject(String name, String bundle) {
     put(name, true, List.of(bundle));
   }
 
-  /**
-   * Deletes the stored certificates.
-   */
+  /** Deletes the stored certificates. */
   public synchronized void loseKeys() {
     kept = Optional.empty();
   }
 
-  /**
-   * Makes reads fail with the given reason, or succeed again if it is empty.
-   */
+  /** Makes reads fail with the given reason, or succeed again if it is empty. */
   public synchronized void fallSilent(Optional<String> why) {
     readFailure = why;
   }

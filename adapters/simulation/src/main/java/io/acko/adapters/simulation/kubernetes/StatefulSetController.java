@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Syncs a StatefulSet shortly after it, one of its pods or a PVC changes.
- */
+/** Syncs a StatefulSet shortly after it, one of its pods or a PVC changes. */
 final class StatefulSetController implements StoreChange.Listener {
   private static final Duration LONGEST_WAIT = Duration.ofMillis(150);
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
@@ -16,11 +14,11 @@ final class StatefulSetController implements StoreChange.Listener {
   private final ObjectStore store;
   private final ControllerRevisions revisions = new ControllerRevisions();
   private final PodFactory maker;
-  private final ControllerQueue<ObjectKey> agenda;
+  private final ControllerQueue<ObjectKey> queue;
 
   StatefulSetController(World world, ObjectStore store) {
     this.store = store;
-    this.agenda = new ControllerQueue<>(world, "statefulsets", LONGEST_WAIT, this::sync);
+    this.queue = new ControllerQueue<>(world, "statefulsets", LONGEST_WAIT, this::sync);
     this.maker =
         new PodFactory(
             store,
@@ -33,12 +31,12 @@ final class StatefulSetController implements StoreChange.Listener {
   public void changed(StoreChange change) {
     ObjectKey key = change.key();
     if (change.isOf(Kinds.STATEFUL_SET)) {
-      agenda.add(key);
+      queue.add(key);
     } else if (change.isOf(Kinds.POD)) {
       int dash = key.name().lastIndexOf('-');
-      agenda.add(key.beside(Kinds.STATEFUL_SET, key.name().substring(0, Math.max(0, dash))));
+      queue.add(key.beside(Kinds.STATEFUL_SET, key.name().substring(0, Math.max(0, dash))));
     } else if (change.isOf(Kinds.CLAIM) && change.kind() == StoreChange.Kind.DELETED) {
-      store.list(Kinds.STATEFUL_SET).forEach(set -> agenda.add(set.key()));
+      store.list(Kinds.STATEFUL_SET).forEach(set -> queue.add(set.key()));
     }
   }
 
@@ -62,9 +60,7 @@ final class StatefulSetController implements StoreChange.Listener {
         : update;
   }
 
-  /**
-   * Writes the status. A finished rolling update makes its revision the current one.
-   */
+  /** Writes the status. A finished rolling update makes its revision the current one. */
   private void report(StoredObject set, String update) {
     List<StoredObject> pods = new ArrayList<>();
     for (StoredObject pod : store.list(Kinds.POD)) {

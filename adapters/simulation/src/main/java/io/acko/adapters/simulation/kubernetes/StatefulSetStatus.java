@@ -17,13 +17,13 @@ record StatefulSetStatus(
 
   static StatefulSetStatus of(
       StoredObject set, List<StoredObject> pods, String currentRevision, String update) {
-    int wanted = set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(1);
+    int desired = set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(1);
     int ready = count(pods, pod -> pod.pod().ready() && !pod.terminating());
     int updated = count(pods, pod -> isOf(pod, update) && !pod.terminating());
     boolean rolled =
         set.spec().text("updateStrategy", "type").equals(Optional.of("RollingUpdate"))
-            && updated == wanted
-            && ready == wanted;
+            && updated == desired
+            && ready == desired;
     String now = rolled ? update : currentRevision;
     return new StatefulSetStatus(
         set.generation(),

@@ -17,7 +17,7 @@ final class StatefulSetSync {
   private final String current;
   private final String update;
   private final boolean inOrder;
-  private final int wanted;
+  private final int desired;
 
   StatefulSetSync(
       ObjectStore store,
@@ -33,7 +33,7 @@ final class StatefulSetSync {
     this.current = current;
     this.update = update;
     this.inOrder = !set.spec().text("podManagementPolicy").equals(Optional.of("Parallel"));
-    this.wanted = set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(1);
+    this.desired = set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(1);
   }
 
   void run() {
@@ -42,11 +42,9 @@ final class StatefulSetSync {
     }
   }
 
-  /**
-   * Creates missing pods. Returns false if the sync must stop here.
-   */
+  /** Creates missing pods. Returns false if the sync must stop here. */
   private boolean fillUp() {
-    for (int ordinal = 0; ordinal < wanted; ordinal++) {
+    for (int ordinal = 0; ordinal < desired; ordinal++) {
       Optional<StoredObject> pod = pod(ordinal);
       if (pod.isEmpty()) {
         make(ordinal);
@@ -73,16 +71,14 @@ final class StatefulSetSync {
     return true;
   }
 
-  /**
-   * Updates one pod at a time, from the highest ordinal down to the partition.
-   */
+  /** Updates one pod at a time, from the highest ordinal down to the partition. */
   private void roll() {
     int partition =
         set.spec()
             .at("updateStrategy", "rollingUpdate", "partition")
             .flatMap(JsonValue::asInteger)
             .orElse(0);
-    for (int ordinal = wanted - 1; ordinal >= partition; ordinal--) {
+    for (int ordinal = desired - 1; ordinal >= partition; ordinal--) {
       Optional<StoredObject> found = pod(ordinal);
       if (found.isEmpty()) {
         return;
@@ -117,13 +113,11 @@ final class StatefulSetSync {
     store.delete(StoreWriter.STATEFUL_SET_CONTROLLER, pod.key(), same);
   }
 
-  /**
-   * Returns the surplus pods, highest ordinal first.
-   */
+  /** Returns the surplus pods, highest ordinal first. */
   private List<StoredObject> condemned() {
     List<StoredObject> condemned = new ArrayList<>();
     for (StoredObject pod : store.list(Kinds.POD)) {
-      if (pod.owner().equals(Optional.of(set.uid())) && ordinal(pod) >= wanted) {
+      if (pod.owner().equals(Optional.of(set.uid())) && ordinal(pod) >= desired) {
         condemned.add(0, pod);
       }
     }

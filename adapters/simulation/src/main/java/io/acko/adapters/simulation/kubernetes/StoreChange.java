@@ -2,13 +2,12 @@ package io.acko.adapters.simulation.kubernetes;
 
 /**
  * One change in the store.
+ *
  * @param before the previous object; equal to {@code after} for a create
  * @param after the new object; the last version for a delete
  */
 public record StoreChange(Kind kind, StoreWriter by, StoredObject before, StoredObject after) {
-  /**
-   * The watch event type.
-   */
+  /** The watch event type. */
   public enum Kind {
     ADDED,
     MODIFIED,
@@ -23,9 +22,7 @@ public record StoreChange(Kind kind, StoreWriter by, StoredObject before, Stored
     return after.key().kind().equals(kindOfObject);
   }
 
-  /**
-   * Receives every change synchronously.
-   */
+  /** Receives every change synchronously. */
   public interface Listener {
     void changed(StoreChange change);
   }

@@ -2,9 +2,7 @@ package io.acko.adapters.simulation.kubernetes;
 
 import java.util.Locale;
 
-/**
- * The actor that made a write.
- */
+/** The actor that made a write. */
 public enum StoreWriter {
   USER,
   OPERATOR,

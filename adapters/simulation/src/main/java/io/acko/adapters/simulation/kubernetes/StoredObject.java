@@ -101,9 +101,7 @@ public final class StoredObject {
     return new ResourceVersion(Long.toString(version));
   }
 
-  /**
-   * Returns {@code metadata.generation}, or 0 for kinds without one.
-   */
+  /** Returns {@code metadata.generation}, or 0 for kinds without one. */
   public long generation() {
     return generation;
   }
@@ -133,16 +131,12 @@ public final class StoredObject {
     return owner;
   }
 
-  /**
-   * Returns the pod status, or {@link PodState#PENDING} for other kinds.
-   */
+  /** Returns the pod status, or {@link PodState#PENDING} for other kinds. */
   public PodState pod() {
     return status instanceof PodState pod ? pod : PodState.PENDING;
   }
 
-  /**
-   * Returns the cluster status, or an empty status for other kinds.
-   */
+  /** Returns the cluster status, or an empty status for other kinds. */
   public ClusterStatus clusterStatus() {
     return status instanceof ObjectStatus.OfCluster(var known) ? known : ClusterStatus.NONE;
   }
@@ -177,9 +171,7 @@ public final class StoredObject {
     return (T) converted.computeIfAbsent(converter, _ -> converter.apply(this));
   }
 
-  /**
-   * Returns the object as the API server would serialize it.
-   */
+  /** Returns the object as the API server would serialize it. */
   public JsonObject body() {
     JsonObject known = body;
     if (known == null) {
@@ -212,9 +204,7 @@ public final class StoredObject {
     return Optional.empty();
   }
 
-  /**
-   * Returns the names of the PVCs that a pod mounts.
-   */
+  /** Returns the names of the PVCs that a pod mounts. */
   public List<String> claims() {
     return spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("persistentVolumeClaim", "claimName").stream())

@@ -14,9 +14,7 @@ import java.util.TreeMap;
  * reads.
  */
 final class WatchHistory implements StoreChange.Listener {
-  /**
-   * The number of changes retained. A real API server retains five minutes.
-   */
+  /** The number of changes retained. A real API server retains five minutes. */
   private static final int WINDOW = 100;
 
   private final World world;
@@ -40,16 +38,12 @@ final class WatchHistory implements StoreChange.Listener {
     }
   }
 
-  /**
-   * Whether a watch can resume from this version. Otherwise the API server returns 410 Gone.
-   */
+  /** Whether a watch can resume from this version. Otherwise the API server returns 410 Gone. */
   boolean reaches(long version) {
     return version >= compacted;
   }
 
-  /**
-   * Returns the latest version at a time, or the oldest retained version.
-   */
+  /** Returns the latest version at a time, or the oldest retained version. */
   long versionAt(Instant time) {
     long version = compacted;
     for (Past past : window) {
@@ -69,9 +63,7 @@ final class WatchHistory implements StoreChange.Listener {
         .toList();
   }
 
-  /**
-   * Lists the objects of a kind as of a retained version.
-   */
+  /** Lists the objects of a kind as of a retained version. */
   Collection<StoredObject> list(String kind, long version) {
     TreeMap<ObjectKey, StoredObject> then = new TreeMap<>();
     store.list(kind).forEach(object -> then.put(object.key(), object));

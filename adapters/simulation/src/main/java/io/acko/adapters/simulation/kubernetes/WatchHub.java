@@ -21,7 +21,7 @@ public final class WatchHub {
 
   private final World world;
   private final ObjectStore store;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final WatchHistory history;
   private final List<Feed> feeds = new ArrayList<>();
   private final Map<String, Duration> delays = new TreeMap<>();
@@ -34,85 +34,65 @@ public final class WatchHub {
   public WatchHub(World world, ObjectStore store) {
     this.world = world;
     this.store = store;
-    this.chance = world.seed().stream("watches");
+    this.random = world.seed().stream("watches");
     this.history = new WatchHistory(world, store);
     store.listen(history);
     store.listen(change -> List.copyOf(feeds).forEach(feed -> feed.changed(change)));
   }
 
-  /**
-   * Sets the maximum delay for all kinds.
-   */
+  /** Sets the maximum delay for all kinds. */
   public void delayUpTo(Duration longest) {
     longestDelay = longest;
     delays.clear();
   }
 
-  /**
-   * Sets the maximum delay for one kind.
-   */
+  /** Sets the maximum delay for one kind. */
   public void delayUpTo(String kind, Duration longest) {
     delays.put(kind, longest);
   }
 
-  /**
-   * Makes new connections reach an API server that lags by the given time.
-   */
+  /** Makes new connections reach an API server that lags by the given time. */
   public void connectToOneBehind(Duration lag) {
     behind = lag;
   }
 
-  /**
-   * Sets how many versions a resumed watch repeats.
-   */
+  /** Sets how many versions a resumed watch repeats. */
   public void repeat(int versions) {
     repeated = versions;
   }
 
-  /**
-   * Sets whether only the last of several pending changes of an object is delivered.
-   */
+  /** Sets whether only the last of several pending changes of an object is delivered. */
   public void coalesce(boolean on) {
     coalescing = on;
   }
 
-  /**
-   * Drops all watches of a kind. They reconnect after the given time.
-   */
+  /** Drops all watches of a kind. They reconnect after the given time. */
   public void drop(String kind, Duration absence) {
     List.copyOf(feeds).stream()
         .filter(feed -> feed.kind.equals(kind))
         .forEach(feed -> feed.drop(absence));
   }
 
-  /**
-   * Returns the number of dropped watches.
-   */
+  /** Returns the number of dropped watches. */
   public int drops() {
     return drops;
   }
 
-  /**
-   * Lists and watches a kind until the result is closed.
-   */
+  /** Lists and watches a kind until the result is closed. */
   public Feed follow(String kind, Watcher watcher) {
     Feed feed = new Feed(kind, watcher);
-    world.after(chance.between(Duration.ZERO, LONGEST_LIST), feed::begin);
+    world.after(random.between(Duration.ZERO, LONGEST_LIST), feed::begin);
     return feed;
   }
 
-  /**
-   * Receives the list and the changes of a kind.
-   */
+  /** Receives the list and the changes of a kind. */
   public interface Watcher {
     void listed(String kind, Collection<StoredObject> objects, long version);
 
     void changed(StoreChange change);
   }
 
-  /**
-   * One watch of one kind.
-   */
+  /** One watch of one kind. */
   public final class Feed {
     private final String kind;
     private final Watcher watcher;
@@ -127,9 +107,7 @@ public final class WatchHub {
       this.watcher = watcher;
     }
 
-    /**
-     * Stops delivery, including of pending events.
-     */
+    /** Stops delivery, including of pending events. */
     public void close() {
       open = false;
       feeds.remove(this);
@@ -198,7 +176,7 @@ public final class WatchHub {
 
     private void deliver(Duration lag, Runnable delivery) {
       Duration longest = delays.getOrDefault(kind, longestDelay);
-      Instant drawn = world.now().plus(lag).plus(chance.between(Duration.ofMillis(1), longest));
+      Instant drawn = world.now().plus(lag).plus(random.between(Duration.ofMillis(1), longest));
       last = drawn.isAfter(last) ? drawn : last;
       int mine = connection;
       world.at(

@@ -5,13 +5,9 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
-/**
- * The optional UID and resourceVersion preconditions of a write.
- */
+/** The optional UID and resourceVersion preconditions of a write. */
 public record WriteCondition(Optional<Uid> uid, Optional<ResourceVersion> version) {
-  /**
-   * No preconditions.
-   */
+  /** No preconditions. */
   public static final WriteCondition ANY = new WriteCondition(Optional.empty(), Optional.empty());
 
   public static WriteCondition of(WritePrecondition precondition) {

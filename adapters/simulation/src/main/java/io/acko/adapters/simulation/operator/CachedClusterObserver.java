@@ -25,9 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * Reads a cluster and its objects from the informer caches of one operator process.
- */
+/** Reads a cluster and its objects from the informer caches of one operator process. */
 final class CachedClusterObserver implements ClusterObserver {
   private static final Function<StoredObject, ClusterResource> RESOURCE =
       CachedClusterObserver::resource;
@@ -71,9 +69,7 @@ final class CachedClusterObserver implements ClusterObserver {
         .withHosts(hosts);
   }
 
-  /**
-   * Every simulated Kubernetes node has an external address and the address annotations.
-   */
+  /** Every simulated Kubernetes node has an external address and the address annotations. */
   private static Reading<KubernetesNodeAddresses> host(String name) {
     TreeMap<String, String> configured = new TreeMap<>();
     for (AccessAddressType channel : AccessAddressType.values()) {
@@ -85,9 +81,7 @@ final class CachedClusterObserver implements ClusterObserver {
             new KubernetesNodeAddresses(name, Optional.of(name + ".example"), configured));
   }
 
-  /**
-   * PVCs have no owner reference, so they are matched by label.
-   */
+  /** PVCs have no owner reference, so they are matched by label. */
   static boolean belongs(StoredObject part, StoredObject cluster) {
     return part.key().kind().equals(Kinds.CLAIM)
         ? part.key().namespace().equals(cluster.key().namespace())

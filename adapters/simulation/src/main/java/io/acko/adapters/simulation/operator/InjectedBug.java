@@ -5,44 +5,32 @@ import io.acko.application.reconcile.PortResponse;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A bug injected into the operator to verify that an oracle detects it.
- */
+/** A bug injected into the operator to verify that an oracle detects it. */
 public interface InjectedBug {
   InjectedBug NONE = new InjectedBug() {};
 
-  /**
-   * Returns the request to send instead.
-   */
+  /** Returns the request to send instead. */
   default PortRequest asked(PortRequest call) {
     return call;
   }
 
-  /**
-   * Returns a fake response, in which case the request is not sent.
-   */
+  /** Returns a fake response, in which case the request is not sent. */
   default Optional<PortResponse> madeUp(PortRequest call) {
     return Optional.empty();
   }
 
-  /**
-   * Returns additional requests to send after this one.
-   */
+  /** Returns additional requests to send after this one. */
   default List<PortRequest> besides(PortRequest call) {
     return List.of();
   }
 
-  /**
-   * Whether the operator stops writing when it loses the lease.
-   */
+  /** Whether the operator stops writing when it loses the lease. */
   default boolean mindsTheLease() {
     return true;
   }
 
-  /**
-   * Returns the response that the reconcile receives instead.
-   */
-  default PortResponse heard(PortRequest call, PortResponse answer) {
-    return answer;
+  /** Returns the response that the reconcile receives instead. */
+  default PortResponse heard(PortRequest call, PortResponse response) {
+    return response;
   }
 }

@@ -10,9 +10,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.spec.ClusterKey;
 import java.util.function.Consumer;
 
-/**
- * The Kubernetes ports of one operator process.
- */
+/** The Kubernetes ports of one operator process. */
 public interface KubernetesPorts {
   ClusterObserver observer();
 
@@ -28,18 +26,12 @@ public interface KubernetesPorts {
 
   EventRecorder notices();
 
-  /**
-   * Called when the process ends.
-   */
+  /** Called when the process ends. */
   void close();
 
-  /**
-   * Creates the ports for each new process.
-   */
+  /** Creates the ports for each new process. */
   interface Connector {
-    /**
-     * Returns ports that call {@code onChange} when a cluster's cached state changes.
-     */
+    /** Returns ports that call {@code onChange} when a cluster's cached state changes. */
     KubernetesPorts connect(Consumer<ClusterKey> onChange);
   }
 }

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * The operator's clock, which can be skewed or stopped.
- */
+/** The operator's clock, which can be skewed or stopped. */
 public final class OperatorClock implements TimeSource {
   private final World world;
   private Duration ahead = Duration.ZERO;
@@ -24,9 +22,7 @@ public final class OperatorClock implements TimeSource {
     return stopped.orElseGet(() -> world.now().plus(ahead));
   }
 
-  /**
-   * Sets the offset from simulated time, and restarts the clock if it is stopped.
-   */
+  /** Sets the offset from simulated time, and restarts the clock if it is stopped. */
   public void set(Duration difference) {
     world.note("clock", "set", difference.toString());
     ahead = difference;
@@ -34,18 +30,14 @@ public final class OperatorClock implements TimeSource {
     settings++;
   }
 
-  /**
-   * Stops the clock until {@link #set} is called.
-   */
+  /** Stops the clock until {@link #set} is called. */
   public void stop() {
     world.note("clock", "stopped", "");
     stopped = Optional.of(now());
     settings++;
   }
 
-  /**
-   * Returns how often the clock was changed. Times are comparable only while this is constant.
-   */
+  /** Returns how often the clock was changed. Times are comparable only while this is constant. */
   public int settings() {
     return settings;
   }

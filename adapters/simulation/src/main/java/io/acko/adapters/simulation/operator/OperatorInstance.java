@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One operator process. Runs the real reconcile loop with each port request as a separate event,
- * so a write can take effect before its response arrives.
+ * One operator process. Runs the real reconcile loop with each port request as a separate event, so
+ * a write can take effect before its response arrives.
  */
 final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private static final Duration FASTEST = Duration.ofMillis(1);
@@ -30,7 +30,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
   private final SimulatedOperator operator;
   private final World world;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final KubernetesPorts process;
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
@@ -43,7 +43,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   OperatorInstance(SimulatedOperator operator, Reconciler reconciliation, OperatorWiring wiring) {
     this.operator = operator;
     this.world = operator.world();
-    this.chance = world.seed().stream("latency" + operator.kubernetes().front().calls());
+    this.random = world.seed().stream("latency" + operator.kubernetes().front().calls());
     this.process = operator.connect(this::changed);
     this.reconcile =
         wiring.wire(
@@ -72,9 +72,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
   }
 
-  /**
-   * Runs the reconcile one request at a time.
-   */
+  /** Runs the reconcile one request at a time. */
   @Override
   public void start(ClusterKey key, Runnable pass) {
     operator.watches().forEach(watch -> watch.passBegan(key));
@@ -127,14 +125,14 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       return;
     }
     Optional<PortResponse> madeUp = operator.sabotage().madeUp(call);
-    PortResponse answer =
+    PortResponse response =
         madeUp.map(told -> noted(key, call, told)).orElseGet(() -> perform(key, call));
     if (moment == CrashPlan.Moment.AFTER) {
       operator.crash();
       return;
     }
     operator.sabotage().besides(call).forEach(other -> perform(key, other));
-    Runnable deliver = () -> deliver(key, pass, call, operator.sabotage().heard(call, answer));
+    Runnable deliver = () -> deliver(key, pass, call, operator.sabotage().heard(call, response));
     Duration wait = queued(call);
     if (wait.isZero()) {
       later(deliver);
@@ -147,10 +145,10 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     return noted(key, call, reconcile.perform(key, call));
   }
 
-  private PortResponse noted(ClusterKey key, PortRequest call, PortResponse answer) {
+  private PortResponse noted(ClusterKey key, PortRequest call, PortResponse response) {
     world.note("operator", call.getClass().getSimpleName(), subject(key, call));
-    operator.watches().forEach(watch -> watch.answered(key, call, answer));
-    return answer;
+    operator.watches().forEach(watch -> watch.answered(key, call, response));
+    return response;
   }
 
   private Duration queued(PortRequest call) {
@@ -159,11 +157,11 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
         : Duration.ZERO;
   }
 
-  private void deliver(ClusterKey key, ReconcileRun pass, PortRequest call, PortResponse answer) {
+  private void deliver(ClusterKey key, ReconcileRun pass, PortRequest call, PortResponse response) {
     try {
-      pass.feed(answer, operator.clock().now());
+      pass.feed(response, operator.clock().now());
     } catch (RuntimeException error) {
-      world.note("operator", "exception", call + " returned " + answer + ": " + error);
+      world.note("operator", "exception", call + " returned " + response + ": " + error);
       finished(key, pass.abort(String.valueOf(error), operator.clock().now()));
       return;
     }
@@ -176,7 +174,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void later(Runnable action) {
-    after(chance.between(FASTEST, SLOWEST).plus(operator.slowness()), action);
+    after(random.between(FASTEST, SLOWEST).plus(operator.slowness()), action);
   }
 
   private void after(Duration wait, Runnable action) {
@@ -196,17 +194,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     pausedUntil = world.now().plus(length);
   }
 
-  /**
-   * Marks this process as replaced by a new leader.
-   */
+  /** Marks this process as replaced by a new leader. */
   void leave() {
     end();
     replaced = true;
   }
 
-  /**
-   * Sends the writes that were pending when this former leader was paused.
-   */
+  /** Sends the writes that were pending when this former leader was paused. */
   void writeLate() {
     if (replaced) {
       decided.forEach(
@@ -235,7 +229,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     return switch (call) {
       case PortRequest.Write(var _, var step) -> step.target().toString();
       case PortRequest.Instruct(var step, var _) -> step.orders().toString();
-      case PortRequest.Tell(var _, var notice) -> notice.reason();
+      case PortRequest.Tell(var _, var event) -> event.reason();
       case PortRequest.Publish(var _, var _, var status) ->
           status.phase().map(phase -> phase.text()).orElse("")
               + ' '

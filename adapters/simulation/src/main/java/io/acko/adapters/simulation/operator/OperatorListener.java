@@ -5,33 +5,23 @@ import io.acko.application.reconcile.PortResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Observes everything that the simulated operator does.
- */
+/** Observes everything that the simulated operator does. */
 public interface OperatorListener {
   default void passBegan(ClusterKey key) {}
 
-  /**
-   * Called when a port request has been executed.
-   */
-  default void answered(ClusterKey key, PortRequest call, PortResponse answer) {}
+  /** Called when a port request has been executed. */
+  default void answered(ClusterKey key, PortRequest call, PortResponse response) {}
 
   default void passEnded(ClusterKey key, ReconcileRunResult end) {}
 
-  /**
-   * Called before a paused former leader sends a pending write.
-   */
+  /** Called before a paused former leader sends a pending write. */
   default void lateWriteBegan(ClusterKey key) {}
 
   default void lateWriteEnded(ClusterKey key) {}
 
-  /**
-   * Called when the process dies. Running reconciles do not finish.
-   */
+  /** Called when the process dies. Running reconciles do not finish. */
   default void died() {}
 
-  /**
-   * Called when the given operator version is replaced.
-   */
+  /** Called when the given operator version is replaced. */
   default void upgradedFrom(String version) {}
 }

@@ -26,13 +26,11 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.util.function.Consumer;
 
-/**
- * The simulated ports of one operator process. Its caches start empty.
- */
+/** The simulated ports of one operator process. Its caches start empty. */
 public final class OperatorProcess implements KubernetesPorts {
   private final World world;
   private final ObjectStore store;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final StoreUnwatchedResourceReader surveyor;
   private final StoreLiveVersionReader latest;
   private final Informers caches;
@@ -45,18 +43,16 @@ public final class OperatorProcess implements KubernetesPorts {
   private final StoreClusterEditor editor;
   private final StoreTemplateRepository templates;
 
-  /**
-   * Creates ports that call {@code onChange} when a cluster's cached state changes.
-   */
+  /** Creates ports that call {@code onChange} when a cluster's cached state changes. */
   public OperatorProcess(
       World world,
       SimulatedKubernetes kubernetes,
-      SimulatedAerospike fabric,
+      SimulatedAerospike aerospike,
       LeaderStatus leadership,
       Consumer<ClusterKey> onChange) {
     this.world = world;
     this.store = kubernetes.store();
-    this.fabric = fabric;
+    this.aerospike = aerospike;
     this.leadership = leadership;
     caches = new Informers(kubernetes.watches(), object -> enqueue(object, onChange));
     writer = new StoreResourceWriter(kubernetes.front());
@@ -82,9 +78,7 @@ public final class OperatorProcess implements KubernetesPorts {
     }
   }
 
-  /**
-   * Syncs all caches with the store immediately.
-   */
+  /** Syncs all caches with the store immediately. */
   public void seeAtOnce() {
     for (ObjectKind kind : ObjectKind.followed()) {
       caches.listed(kind.kind(), store.list(kind.kind()), store.version());
@@ -117,11 +111,11 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   public AerospikeInfoReader probe() {
-    return fabric.nodes();
+    return aerospike.nodes();
   }
 
   public AerospikeCommander control() {
-    return fabric.nodes();
+    return aerospike.nodes();
   }
 
   @Override

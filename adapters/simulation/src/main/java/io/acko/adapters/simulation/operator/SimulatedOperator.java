@@ -16,20 +16,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes.
- */
+/** Runs the operator in the simulation, with crashes, pauses, upgrades and leader changes. */
 public final class SimulatedOperator {
   private final World world;
   private final SimulatedKubernetes kubernetes;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final SimulatedLease lease = new SimulatedLease();
   private final OperatorClock clock;
   private final List<OperatorListener> watches = new ArrayList<>();
   private Optional<OperatorInstance> instance = Optional.empty();
   private int pausedLeaders;
   private CrashPlan crashes = CrashPlan.NEVER;
-  private InjectedBug sabotage = InjectedBug.NONE;
+  private InjectedBug injectedBug = InjectedBug.NONE;
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private OperatorWiring wiring = OperatorWiring.DIRECT;
@@ -38,11 +36,12 @@ public final class SimulatedOperator {
   private long writesBegun;
   private String version = "simulated";
 
-  public SimulatedOperator(World world, SimulatedKubernetes kubernetes, SimulatedAerospike fabric) {
+  public SimulatedOperator(
+      World world, SimulatedKubernetes kubernetes, SimulatedAerospike aerospike) {
     this.world = world;
     this.kubernetes = kubernetes;
-    this.fabric = fabric;
-    this.probe = fabric.nodes();
+    this.aerospike = aerospike;
+    this.probe = aerospike.nodes();
     this.clock = new OperatorClock(world);
   }
 
@@ -54,9 +53,7 @@ public final class SimulatedOperator {
     return clock;
   }
 
-  /**
-   * Adds latency to every port request.
-   */
+  /** Adds latency to every port request. */
   public void slowDownBy(Supplier<Duration> latency) {
     slowness = latency;
   }
@@ -69,8 +66,8 @@ public final class SimulatedOperator {
     crashes = plan;
   }
 
-  public void sabotage(InjectedBug planted) {
-    sabotage = planted;
+  public void sabotage(InjectedBug injected) {
+    injectedBug = injected;
   }
 
   public boolean isAlive() {
@@ -85,9 +82,7 @@ public final class SimulatedOperator {
     }
   }
 
-  /**
-   * Kills the process and starts a new one after a delay.
-   */
+  /** Kills the process and starts a new one after a delay. */
   public void crash() {
     if (instance.isPresent()) {
       world.note("operator", "died", "");
@@ -98,25 +93,19 @@ public final class SimulatedOperator {
     }
   }
 
-  /**
-   * Restarts the operator with a new version.
-   */
+  /** Restarts the operator with a new version. */
   public void upgrade() {
     watches.forEach(watch -> watch.upgradedFrom(version));
     version += "+";
     crash();
   }
 
-  /**
-   * Replaces the Kubernetes ports of future processes.
-   */
+  /** Replaces the Kubernetes ports of future processes. */
   public void connectBy(KubernetesPorts.Connector way) {
     connector = way;
   }
 
-  /**
-   * Replaces the Aerospike info reader of future processes.
-   */
+  /** Replaces the Aerospike info reader of future processes. */
   public void probeBy(AerospikeInfoReader own) {
     probe = own;
   }
@@ -135,19 +124,15 @@ public final class SimulatedOperator {
   }
 
   private KubernetesPorts inMemoryPorts(Consumer<ClusterKey> onChange) {
-    return new OperatorProcess(world, kubernetes, fabric, leadership(), onChange);
+    return new OperatorProcess(world, kubernetes, aerospike, leadership(), onChange);
   }
 
-  /**
-   * Returns the lease, unless an injected bug ignores it.
-   */
+  /** Returns the lease, unless an injected bug ignores it. */
   LeaderStatus leadership() {
-    return () -> lease.holds() || !sabotage.mindsTheLease();
+    return () -> lease.holds() || !injectedBug.mindsTheLease();
   }
 
-  /**
-   * Pauses the process, as a long garbage collection would.
-   */
+  /** Pauses the process, as a long garbage collection would. */
   public void pause(Duration length) {
     instance.ifPresent(one -> one.pauseFor(length));
   }
@@ -171,16 +156,12 @@ public final class SimulatedOperator {
     pausedLeaders--;
   }
 
-  /**
-   * Whether a paused former leader may still send a delayed write.
-   */
+  /** Whether a paused former leader may still send a delayed write. */
   public boolean mayWriteLate() {
     return pausedLeaders > 0;
   }
 
-  /**
-   * Returns the requests that the process is about to send.
-   */
+  /** Returns the requests that the process is about to send. */
   public List<PortRequest> decided() {
     return instance.map(OperatorInstance::decided).orElse(List.of());
   }
@@ -208,7 +189,7 @@ public final class SimulatedOperator {
   }
 
   SimulatedAerospike fabric() {
-    return fabric;
+    return aerospike;
   }
 
   List<OperatorListener> watches() {
@@ -216,7 +197,7 @@ public final class SimulatedOperator {
   }
 
   InjectedBug sabotage() {
-    return sabotage;
+    return injectedBug;
   }
 
   CrashPlan.Moment crashAtNextWrite() {

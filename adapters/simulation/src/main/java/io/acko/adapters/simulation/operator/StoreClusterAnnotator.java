@@ -11,9 +11,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Annotates clusters in the store on behalf of the CLI user.
- */
+/** Annotates clusters in the store on behalf of the CLI user. */
 final class StoreClusterAnnotator implements ClusterAnnotator {
   private final ObjectStore store;
 

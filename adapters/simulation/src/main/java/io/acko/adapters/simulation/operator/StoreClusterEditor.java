@@ -10,9 +10,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Edits clusters in the store on behalf of the CLI user.
- */
+/** Edits clusters in the store on behalf of the CLI user. */
 final class StoreClusterEditor implements ClusterEditor {
   private final ObjectStore store;
 

@@ -17,9 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads clusters and their events from the store, for the CLI.
- */
+/** Reads clusters and their events from the store, for the CLI. */
 final class StoreClusterReader implements ClusterReader {
   private final ObjectStore store;
 

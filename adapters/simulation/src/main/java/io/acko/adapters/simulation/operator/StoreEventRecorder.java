@@ -10,14 +10,12 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 
-/**
- * Stores events under names derived from their deduplication key.
- */
+/** Stores events under names derived from their deduplication key. */
 final class StoreEventRecorder implements EventRecorder {
-  private final FaultInjectingApi front;
+  private final FaultInjectingApi api;
 
-  StoreEventRecorder(FaultInjectingApi front) {
-    this.front = front;
+  StoreEventRecorder(FaultInjectingApi api) {
+    this.api = api;
   }
 
   @Override
@@ -32,9 +30,9 @@ final class StoreEventRecorder implements EventRecorder {
             .put("regarding", about.uid().text())
             .build();
     var _ =
-        front.write(
+        api.write(
             FaultInjectingApi.Verb.CREATE,
             key,
-            () -> front.store().create(StoreWriter.OPERATOR, key, event));
+            () -> api.store().create(StoreWriter.OPERATOR, key, event));
   }
 }

@@ -19,21 +19,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Reads resourceVersions from the store, bypassing the caches.
- */
+/** Reads resourceVersions from the store, bypassing the caches. */
 final class StoreLiveVersionReader implements LiveVersionReader {
-  private final FaultInjectingApi front;
+  private final FaultInjectingApi api;
   private final ObjectStore store;
 
-  StoreLiveVersionReader(FaultInjectingApi front) {
-    this.front = front;
-    this.store = front.store();
+  StoreLiveVersionReader(FaultInjectingApi api) {
+    this.api = api;
+    this.store = api.store();
   }
 
   @Override
   public Latest of(ClusterKey key, ObservedResourceVersions seen) {
-    if (front.failedRead().map(WriteResponseMapper::of).orElseGet(StepOutcome.Unchanged::new)
+    if (api.failedRead().map(WriteResponseMapper::of).orElseGet(StepOutcome.Unchanged::new)
         instanceof StepOutcome.Failed(var why)) {
       return new Unread(why);
     }

@@ -29,15 +29,13 @@ import java.util.function.UnaryOperator;
 
 /** Runs the operator's steps against the store. */
 final class StoreResourceWriter implements ResourceWriter {
-  /**
-   * The retry delay after a PDB rejects an eviction.
-   */
+  /** The retry delay after a PDB rejects an eviction. */
   private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
 
-  private final FaultInjectingApi front;
+  private final FaultInjectingApi api;
 
-  StoreResourceWriter(FaultInjectingApi front) {
-    this.front = front;
+  StoreResourceWriter(FaultInjectingApi api) {
+    this.api = api;
   }
 
   @Override
@@ -51,7 +49,8 @@ final class StoreResourceWriter implements ResourceWriter {
               patch,
               ifNotFound(WriteResponseMapper.of(amend(key, patch, precondition)), superseded(key)));
       case Step.Delete(var _, WritePrecondition precondition, var _) ->
-          ifNotFound(WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
+          ifNotFound(
+              WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
       case Step.Scale(var _, var _, int replicas, WritePrecondition precondition, var _) ->
           ifNotFound(WriteResponseMapper.of(rescale(key, replicas, precondition)), superseded(key));
       case Step.RecordConfigHash mark ->
@@ -68,11 +67,10 @@ final class StoreResourceWriter implements ResourceWriter {
   @Override
   public Optional<Failure> rehearse(ClusterResource owner, Step.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
-    if (!front.store().get(key).map(StoredObject::uid).equals(step.expected())) {
+    if (!api.store().get(key).map(StoredObject::uid).equals(step.expected())) {
       return Optional.empty(); // The API server reports a conflict before it validates.
     }
-    return front
-        .store()
+    return api.store()
         .review(StoreWriter.OPERATOR, key, step.manifest().body())
         .map(WriteResponseMapper::of)
         .filter(StepOutcome.Failed.class::isInstance)
@@ -80,24 +78,21 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   private WriteResponse apply(ObjectKey key, JsonObject body, WriteCondition expected) {
-    return front.write(
+    return api.write(
         expected.uid().isPresent() ? Verb.APPLY : Verb.CREATE,
         key,
         expected,
-        () -> front.store().apply(StoreWriter.OPERATOR, key, body, expected));
+        () -> api.store().apply(StoreWriter.OPERATOR, key, body, expected));
   }
 
-  /**
-   * AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one.
-   */
-  private StepOutcome checkOwner(ClusterResource owner, ObjectKey key, WriteResponse answer) {
+  /** AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one. */
+  private StepOutcome checkOwner(ClusterResource owner, ObjectKey key, WriteResponse response) {
     boolean disrupt =
-        answer instanceof WriteResponse.Rejected refused
-            && refused.reason().equals("AlreadyExists");
+        response instanceof WriteResponse.Rejected rejected
+            && rejected.reason().equals("AlreadyExists");
     boolean strange =
         disrupt
-            && front
-                .store()
+            && api.store()
                 .get(key)
                 .filter(there -> !there.owner().equals(Optional.of(owner.uid())))
                 .isPresent();
@@ -105,16 +100,13 @@ final class StoreResourceWriter implements ResourceWriter {
         ? new StepOutcome.Failed(
             new Failure.Rejected(
                 FailureReason.CONFLICTING_OWNER, key + " exists and has a different owner"))
-        : WriteResponseMapper.of(answer);
+        : WriteResponseMapper.of(response);
   }
 
   private WriteResponse delete(ObjectKey key, WritePrecondition precondition) {
     WriteCondition expected = WriteCondition.of(precondition);
-    return front.write(
-        Verb.DELETE,
-        key,
-        expected,
-        () -> front.store().delete(StoreWriter.OPERATOR, key, expected));
+    return api.write(
+        Verb.DELETE, key, expected, () -> api.store().delete(StoreWriter.OPERATOR, key, expected));
   }
 
   private WriteResponse rescale(ObjectKey key, int replicas, WritePrecondition precondition) {
@@ -132,11 +124,11 @@ final class StoreResourceWriter implements ResourceWriter {
   private WriteResponse edit(
       ObjectKey key, WritePrecondition seen, UnaryOperator<JsonObject> change) {
     WriteCondition expected = WriteCondition.of(seen);
-    return front.write(
+    return api.write(
         Verb.PATCH,
         key,
         expected,
-        () -> front.store().edit(StoreWriter.OPERATOR, key, expected, change));
+        () -> api.store().edit(StoreWriter.OPERATOR, key, expected, change));
   }
 
   private WriteResponse annotate(ObjectKey key, Step.Annotate step) {
@@ -146,19 +138,17 @@ final class StoreResourceWriter implements ResourceWriter {
 
   private WriteResponse setGate(ObjectKey key, Step.SetReadinessGate setGate) {
     WriteCondition same = new WriteCondition(Optional.of(setGate.uid()), Optional.empty());
-    return front.write(
+    return api.write(
         Verb.STATUS,
         key,
         same,
         () ->
-            front
-                .store()
+            api.store()
                 .updateStatus(
                     StoreWriter.OPERATOR,
                     key,
                     same,
-                    front
-                        .store()
+                    api.store()
                         .get(key)
                         .map(StoredObject::pod)
                         .orElse(PodState.PENDING)
@@ -186,37 +176,35 @@ final class StoreResourceWriter implements ResourceWriter {
 
   private WriteResponse evict(ObjectKey key, WritePrecondition precondition) {
     WriteCondition expected = WriteCondition.of(precondition);
-    return front.write(
+    return api.write(
         Verb.DELETE,
         key,
         expected,
-        () -> new EvictionApi(front.store()).evict(StoreWriter.OPERATOR, key, expected));
+        () -> new EvictionApi(api.store()).evict(StoreWriter.OPERATOR, key, expected));
   }
 
-  private static StepOutcome deferIfProtected(WriteResponse answer) {
-    return answer instanceof WriteResponse.Rejected refused
-            && refused.reason().equals(EvictionApi.PROTECTED)
-        ? new StepOutcome.Deferred(refused.message(), BUDGET_PAUSE)
-        : WriteResponseMapper.of(answer);
+  private static StepOutcome deferIfProtected(WriteResponse response) {
+    return response instanceof WriteResponse.Rejected rejected
+            && rejected.reason().equals(EvictionApi.PROTECTED)
+        ? new StepOutcome.Deferred(rejected.message(), BUDGET_PAUSE)
+        : WriteResponseMapper.of(response);
   }
 
   /**
    * Annotation removal checks the value instead of the resourceVersion, which the preceding status
    * write has changed.
    */
-  private WriteResponse amend(
-      ObjectKey key, MetadataPatch patch, WritePrecondition precondition) {
+  private WriteResponse amend(ObjectKey key, MetadataPatch patch, WritePrecondition precondition) {
     WriteCondition expected =
         patch instanceof MetadataPatch.RemoveAnnotation
             ? new WriteCondition(Optional.of(precondition.uid()), Optional.empty())
             : WriteCondition.of(precondition);
-    return front.write(
+    return api.write(
         Verb.PATCH,
         key,
         expected,
         () ->
-            front
-                .store()
+            api.store()
                 .edit(StoreWriter.OPERATOR, key, expected, written -> amended(written, patch)));
   }
 
@@ -243,9 +231,7 @@ final class StoreResourceWriter implements ResourceWriter {
     return written.with("metadata", changed);
   }
 
-  /**
-   * Replaces a NotFound failure with the given outcome.
-   */
+  /** Replaces a NotFound failure with the given outcome. */
   private static StepOutcome ifNotFound(StepOutcome outcome, StepOutcome instead) {
     return outcome instanceof StepOutcome.Failed(Failure failure)
             && failure.reason() == FailureReason.NOT_FOUND
@@ -253,9 +239,7 @@ final class StoreResourceWriter implements ResourceWriter {
         : outcome;
   }
 
-  /**
-   * An annotation whose value has changed is a new request.
-   */
+  /** An annotation whose value has changed is a new request. */
   private static StepOutcome conflictIfUnchanged(MetadataPatch patch, StepOutcome outcome) {
     return patch instanceof MetadataPatch.RemoveAnnotation
             && outcome instanceof StepOutcome.Unchanged

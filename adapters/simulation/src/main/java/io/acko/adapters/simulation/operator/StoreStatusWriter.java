@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /** Writes a cluster's status to the store. */
 final class StoreStatusWriter implements StatusWriter {
-  private final FaultInjectingApi front;
+  private final FaultInjectingApi api;
 
-  StoreStatusWriter(FaultInjectingApi front) {
-    this.front = front;
+  StoreStatusWriter(FaultInjectingApi api) {
+    this.api = api;
   }
 
   @Override
@@ -28,12 +28,12 @@ final class StoreStatusWriter implements StatusWriter {
     ObjectStatus next = new ObjectStatus.OfCluster(status);
     StepOutcome outcome =
         WriteResponseMapper.of(
-            front.write(
+            api.write(
                 FaultInjectingApi.Verb.STATUS,
                 key,
                 same,
-                () -> front.store().updateStatus(StoreWriter.OPERATOR, key, same, next)));
-    return outcome instanceof StepOutcome.Failed && front.store().get(key).isEmpty()
+                () -> api.store().updateStatus(StoreWriter.OPERATOR, key, same, next)));
+    return outcome instanceof StepOutcome.Failed && api.store().get(key).isEmpty()
         ? new StepOutcome.Conflict(key + " no longer exists")
         : outcome;
   }

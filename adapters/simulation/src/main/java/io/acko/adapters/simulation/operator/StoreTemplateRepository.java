@@ -11,9 +11,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads the cluster-scoped templates from the store.
- */
+/** Reads the cluster-scoped templates from the store. */
 final class StoreTemplateRepository implements TemplateRepository {
   private final ObjectStore store;
 
@@ -21,9 +19,7 @@ final class StoreTemplateRepository implements TemplateRepository {
     this.store = store;
   }
 
-  /**
-   * Returns the clusters that reference the object, if it is a template.
-   */
+  /** Returns the clusters that reference the object, if it is a template. */
   List<ClusterKey> users(ObjectKey template) {
     return template.kind().equals(Kinds.TEMPLATE)
         ? store.list(Kinds.CLUSTER).stream()

@@ -14,9 +14,7 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.Collections;
 import java.util.TreeMap;
 
-/**
- * Reads unwatched resources from the store. All CRDs are installed and no volume is node-local.
- */
+/** Reads unwatched resources from the store. All CRDs are installed and no volume is node-local. */
 final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
 

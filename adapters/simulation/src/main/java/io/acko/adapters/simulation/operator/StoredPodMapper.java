@@ -12,9 +12,7 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Converts a stored pod to the domain model.
- */
+/** Converts a stored pod to the domain model. */
 final class StoredPodMapper {
   private static final int SERVICE_PORT = 3000;
   private static final Function<StoredObject, ObservedPod> SEEN = StoredPodMapper::seen;

@@ -12,31 +12,29 @@ import io.acko.domain.plan.StepOutcome.Done;
 import io.acko.domain.plan.StepOutcome.Failed;
 import io.acko.domain.plan.StepOutcome.Unchanged;
 
-/**
- * Converts API server responses to step outcomes.
- */
+/** Converts API server responses to step outcomes. */
 final class WriteResponseMapper {
   private WriteResponseMapper() {}
 
-  static StepOutcome of(WriteResponse answer) {
-    return switch (answer) {
+  static StepOutcome of(WriteResponse response) {
+    return switch (response) {
       case Accepted(var object, boolean changed) ->
           changed ? new Done(object.resourceVersion()) : new Unchanged();
       case NoResponse(String message) ->
           new Failed(new Failure.NoResponse(FailureReason.TIMEOUT, message));
-      case Rejected refused when refused.code() == 409 -> new Conflict(refused.message());
-      case Rejected refused -> new Failed(failure(refused));
+      case Rejected rejected when rejected.code() == 409 -> new Conflict(rejected.message());
+      case Rejected rejected -> new Failed(failure(rejected));
     };
   }
 
-  private static Failure failure(Rejected refused) {
-    String message = refused.code() + " " + refused.reason() + ": " + refused.message();
-    return switch (refused.code()) {
+  private static Failure failure(Rejected rejected) {
+    String message = rejected.code() + " " + rejected.reason() + ": " + rejected.message();
+    return switch (rejected.code()) {
       case 422 -> new Failure.Rejected(FailureReason.REFUSED_BY_API_SERVER, message);
       case 401 -> new Failure.Rejected(FailureReason.UNAUTHORIZED, message);
       case 403 -> new Failure.Rejected(FailureReason.FORBIDDEN, message);
       case 404 -> new Failure.Rejected(FailureReason.NOT_FOUND, message);
-      case 429 -> new Failure.Throttled(message, refused.retryAfter());
+      case 429 -> new Failure.Throttled(message, rejected.retryAfter());
       default -> new Failure.Rejected(FailureReason.API_SERVER_ERROR, message);
     };
   }

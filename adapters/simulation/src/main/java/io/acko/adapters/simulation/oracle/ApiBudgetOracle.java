@@ -29,12 +29,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Limits the operator's API server load per cluster and hour. <ul> <li>While the breaker is open,
- * at most two reconciles may run without a trigger (a change in the last minute, a dropped watch,
- * a clock change or a due trial). <li>At most 60 writes per pod are allowed, plus as many for each
- * operator crash or user edit. <li>After a {@code Retry-After}, later reconciles must not write
- * before the deadline, unless the user edits the cluster or the clock changes. Status writes,
- * events and removal of the force-reconcile annotation are exempt. </ul>
+ * Limits the operator's API server load per cluster and hour.
+ *
+ * <ul>
+ *   <li>While the breaker is open, at most two reconciles may run without a trigger (a change in
+ *       the last minute, a dropped watch, a clock change or a due trial).
+ *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash or user edit.
+ *   <li>After a {@code Retry-After}, later reconciles must not write before the deadline, unless
+ *       the user edits the cluster or the clock changes. Status writes, events and removal of the
+ *       force-reconcile annotation are exempt.
+ * </ul>
  *
  * <p>{@link PermanentFailureOracle} and {@link IdempotenceOracle} check that an open breaker and a
  * stable cluster cause no writes.
@@ -42,24 +46,20 @@ import java.util.TreeMap;
 public final class ApiBudgetOracle implements Oracle {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /**
-   * How long a change may still trigger reconciles, such as for a debounced status write.
-   */
+  /** How long a change may still trigger reconciles, such as for a debounced status write. */
   private static final Duration TRIGGER_WINDOW = Duration.ofMinutes(1);
 
-  /**
-   * Tolerance: Retry-After is in whole seconds and counts from the start of the reconcile.
-   */
+  /** Tolerance: Retry-After is in whole seconds and counts from the start of the reconcile. */
   private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
   private static final int MAX_RECONCILES = 2;
-  private static final int MOST_WRITES = 60;
+  private static final int MAX_WRITES = 60;
 
   private final World world;
   private final OperatorClock clock;
   private final ObjectStore store;
   private final WatchHub watches;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final Deque<Instant> writes = new ArrayDeque<>();
   private final Deque<Instant> occasions = new ArrayDeque<>();
   private final Map<ClusterKey, Deque<Instant>> reconciles = new TreeMap<>();
@@ -70,9 +70,7 @@ public final class ApiBudgetOracle implements Oracle {
   private int lastDisturbances;
   private int clockChangesAtRetryAfter;
 
-  /**
-   * A former leader does not know the Retry-After that its successor received.
-   */
+  /** A former leader does not know the Retry-After that its successor received. */
   private final DelayedWriteDetector late;
 
   private final Map<ClusterKey, UserInput> inputs = new TreeMap<>();
@@ -82,13 +80,13 @@ public final class ApiBudgetOracle implements Oracle {
       OperatorClock clock,
       SimulatedKubernetes kubernetes,
       DelayedWriteDetector late,
-      OracleViolations findings) {
+      OracleViolations violations) {
     this.world = world;
     this.clock = clock;
     this.store = kubernetes.store();
     this.watches = kubernetes.watches();
     this.late = late;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -124,7 +122,8 @@ public final class ApiBudgetOracle implements Oracle {
       changed = world.now();
       lastDisturbances = disturbances;
     }
-    boolean triggered = world.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(TRIGGER_WINDOW));
+    boolean triggered =
+        world.now().isBefore(changed.equals(Instant.MIN) ? changed : changed.plus(TRIGGER_WINDOW));
     boolean open =
         store
             .get(ObjectKey.of(key))
@@ -135,12 +134,14 @@ public final class ApiBudgetOracle implements Oracle {
     }
     Deque<Instant> times = reconciles.computeIfAbsent(key, _ -> new ArrayDeque<>());
     if (countWithinHour(times) > MAX_RECONCILES) {
-      findings.report(this, times.size() + " reconciles within an hour for " + key + " while its breaker is open");
+      violations.report(
+          this,
+          times.size() + " reconciles within an hour for " + key + " while its breaker is open");
     }
   }
 
   @Override
-  public void called(Verb verb, ObjectKey key, WriteResponse answer) {
+  public void called(Verb verb, ObjectKey key, WriteResponse response) {
     boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
     boolean patchesCluster = verb == Verb.PATCH && key.kind().equals(Kinds.CLUSTER);
     boolean sameClock = clock.settings() == clockChangesAtRetryAfter;
@@ -149,15 +150,17 @@ public final class ApiBudgetOracle implements Oracle {
         && !patchesCluster
         && sameClock
         && world.now().plus(TOLERANCE).isBefore(retryAfter)) {
-      findings.report(this, verb + " of " + key + " before the Retry-After deadline " + retryAfter);
+      violations.report(
+          this, verb + " of " + key + " before the Retry-After deadline " + retryAfter);
     }
-    if (answer instanceof WriteResponse.Rejected refused && !reportsState && !late.isUnderWay()) {
-      refused.retryAfter().ifPresent(this::onRetryAfter);
+    if (response instanceof WriteResponse.Rejected rejected
+        && !reportsState
+        && !late.isUnderWay()) {
+      rejected.retryAfter().ifPresent(this::onRetryAfter);
     }
-    int allowed = MOST_WRITES * mostPods * (1 + occasions.size());
+    int allowed = MAX_WRITES * mostPods * (1 + occasions.size());
     if (countWithinHour(writes) > allowed) {
-      findings.report(
-          this, writes.size() + " writes within an hour; the limit is " + allowed );
+      violations.report(this, writes.size() + " writes within an hour; the limit is " + allowed);
     }
   }
 
@@ -166,12 +169,10 @@ public final class ApiBudgetOracle implements Oracle {
     clockChangesAtRetryAfter = clock.settings();
   }
 
-  /**
-   * A user edit also counts when the operator observes it late.
-   */
+  /** A user edit also counts when the operator observes it late. */
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
       UserInput now = UserInput.in(view.resource());
       UserInput before = inputs.put(key, now);
       // A force-reconcile annotation that could not be removed looks the same as a new one.
@@ -185,9 +186,7 @@ public final class ApiBudgetOracle implements Oracle {
     return state instanceof Open open && clock.now().isBefore(open.nextTrial());
   }
 
-  /**
-   * Records the current time and returns the count within the last hour.
-   */
+  /** Records the current time and returns the count within the last hour. */
   private int countWithinHour(Deque<Instant> times) {
     times.addLast(world.now());
     while (times.getFirst().plus(HOUR).isBefore(world.now())) {
@@ -196,17 +195,14 @@ public final class ApiBudgetOracle implements Oracle {
     return times.size();
   }
 
-  /**
-   * The parts of the resource that the user controls.
-   */
-  private record UserInput(long generation, boolean deleting, SortedMap<String, String> annotations) {
+  /** The parts of the resource that the user controls. */
+  private record UserInput(
+      long generation, boolean deleting, SortedMap<String, String> annotations) {
     static UserInput in(ClusterResource resource) {
       return new UserInput(resource.generation(), resource.deleting(), resource.annotations());
     }
 
-    /**
-     * Removing an annotation does not count, since the operator does that itself.
-     */
+    /** Removing an annotation does not count, since the operator does that itself. */
     boolean differsFrom(UserInput before) {
       return generation != before.generation
           || deleting != before.deleting

@@ -25,20 +25,20 @@ import java.util.TreeMap;
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
-  private final SimulatedAerospike fabric;
-  private final OracleViolations findings;
+  private final SimulatedAerospike aerospike;
+  private final OracleViolations violations;
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
   private final DelayedWriteDetector late;
 
   public AvailabilityOracle(
       ObjectStore store,
-      SimulatedAerospike fabric,
+      SimulatedAerospike aerospike,
       DelayedWriteDetector late,
-      OracleViolations findings) {
+      OracleViolations violations) {
     this.store = store;
-    this.fabric = fabric;
+    this.aerospike = aerospike;
     this.late = late;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -47,8 +47,8 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Probed) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Probed) {
       asked.put(key, snapshot());
     }
   }
@@ -74,9 +74,7 @@ public final class AvailabilityOracle implements Oracle {
     }
   }
 
-  /**
-   * A batch is approved as a whole, before its first pod is disrupted.
-   */
+  /** A batch is approved as a whole, before its first pod is disrupted. */
   private boolean isOfABatch(StoredObject pod) {
     return store.list(Kinds.CLUSTER).stream()
         .flatMap(cluster -> cluster.clusterStatus().ledger().disruption().current().stream())
@@ -91,7 +89,7 @@ public final class AvailabilityOracle implements Oracle {
     Map<String, String> still = unavailable(snapshot(), name);
     asked.values().forEach(then -> still.keySet().retainAll(unavailable(then, name).keySet()));
     if (!still.isEmpty()) {
-      findings.report(this, name + " was disrupted while other nodes were unavailable: " + still);
+      violations.report(this, name + " was disrupted while other nodes were unavailable: " + still);
     }
   }
 
@@ -100,7 +98,8 @@ public final class AvailabilityOracle implements Oracle {
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
       for (int i = 0; i < replicas(set); i++) {
         ObjectKey pod = set.key().beside(Kinds.POD, set.key().name() + "-" + i);
-        nodes.put(pod.toString(), new Node(podProblem(pod), fabric.server(pod).map(Membership::of)));
+        nodes.put(
+            pod.toString(), new Node(podProblem(pod), aerospike.server(pod).map(Membership::of)));
       }
     }
     return nodes;
@@ -119,7 +118,9 @@ public final class AvailabilityOracle implements Oracle {
             .isPresent();
     Map<String, String> unavailable = new TreeMap<>();
     if (!apart) {
-      others.forEach((pod, node) -> node.unavailable(nodes.size()).ifPresent(why -> unavailable.put(pod, why)));
+      others.forEach(
+          (pod, node) ->
+              node.unavailable(nodes.size()).ifPresent(why -> unavailable.put(pod, why)));
     }
     return unavailable;
   }
@@ -132,7 +133,7 @@ public final class AvailabilityOracle implements Oracle {
     if (found.get().terminating() || !found.get().pod().ready()) {
       return Optional.of("not ready");
     }
-    return fabric.server(pod).filter(Server::isOpen).isEmpty()
+    return aerospike.server(pod).filter(Server::isOpen).isEmpty()
         ? Optional.of("server not running")
         : Optional.empty();
   }
@@ -142,9 +143,7 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   private record Node(Optional<String> podProblem, Optional<Membership> standing) {
-    /**
-     * Nodes that have not joined any cluster share a key but are not in the same cluster.
-     */
+    /** Nodes that have not joined any cluster share a key but are not in the same cluster. */
     boolean isWith(Node other) {
       return standing.filter(own -> own.size() > 0).isPresent()
           && standing.map(Membership::key).equals(other.standing.map(Membership::key));

@@ -21,15 +21,15 @@ import io.acko.domain.status.ClusterStatus;
 public final class BreakerExitOracle implements Oracle {
   private final World world;
   private final ObjectStore store;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final ReconcileObservations views;
 
   public BreakerExitOracle(
-      World world, ObjectStore store, ReconcileObservations views, OracleViolations findings) {
+      World world, ObjectStore store, ReconcileObservations views, OracleViolations violations) {
     this.world = world;
     this.store = store;
     this.views = views;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -47,7 +47,8 @@ public final class BreakerExitOracle implements Oracle {
       return;
     }
     if (decision.course() instanceof ReconcileMode.BreakerBlocked) {
-      findings.report(this, "the breaker blocked a reconcile despite an exit condition, at " + decision.at());
+      violations.report(
+          this, "the breaker blocked a reconcile despite an exit condition, at " + decision.at());
     }
     CircuitBreaker before = resource.status().breaker();
     report
@@ -55,12 +56,11 @@ public final class BreakerExitOracle implements Oracle {
         .flatMap(settlement -> settlement.status())
         .map(ClusterStatus::breaker)
         .filter(after -> after.state() instanceof Open && after.openings() <= before.openings())
-        .ifPresent(_ -> findings.report(this, "the breaker stayed open despite an exit condition"));
+        .ifPresent(
+            _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }
 
-  /**
-   * A handled force-reconcile annotation that is not yet removed does not count again.
-   */
+  /** A handled force-reconcile annotation that is not yet removed does not count again. */
   private static ClusterResource withoutHandled(
       ClusterResource resource, ReconcileDecision decision) {
     ClusterResource rest = resource;
@@ -78,7 +78,11 @@ public final class BreakerExitOracle implements Oracle {
         .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof Open)
         .forEach(
             cluster ->
-                findings.report(
-                    this, cluster.key() + " still has an open breaker at " + world.now() + " without a cause"));
+                violations.report(
+                    this,
+                    cluster.key()
+                        + " still has an open breaker at "
+                        + world.now()
+                        + " without a cause"));
   }
 }

@@ -30,27 +30,21 @@ import java.util.stream.Stream;
  * clock changed in between.
  */
 public final class ConfirmationOracle implements Oracle {
-  /**
-   * How long Aerospike can return stale data, measured on 8.1.2.
-   */
+  /** How long Aerospike can return stale data, measured on 8.1.2. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(2_900);
 
   private final World world;
   private final ObjectStore store;
   private final OperatorClock clock;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private int settings;
   private final Map<String, Instant> recorded = new TreeMap<>();
   private Instant observedAt;
 
-  /**
-   * Delayed writes are based on a former leader's observations; other oracles check them.
-   */
+  /** Delayed writes are based on a former leader's observations; other oracles check them. */
   private final DelayedWriteDetector late;
 
-  /**
-   * The number of clock changes at the last observation.
-   */
+  /** The number of clock changes at the last observation. */
   private int clockChangesAtObservation;
 
   public ConfirmationOracle(
@@ -58,19 +52,19 @@ public final class ConfirmationOracle implements Oracle {
       ObjectStore store,
       OperatorClock clock,
       DelayedWriteDetector late,
-      OracleViolations findings) {
+      OracleViolations violations) {
     this.world = world;
     this.store = store;
     this.clock = clock;
     this.late = late;
-    this.findings = findings;
+    this.violations = violations;
     this.observedAt = world.now();
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.
-    if (answer instanceof PortResponse.Probed || answer instanceof PortResponse.Sighted) {
+    if (response instanceof PortResponse.Probed || response instanceof PortResponse.Sighted) {
       observedAt = world.now();
       clockChangesAtObservation = clock.settings();
     }
@@ -93,12 +87,12 @@ public final class ConfirmationOracle implements Oracle {
     }
   }
 
-  private void recorded(OperatorState ledger) {
+  private void recorded(OperatorState operatorState) {
     // A hibernating pod is listed first in the pending disruption, then in the hibernation state.
     List<String> now =
         Stream.concat(
-                ledger.disruption().current().map(PendingDisruption::pods).stream(),
-                ledger.hibernation().map(HibernationState::served).stream())
+                operatorState.disruption().current().map(PendingDisruption::pods).stream(),
+                operatorState.hibernation().map(HibernationState::served).stream())
             .map(Map::values)
             .flatMap(Collection::stream)
             .map(Uid::text)
@@ -121,9 +115,15 @@ public final class ConfirmationOracle implements Oracle {
 
   private void disrupted(StoredObject pod) {
     Instant since = recorded.getOrDefault(pod.uid().text(), observedAt);
-    if (!late.isUnderWay() && observedAt.isBefore(since.plus(MIN_INTERVAL)) && clock.settings() == settings) {
-      findings.report(
-          this, pod.key() + " was disrupted with observations only " + Duration.between(since, observedAt) + " apart");
+    if (!late.isUnderWay()
+        && observedAt.isBefore(since.plus(MIN_INTERVAL))
+        && clock.settings() == settings) {
+      violations.report(
+          this,
+          pod.key()
+              + " was disrupted with observations only "
+              + Duration.between(since, observedAt)
+              + " apart");
     }
   }
 

@@ -7,36 +7,30 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Checks that the cluster reaches and keeps the desired state once faults and edits stop.
- */
+/** Checks that the cluster reaches and keeps the desired state once faults and edits stop. */
 public final class ConvergenceOracle implements Oracle {
   private final World world;
   private final ObjectStore store;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private long evaluatedVersion = -1;
   private Optional<String> lacking = Optional.of("not evaluated yet");
 
-  public ConvergenceOracle(World world, ObjectStore store, OracleViolations findings) {
+  public ConvergenceOracle(World world, ObjectStore store, OracleViolations violations) {
     this.world = world;
     this.store = store;
-    this.findings = findings;
+    this.violations = violations;
   }
 
-  /**
-   * Advances time until the desired state is reached. Reports a violation on timeout.
-   */
+  /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
     if (!world.runUntil(() -> lacking().isEmpty(), bound)) {
-      findings.report(this, "not stable within " + bound + ": " + lacking().orElse(""));
+      violations.report(this, "not stable within " + bound + ": " + lacking().orElse(""));
     }
   }
 
-  /**
-   * Reports a violation if the cluster has left the desired state.
-   */
+  /** Reports a violation if the cluster has left the desired state. */
   public void requireStill() {
-    lacking().ifPresent(what -> findings.report(this, "did not stay stable: " + what));
+    lacking().ifPresent(what -> violations.report(this, "did not stay stable: " + what));
   }
 
   private Optional<String> lacking() {

@@ -4,31 +4,31 @@ import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.Verdict;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 
-/**
- * Checks that every acknowledged write is readable at the end of a run.
- */
+/** Checks that every acknowledged write is readable at the end of a run. */
 public final class DurabilityOracle implements Oracle {
   private final SimulatedClient client;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
 
-  public DurabilityOracle(SimulatedClient client, OracleViolations findings) {
+  public DurabilityOracle(SimulatedClient client, OracleViolations violations) {
     this.client = client;
-    this.findings = findings;
+    this.violations = violations;
   }
 
-  /**
-   * Reads back all acknowledged records.
-   */
+  /** Reads back all acknowledged records. */
   public void requireAll() {
     List<Verdict> missing =
         client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();
     if (!missing.isEmpty()) {
-      findings.report(
+      violations.report(
           this,
-          missing.size() + " of " + client.acknowledged() + " records lost, for example " + missing.getFirst());
+          missing.size()
+              + " of "
+              + client.acknowledged()
+              + " records lost, for example "
+              + missing.getFirst());
     }
     if (client.acknowledged() == 0) {
-      findings.report(this, "no write was acknowledged, so the run proves nothing");
+      violations.report(this, "no write was acknowledged, so the run proves nothing");
     }
   }
 }

@@ -32,7 +32,7 @@ public final class EventDedupOracle implements Oracle {
   private static final int MOST_OF_ONE_REASON = 40;
 
   private final World world;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
   private final Map<String, Long> stateAtLastEvent = new TreeMap<>();
@@ -42,9 +42,9 @@ public final class EventDedupOracle implements Oracle {
   private long generation;
   private int openingsSeen;
 
-  public EventDedupOracle(World world, OracleViolations findings) {
+  public EventDedupOracle(World world, OracleViolations violations) {
     this.world = world;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -62,24 +62,22 @@ public final class EventDedupOracle implements Oracle {
     }
   }
 
-  /**
-   * A generation that the operator observes late is also a state change.
-   */
+  /** A generation that the operator observes late is also a state change. */
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Sighted(ReadResult.Found(var view))
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))
         && view.resource().generation() != generation) {
       generation = view.resource().generation();
       recent.clear();
       state++;
     }
     // So is a new opening of the breaker.
-    if (answer instanceof PortResponse.Sighted(ReadResult.Found(var view))
+    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))
         && view.resource().status().breaker().openings() != openingsSeen) {
       openingsSeen = view.resource().status().breaker().openings();
       state++;
     }
-    if (mayHaveOutdatedStatus(key, call, answer)) {
+    if (mayHaveOutdatedStatus(key, call, response)) {
       state++;
     }
   }
@@ -88,21 +86,19 @@ public final class EventDedupOracle implements Oracle {
    * Events are best effort, so the operator may repeat one while its cached status may be outdated:
    * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
    */
-  private boolean mayHaveOutdatedStatus(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Sighted(ReadResult.Found(var view))) {
+  private boolean mayHaveOutdatedStatus(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Sighted(ReadResult.Found(var view))) {
       ResourceVersion seen = view.resource().version();
       return !seen.equals(newestSeen.merge(key, seen, (a, b) -> b.isAtLeast(a) ? b : a));
     }
     if (call instanceof PortRequest.Publish
-        && answer instanceof PortResponse.Ran(StepOutcome outcome)) {
+        && response instanceof PortResponse.Ran(StepOutcome outcome)) {
       return !(outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Unchanged);
     }
-    return answer instanceof PortResponse.Rechecked(Unread _);
+    return response instanceof PortResponse.Rechecked(Unread _);
   }
 
-  /**
-   * After a crash, the operator may repeat an event whose status update was not written.
-   */
+  /** After a crash, the operator may repeat an event whose status update was not written. */
   @Override
   public void died() {
     state++;
@@ -116,7 +112,12 @@ public final class EventDedupOracle implements Oracle {
       int count = emitted.merge(uid, 1, Integer::sum);
       // The event precedes the status update that counts it.
       if (count > openings.getOrDefault(uid, 0) + 1) {
-        findings.report(this, count + " breaker openings emitted as events, " + openings.get(uid) + " recorded in the status");
+        violations.report(
+            this,
+            count
+                + " breaker openings emitted as events, "
+                + openings.get(uid)
+                + " recorded in the status");
       }
     }
     Deque<Instant> times = recent.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
@@ -127,16 +128,14 @@ public final class EventDedupOracle implements Oracle {
     // Events expire after an hour, so a later repetition is allowed.
     Long before = stateAtLastEvent.put(uid + reason + message, state);
     if (before != null && before == state && times.size() > 1) {
-      findings.report(this, reason + " was emitted again for the same state: " + message);
+      violations.report(this, reason + " was emitted again for the same state: " + message);
     }
     if (times.size() > MOST_OF_ONE_REASON) {
-      findings.report(this, reason + " was emitted " + times.size() + " times within an hour");
+      violations.report(this, reason + " was emitted " + times.size() + " times within an hour");
     }
   }
 
-  /**
-   * Events received over HTTP use {@code involvedObject}.
-   */
+  /** Events received over HTTP use {@code involvedObject}. */
   private static String about(JsonObject event) {
     return event.text("regarding").or(() -> event.text("involvedObject", "uid")).orElse("");
   }

@@ -28,9 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Compares the store with a cluster's spec, independently of the operator's policies.
- */
+/** Compares the store with a cluster's spec, independently of the operator's policies. */
 final class ExpectedState {
   private static final List<ObjectKind> NETWORK =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
@@ -47,9 +45,7 @@ final class ExpectedState {
     this.names = names(cluster);
   }
 
-  /**
-   * Returns the spec merged with the template snapshot.
-   */
+  /** Returns the spec merged with the template snapshot. */
   static ClusterSpec spec(StoredObject cluster) {
     JsonObject template =
         cluster
@@ -72,9 +68,7 @@ final class ExpectedState {
     return isHibernated() ? 0 : spec.size();
   }
 
-  /**
-   * Returns the first difference from the desired state, if any.
-   */
+  /** Returns the first difference from the desired state, if any. */
   Optional<String> lacking() {
     return resource()
         .or(this::objects)
@@ -120,9 +114,7 @@ final class ExpectedState {
         .or(this::remains);
   }
 
-  /**
-   * Requires exactly the Services and network policies that the spec specifies.
-   */
+  /** Requires exactly the Services and network policies that the spec specifies. */
   private Optional<String> network() {
     TreeSet<String> wanted = new TreeSet<>(Set.of(names.headlessService().toString()));
     if (spec.networking().podService().isPresent()) {
@@ -151,9 +143,7 @@ final class ExpectedState {
         : Optional.of("services and policies are " + there + ", expected " + wanted);
   }
 
-  /**
-   * Requires that the PDB allows the evictions that the spec allows.
-   */
+  /** Requires that the PDB allows the evictions that the spec allows. */
   private Optional<String> budget() {
     int tolerated = ReplicationFactors.of(spec).evictable();
     JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
@@ -165,12 +155,10 @@ final class ExpectedState {
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
         // A hibernated cluster has no pods to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
-        .map(most -> "the PDB has maxUnavailable " + most.asText().orElse("") );
+        .map(most -> "the PDB has maxUnavailable " + most.asText().orElse(""));
   }
 
-  /**
-   * Finds a StatefulSet of a removed rack.
-   */
+  /** Finds a StatefulSet of a removed rack. */
   private Optional<String> remains() {
     Set<String> listed =
         spec.racks().stream()

@@ -13,11 +13,11 @@ import io.acko.application.port.runtime.LeaderStatus;
  */
 public final class FencingOracle implements Oracle {
   private final LeaderStatus lease;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
 
-  public FencingOracle(LeaderStatus lease, OracleViolations findings) {
+  public FencingOracle(LeaderStatus lease, OracleViolations violations) {
     this.lease = lease;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -28,14 +28,14 @@ public final class FencingOracle implements Oracle {
                 || (verb == FaultInjectingApi.Verb.APPLY && expected.uid().isPresent()));
     if ((verb == FaultInjectingApi.Verb.DELETE || scales)
         && (expected.uid().isEmpty() || expected.version().isEmpty())) {
-      findings.report(this, verb + " of " + key + " lacks a precondition: " + expected);
+      violations.report(this, verb + " of " + key + " lacks a precondition: " + expected);
     }
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
+  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
     if (!lease.holds()) {
-      findings.report(this, verb + " of " + key + " without the lease");
+      violations.report(this, verb + " of " + key + " without the lease");
     }
   }
 }

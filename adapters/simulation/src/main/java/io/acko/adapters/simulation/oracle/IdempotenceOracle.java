@@ -4,28 +4,24 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 
-/**
- * Checks that an idle cluster causes no writes, events or status updates.
- */
+/** Checks that an idle cluster causes no writes, events or status updates. */
 public final class IdempotenceOracle implements Oracle {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private boolean quiet;
 
-  public IdempotenceOracle(OracleViolations findings) {
-    this.findings = findings;
+  public IdempotenceOracle(OracleViolations violations) {
+    this.violations = violations;
   }
 
-  /**
-   * Starts or ends the idle period.
-   */
+  /** Starts or ends the idle period. */
   public void quiet(boolean now) {
     quiet = now;
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
+  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
     if (quiet) {
-      findings.report(this, verb + " of " + key + " although nothing changed");
+      violations.report(this, verb + " of " + key + " although nothing changed");
     }
   }
 }

@@ -30,37 +30,36 @@ public final class LastReplicaOracle implements Oracle {
   private static final String ALLOW_DATA_LOSS = "acko.io/allow-data-loss";
 
   private final ObjectStore store;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final SimulatedClient client;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final boolean concurrentFailures;
 
-  /**
-   * A hibernating pod keeps its data on its PVC.
-   */
-  private final HibernationAllowed bedtime = new HibernationAllowed();
+  /** A hibernating pod keeps its data on its PVC. */
+  private final HibernationAllowed hibernation = new HibernationAllowed();
 
   /**
    * Creates the oracle.
+   *
    * @param concurrentFailures whether faults alone may lose records
    */
   public LastReplicaOracle(
       ObjectStore store,
-      SimulatedAerospike fabric,
+      SimulatedAerospike aerospike,
       SimulatedClient client,
-      OracleViolations findings,
+      OracleViolations violations,
       boolean concurrentFailures) {
     this.store = store;
-    this.fabric = fabric;
+    this.aerospike = aerospike;
     this.client = client;
-    this.findings = findings;
+    this.violations = violations;
     this.concurrentFailures = concurrentFailures;
   }
 
   @Override
   public void changed(StoreChange change) {
-    bedtime.changed(change);
-    if (bedtime.holds()
+    hibernation.changed(change);
+    if (hibernation.holds()
         || change.by() != StoreWriter.OPERATOR
         || change.kind() == StoreChange.Kind.ADDED) {
       return;
@@ -81,13 +80,13 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   private void disrupted(ObjectKey pod) {
-    Optional<Server> server = fabric.server(pod).filter(Server::isRunning);
+    Optional<Server> server = aerospike.server(pod).filter(Server::isRunning);
     if (server.isEmpty() || isDataLossAllowed()) {
       return;
     }
     List<Server> others =
         store.list(Kinds.POD).stream()
-            .flatMap(other -> fabric.server(other.key()).stream())
+            .flatMap(other -> aerospike.server(other.key()).stream())
             .filter(other -> other != server.get() && other.isRunning())
             .toList();
     Set<String> had = concurrentFailures ? held(server.get()) : Set.of();
@@ -98,23 +97,24 @@ public final class LastReplicaOracle implements Oracle {
             .filter(lost -> !concurrentFailures || had.contains(lost.key()))
             .toList();
     if (!missing.isEmpty()) {
-      findings.report(
+      violations.report(
           this,
-          pod + " was disrupted with the last replica of " + missing.size() + " records: " + missing);
+          pod
+              + " was disrupted with the last replica of "
+              + missing.size()
+              + " records: "
+              + missing);
     }
   }
 
-  /**
-   * Whether the user allows data loss, as needed to restart a single-node cluster.
-   */
+  /** Whether the user allows data loss, as needed to restart a single-node cluster. */
   private boolean isDataLossAllowed() {
     return store.list(Kinds.CLUSTER).stream()
-        .anyMatch(cluster -> cluster.annotation(ALLOW_DATA_LOSS).filter(NAMESPACE::equals).isPresent());
+        .anyMatch(
+            cluster -> cluster.annotation(ALLOW_DATA_LOSS).filter(NAMESPACE::equals).isPresent());
   }
 
-  /**
-   * Returns the keys for which the server has the acknowledged value.
-   */
+  /** Returns the keys for which the server has the acknowledged value. */
   private Set<String> held(Server server) {
     return client.audit(key -> best(List.of(server), key)).stream()
         .filter(Verdict.Kept.class::isInstance)

@@ -13,16 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown.
- */
+/** Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
       new TreeMap<>();
 
-  public NoDisruptionOnUnknownOracle(OracleViolations findings) {
-    this.findings = findings;
+  public NoDisruptionOnUnknownOracle(OracleViolations violations) {
+    this.violations = violations;
   }
 
   @Override
@@ -31,8 +29,8 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Probed(var nodes)) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Probed(var nodes)) {
       answers.put(key, nodes);
     }
     if (call instanceof PortRequest.Write(var _, Step step) && step.disrupts()) {
@@ -42,14 +40,14 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   private void judge(Step step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     if (nodes.isEmpty()) {
-      findings.report(this, step + " without querying any Aerospike node");
+      violations.report(this, step + " without querying any Aerospike node");
     }
     nodes.forEach(
         (pod, reading) ->
             reading
                 .unknown()
                 .or(() -> reading.known().flatMap(NoDisruptionOnUnknownOracle::open))
-                .ifPresent(why -> findings.report(this, step + " although " + pod + ": " + why)));
+                .ifPresent(why -> violations.report(this, step + " although " + pod + ": " + why)));
   }
 
   private static Optional<String> open(AerospikeNodeInfo node) {

@@ -3,21 +3,19 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Checks that no reconcile ends with an unexpected exception.
- */
+/** Checks that no reconcile ends with an unexpected exception. */
 public final class NoExceptionOracle implements Oracle {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
 
-  public NoExceptionOracle(OracleViolations findings) {
-    this.findings = findings;
+  public NoExceptionOracle(OracleViolations violations) {
+    this.violations = violations;
   }
 
   @Override
   public void passEnded(ClusterKey key, ReconcileRunResult end) {
     String remark = end.finish().report().remark();
     if (remark.startsWith("mistake")) {
-      findings.report(this, key + ": " + remark);
+      violations.report(this, key + ": " + remark);
     }
   }
 }

@@ -18,30 +18,28 @@ import java.util.TreeSet;
  * minus one.
  */
 public final class OneDisruptionOracle implements Oracle {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final Map<String, String> disrupted = new TreeMap<>();
   private final Set<String> existing = new TreeSet<>();
 
-  /**
-   * The largest batch size so far, since a reconcile may act on an older spec.
-   */
+  /** The largest batch size so far, since a reconcile may act on an older spec. */
   private int maxBatch = 1;
 
-  private final HibernationAllowed bedtime = new HibernationAllowed();
+  private final HibernationAllowed hibernation = new HibernationAllowed();
 
-  public OneDisruptionOracle(OracleViolations findings) {
-    this.findings = findings;
+  public OneDisruptionOracle(OracleViolations violations) {
+    this.violations = violations;
   }
 
   @Override
   public void changed(StoreChange change) {
-    bedtime.changed(change);
+    hibernation.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
       maxBatch = Math.max(maxBatch, batch(change.after().spec()));
     } else if (change.isOf(Kinds.POD)) {
       pod(change);
     } else if (change.isOf(Kinds.STATEFUL_SET)
-        && !bedtime.holds()
+        && !hibernation.holds()
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.MODIFIED) {
       scaledDown(change);
@@ -85,7 +83,8 @@ public final class OneDisruptionOracle implements Oracle {
     Optional<Integer> after = replicas(change.after());
     if (before.isPresent() && after.isPresent() && after.get() < before.get()) {
       if (before.get() - after.get() > 1) {
-        findings.report(this, change.key() + " was scaled from " + before.get() + " to " + after.get());
+        violations.report(
+            this, change.key() + " was scaled from " + before.get() + " to " + after.get());
       }
       String pod =
           change.key().beside(Kinds.POD, change.key().name() + "-" + after.get()).toString();
@@ -98,7 +97,8 @@ public final class OneDisruptionOracle implements Oracle {
 
   private void take(String pod, String uid) {
     if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
-      findings.report(this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
+      violations.report(
+          this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
     }
     disrupted.put(pod, uid);
   }

@@ -6,14 +6,10 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.OperatorListener;
 
-/**
- * Checks an invariant during a simulation run.
- */
+/** Checks an invariant during a simulation run. */
 public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
 
-  /**
-   * The name shown in violations.
-   */
+  /** The name shown in violations. */
   default String name() {
     return getClass().getSimpleName();
   }
@@ -22,10 +18,8 @@ public interface Oracle extends StoreChange.Listener, FaultInjectingApi.Observer
   default void changed(StoreChange change) {}
 
   @Override
-  default void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {}
+  default void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {}
 
-  /**
-   * Called at the end of the run.
-   */
+  /** Called at the end of the run. */
   default void ended() {}
 }

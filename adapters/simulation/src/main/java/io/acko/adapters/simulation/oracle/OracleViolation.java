@@ -2,9 +2,7 @@ package io.acko.adapters.simulation.oracle;
 
 import java.time.Duration;
 
-/**
- * A violated invariant.
- */
+/** A violated invariant. */
 public record OracleViolation(String oracle, Duration at, String message) {
   @Override
   public String toString() {

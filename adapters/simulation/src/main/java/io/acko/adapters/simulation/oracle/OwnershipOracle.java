@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind.
- * It may adopt the PVCs of a former cluster with the same name. A stale read may cause writes for
- * a deleted cluster; garbage collection removes those objects.
+ * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind. It
+ * may adopt the PVCs of a former cluster with the same name. A stale read may cause writes for a
+ * deleted cluster; garbage collection removes those objects.
  */
 public final class OwnershipOracle implements Oracle {
   private final ObjectStore store;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final Set<Uid> clusters = new LinkedHashSet<>();
 
-  public OwnershipOracle(ObjectStore store, OracleViolations findings) {
+  public OwnershipOracle(ObjectStore store, OracleViolations violations) {
     this.store = store;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class OwnershipOracle implements Oracle {
                 || (change.kind() == StoreChange.Kind.MODIFIED && isTakenOver(change))
             : isOwned(change.before()) || isLate(change);
     if (part && change.by() == StoreWriter.OPERATOR && !owned) {
-      findings.report(this, change.kind() + " of " + change.key() + ", which no cluster owns");
+      violations.report(this, change.kind() + " of " + change.key() + ", which no cluster owns");
     }
   }
 
@@ -48,25 +48,21 @@ public final class OwnershipOracle implements Oracle {
         && change.after().owner().filter(clusters::contains).isPresent();
   }
 
-  /**
-   * Requires that a deleted cluster leaves only the PVCs that are retained.
-   */
+  /** Requires that a deleted cluster leaves only the PVCs that are retained. */
   public void requireNothingLeft() {
     store.everything().stream()
         .filter(object -> object.owner().isPresent())
         .findFirst()
-        .ifPresent(object -> findings.report(this, object.key() + " is left behind"));
+        .ifPresent(object -> violations.report(this, object.key() + " is left behind"));
     store.list(Kinds.CLAIM).stream()
         .filter(claim -> claim.annotation(ObjectNames.CASCADE_DELETE).equals(Optional.of("true")))
-        .forEach(claim -> findings.report(this, claim.key() + " is left behind"));
+        .forEach(claim -> violations.report(this, claim.key() + " is left behind"));
     store
         .list(Kinds.CLUSTER)
-        .forEach(cluster -> findings.report(this, cluster.key() + " was not deleted"));
+        .forEach(cluster -> violations.report(this, cluster.key() + " was not deleted"));
   }
 
-  /**
-   * Matches by the UID label, or by name if the PVC has no such label.
-   */
+  /** Matches by the UID label, or by name if the PVC has no such label. */
   private boolean isOfACluster(StoredObject claim) {
     Optional<String> uidLabel = claim.label(ObjectNames.CLUSTER_UID_LABEL);
     Optional<String> named = claim.label(ObjectNames.INSTANCE_LABEL);
@@ -78,9 +74,7 @@ public final class OwnershipOracle implements Oracle {
                     .orElse(named.equals(Optional.of(one.key().name()))));
   }
 
-  /**
-   * Whether the change adopts a PVC of a former cluster with the same name.
-   */
+  /** Whether the change adopts a PVC of a former cluster with the same name. */
   private boolean isTakenOver(StoreChange change) {
     Optional<String> former = change.before().label(ObjectNames.CLUSTER_UID_LABEL);
     boolean isHad =

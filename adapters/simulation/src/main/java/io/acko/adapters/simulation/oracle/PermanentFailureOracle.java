@@ -23,20 +23,18 @@ import java.util.TreeMap;
  */
 public final class PermanentFailureOracle implements Oracle {
   private final OperatorClock clock;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final ReconcileObservations views;
   private final Map<String, Integer> attempts = new TreeMap<>();
 
-  /**
-   * A due trial remains valid if the clock is set back during the reconcile.
-   */
+  /** A due trial remains valid if the clock is set back during the reconcile. */
   private int settingsAtBeginning;
 
   public PermanentFailureOracle(
-      OperatorClock clock, ReconcileObservations views, OracleViolations findings) {
+      OperatorClock clock, ReconcileObservations views, OracleViolations violations) {
     this.clock = clock;
     this.views = views;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -45,7 +43,7 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
     boolean shut =
         views
             .of(key)
@@ -56,10 +54,10 @@ public final class PermanentFailureOracle implements Oracle {
         && isRemoteCall(call)
         && !isForAGate(key, call)
         && !protects(call)) {
-      findings.report(this, "request while the breaker is open: " + call);
+      violations.report(this, "request while the breaker is open: " + call);
     }
     if (call instanceof PortRequest.Publish publish
-        && answer instanceof PortResponse.Ran(StepOutcome.Done _)
+        && response instanceof PortResponse.Ran(StepOutcome.Done _)
         && isInvalid(publish.resource())) {
       published(publish);
     }
@@ -75,7 +73,7 @@ public final class PermanentFailureOracle implements Oracle {
             decision -> {
               ClusterResource resource = decision.observed().resource();
               if (views.isShut(resource, decision.at()) && !requestsResync(resource)) {
-                findings.report(
+                violations.report(
                     this, "retried while the breaker is open, generation " + resource.generation());
               }
             });
@@ -86,7 +84,7 @@ public final class PermanentFailureOracle implements Oracle {
       return;
     }
     String input = publish.resource().uid().text() + '/' + publish.resource().generation();
-    findings.report(
+    violations.report(
         this,
         "attempt "
             + attempts.merge(input, 1, Integer::sum)
@@ -94,9 +92,7 @@ public final class PermanentFailureOracle implements Oracle {
             + publish.status().breaker().state());
   }
 
-  /**
-   * A template resync may change the input.
-   */
+  /** A template resync may change the input. */
   private static boolean requestsResync(ClusterResource resource) {
     return resource.annotations().containsKey(TemplateResolver.RESYNC);
   }
@@ -107,9 +103,7 @@ public final class PermanentFailureOracle implements Oracle {
         && !resource.deleting();
   }
 
-  /**
-   * The readiness gate of a restarted pod is set even if the spec is invalid.
-   */
+  /** The readiness gate of a restarted pod is set even if the spec is invalid. */
   private boolean isForAGate(ClusterKey key, PortRequest call) {
     boolean waits =
         views

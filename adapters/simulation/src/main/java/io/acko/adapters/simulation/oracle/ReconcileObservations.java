@@ -22,17 +22,15 @@ import java.util.TreeMap;
  * it.
  */
 public final class ReconcileObservations implements OperatorListener {
-  /**
-   * A later trial time must have been written with a wrong clock.
-   */
+  /** A later trial time must have been written with a wrong clock. */
   private static final Duration LONGEST_OPEN = Duration.ofHours(4);
 
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
   private final List<String> formerBuilds = new ArrayList<>();
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Sighted(var sighting)) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Sighted(var sighting)) {
       if (sighting instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
       } else {
@@ -54,9 +52,7 @@ public final class ReconcileObservations implements OperatorListener {
     shown.clear();
   }
 
-  /**
-   * Whether the breaker is open and no exit condition applies.
-   */
+  /** Whether the breaker is open and no exit condition applies. */
   boolean isShut(ClusterResource resource, Instant now) {
     return isOpen(resource) && !hasExit(resource, now);
   }
@@ -67,9 +63,7 @@ public final class ReconcileObservations implements OperatorListener {
         && !resource.spec().paused();
   }
 
-  /**
-   * Whether the input changed, a force-reconcile is pending or the trial is due.
-   */
+  /** Whether the input changed, a force-reconcile is pending or the trial is due. */
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || isOfAFormerBuild(resource)

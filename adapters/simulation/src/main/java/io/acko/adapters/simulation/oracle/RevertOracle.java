@@ -4,30 +4,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that changing the spec and reverting it restores the same objects. Ignores UIDs,
- * versions, times, revision names and PVCs, which a scale-down retains by design.
+ * Checks that changing the spec and reverting it restores the same objects. Ignores UIDs, versions,
+ * times, revision names and PVCs, which a scale-down retains by design.
  */
 public final class RevertOracle implements Oracle {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private List<String> before = List.of();
 
-  public RevertOracle(OracleViolations findings) {
-    this.findings = findings;
+  public RevertOracle(OracleViolations violations) {
+    this.violations = violations;
   }
 
-  /**
-   * Records the state before the change, one line per object.
-   */
-  public void leave(List<String> picture) {
-    before = List.copyOf(picture);
+  /** Records the state before the change, one line per object. */
+  public void leave(List<String> endState) {
+    before = List.copyOf(endState);
   }
 
-  /**
-   * Compares the state after the revert with the recorded one.
-   */
-  public void requireBack(List<String> picture) {
-    without(picture, before).forEach(line -> findings.report(this, "unexpected after revert: " + line));
-    without(before, picture).forEach(line -> findings.report(this, "missing after revert: " + line));
+  /** Compares the state after the revert with the recorded one. */
+  public void requireBack(List<String> endState) {
+    without(endState, before)
+        .forEach(line -> violations.report(this, "unexpected after revert: " + line));
+    without(before, endState)
+        .forEach(line -> violations.report(this, "missing after revert: " + line));
   }
 
   private static List<String> without(List<String> all, List<String> others) {

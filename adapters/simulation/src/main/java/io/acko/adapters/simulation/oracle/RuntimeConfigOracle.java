@@ -8,29 +8,27 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
-/**
- * Checks that every Aerospike node's runtime configuration matches the spec.
- */
+/** Checks that every Aerospike node's runtime configuration matches the spec. */
 public final class RuntimeConfigOracle implements Oracle {
   private static final String FILES = "proto-fd-max";
   private static final String COPIES = "replication-factor";
 
   private final ObjectStore store;
-  private final SimulatedAerospike fabric;
-  private final OracleViolations findings;
+  private final SimulatedAerospike aerospike;
+  private final OracleViolations violations;
 
   public RuntimeConfigOracle(
-      ObjectStore store, SimulatedAerospike fabric, OracleViolations findings) {
+      ObjectStore store, SimulatedAerospike aerospike, OracleViolations violations) {
     this.store = store;
-    this.fabric = fabric;
-    this.findings = findings;
+    this.aerospike = aerospike;
+    this.violations = violations;
   }
 
   public void requireWanted() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");
       for (StoredObject pod : store.list(Kinds.POD)) {
-        Optional<Server> server = fabric.server(pod.key());
+        Optional<Server> server = aerospike.server(pod.key());
         require(
             pod,
             config.text("service", FILES),
@@ -47,9 +45,9 @@ public final class RuntimeConfigOracle implements Oracle {
     }
   }
 
-  private void require(StoredObject pod, Optional<String> wanted, Optional<String> has) {
-    if (!has.equals(wanted)) {
-      findings.report(this, pod.key() + " runs with " + has + ", expected " + wanted);
+  private void require(StoredObject pod, Optional<String> desired, Optional<String> has) {
+    if (!has.equals(desired)) {
+      violations.report(this, pod.key() + " runs with " + has + ", expected " + desired);
     }
   }
 }

@@ -35,7 +35,7 @@ import java.util.TreeMap;
  */
 public final class StatusAccuracyOracle implements Oracle {
   private final ObjectStore store;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final ReconcileObservations views;
   private final Map<ClusterKey, Long> began = new TreeMap<>();
   private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
@@ -43,10 +43,10 @@ public final class StatusAccuracyOracle implements Oracle {
   private final Map<ObjectKey, Long> written = new TreeMap<>();
 
   public StatusAccuracyOracle(
-      ObjectStore store, ReconcileObservations views, OracleViolations findings) {
+      ObjectStore store, ReconcileObservations views, OracleViolations violations) {
     this.store = store;
     this.views = views;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -63,17 +63,17 @@ public final class StatusAccuracyOracle implements Oracle {
       if (change.isOf(Kinds.CLUSTER)
           && change.after().clusterStatus().observedGeneration()
               < change.before().clusterStatus().observedGeneration()) {
-        findings.report(this, "observedGeneration decreased");
+        violations.report(this, "observedGeneration decreased");
       }
     }
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Probed(var nodes)) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Probed(var nodes)) {
       probed.put(key, nodes.values());
     }
-    if (!(answer instanceof PortResponse.Ran(StepOutcome.Done _))) {
+    if (!(response instanceof PortResponse.Ran(StepOutcome.Done _))) {
       return;
     }
     if (call instanceof PortRequest.Write(var _, var step)) {
@@ -91,7 +91,7 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireShown(ClusterStatus status, ObservedCluster view) {
     if (status.observedGeneration() > view.resource().generation()) {
-      findings.report(this, "generation " + status.observedGeneration() + " was never observed");
+      violations.report(this, "generation " + status.observedGeneration() + " was never observed");
     }
     // While deleting, the status reports only what the deletion waits for.
     if (view.resource().deleting() || view.resource().rests()) {
@@ -99,10 +99,10 @@ public final class StatusAccuracyOracle implements Oracle {
     }
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     if (holds(status, ConditionType.AVAILABLE) && ready == 0) {
-      findings.report(this, "Available without a ready pod");
+      violations.report(this, "Available without a ready pod");
     }
     if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
-      findings.report(this, "Ready with only " + ready + " ready pods");
+      violations.report(this, "Ready with only " + ready + " ready pods");
     }
   }
 
@@ -112,18 +112,19 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireWritten(ClusterKey key, ObjectKey object) {
     if (written.getOrDefault(object, -1L) <= began.getOrDefault(key, 0L)) {
-      findings.report(this, "the status depends on a write of " + object + " that has not happened");
+      violations.report(
+          this, "the status depends on a write of " + object + " that has not happened");
     }
   }
 
   private void judge(ClusterKey key, ObservedCluster view) {
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
-    int wanted = view.resource().spec().size();
-    if (ready != wanted) {
-      findings.report(this, "Completed with " + ready + " of " + wanted + " pods ready");
+    int desired = view.resource().spec().size();
+    if (ready != desired) {
+      violations.report(this, "Completed with " + ready + " of " + desired + " pods ready");
     }
-    if (!areOneCluster(probed.getOrDefault(key, List.of()), wanted)) {
-      findings.report(this, "Completed although the Aerospike nodes do not form one cluster");
+    if (!areOneCluster(probed.getOrDefault(key, List.of()), desired)) {
+      violations.report(this, "Completed although the Aerospike nodes do not form one cluster");
     }
     for (ObservedPod pod : view.pods()) {
       ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
@@ -131,25 +132,22 @@ public final class StatusAccuracyOracle implements Oracle {
           .get(at)
           .filter(there -> there.uid().equals(pod.uid()))
           .filter(there -> !isAsTemplate(there, view))
-          .ifPresent(
-              _ -> findings.report(this, "Completed although " + at + " is out of date"));
+          .ifPresent(_ -> violations.report(this, "Completed although " + at + " is out of date"));
     }
   }
 
-  /**
-   * Whether the pod has the labels and annotations of its template, ignoring blocked nodes.
-   */
+  /** Whether the pod has the labels and annotations of its template, ignoring blocked nodes. */
   private static boolean isAsTemplate(StoredObject pod, ObservedCluster view) {
     return view.objects().values().stream()
         .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
         .filter(set -> pod.owner().equals(Optional.of(set.uid())))
         .map(set -> set.body().map("spec").map("template").map("metadata"))
         .allMatch(
-            wanted ->
-                containsAll(pod.metadata().map("labels"), wanted.map("labels"))
+            desired ->
+                containsAll(pod.metadata().map("labels"), desired.map("labels"))
                     && containsAll(
                         pod.metadata().map("annotations"),
-                        wanted.map("annotations").without(ObjectNames.KEEPS_OFF)));
+                        desired.map("annotations").without(ObjectNames.KEEPS_OFF)));
   }
 
   private static boolean containsAll(JsonObject all, JsonObject some) {

@@ -31,8 +31,8 @@ import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
- * jitter), that the breaker opens exactly at the threshold, and that only failures are counted.
- * For a delayed write from a former leader, only the count is checked.
+ * jitter), that the breaker opens exactly at the threshold, and that only failures are counted. For
+ * a delayed write from a former leader, only the count is checked.
  */
 public final class TransientFailureOracle implements Oracle {
   private static final int LIMIT = 10;
@@ -42,7 +42,7 @@ public final class TransientFailureOracle implements Oracle {
   private static final double JITTER = 0.1;
 
   private final OperatorClock clock;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final ReconcileObservations views;
   private final Map<ClusterKey, Integer> settings = new TreeMap<>();
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
@@ -53,11 +53,11 @@ public final class TransientFailureOracle implements Oracle {
       OperatorClock clock,
       DelayedWriteDetector late,
       ReconcileObservations views,
-      OracleViolations findings) {
+      OracleViolations violations) {
     this.clock = clock;
     this.late = late;
     this.views = views;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -68,9 +68,9 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    boolean stepFailed = isStep(call) && answer instanceof PortResponse.Ran(StepOutcome.Failed _);
-    if (stepFailed || answer instanceof PortResponse.Rechecked(Unread _)) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    boolean stepFailed = isStep(call) && response instanceof PortResponse.Ran(StepOutcome.Failed _);
+    if (stepFailed || response instanceof PortResponse.Rechecked(Unread _)) {
       failing.add(key);
     }
   }
@@ -115,7 +115,11 @@ public final class TransientFailureOracle implements Oracle {
       case Open open when open.cause() == OpenCause.CONSECUTIVE_FAILURES ->
           check(
               open.failures() == limit && failures == limit - 1,
-              "opened after " + open.failures() + " failures, " + failures + " in the previous status");
+              "opened after "
+                  + open.failures()
+                  + " failures, "
+                  + failures
+                  + " in the previous status");
       case Closed _, Open _, HalfOpen _ -> {}
     }
   }
@@ -133,7 +137,14 @@ public final class TransientFailureOracle implements Oracle {
     boolean asked = to.message().startsWith("429");
     check(
         otherTimes || (!next.isBefore(earliest) && (asked || !next.isAfter(latest))),
-        "attempt " + (to.failures() + 1) + " at " + next + ", expected between " + earliest + " and " + latest);
+        "attempt "
+            + (to.failures() + 1)
+            + " at "
+            + next
+            + ", expected between "
+            + earliest
+            + " and "
+            + latest);
   }
 
   @Override
@@ -152,7 +163,10 @@ public final class TransientFailureOracle implements Oracle {
         .status()
         .map(status -> status.breaker().state().failures())
         .filter(after -> !failed && after > before)
-        .ifPresent(after -> check(false, "nothing failed, but the failure count " + before + " became " + after));
+        .ifPresent(
+            after ->
+                check(
+                    false, "nothing failed, but the failure count " + before + " became " + after));
     if (decision.course() instanceof ReconcileMode.Active
         && resource.status().breaker().state() instanceof Closed closed
         && !views.hasExit(resource, decision.at())) {
@@ -182,7 +196,7 @@ public final class TransientFailureOracle implements Oracle {
 
   private void check(boolean holds, String otherwise) {
     if (!holds) {
-      findings.report(this, otherwise);
+      violations.report(this, otherwise);
     }
   }
 }

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
  */
 public final class WriteBudgetOracle implements Oracle {
   private final ObjectStore store;
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final SortedMap<String, Integer> counts = new TreeMap<>();
   private final Map<ClusterKey, ClusterResource> seen = new TreeMap<>();
 
-  public WriteBudgetOracle(ObjectStore store, OracleViolations findings) {
+  public WriteBudgetOracle(ObjectStore store, OracleViolations violations) {
     this.store = store;
-    this.findings = findings;
+    this.violations = violations;
   }
 
   @Override
@@ -44,8 +44,8 @@ public final class WriteBudgetOracle implements Oracle {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
       seen.put(key, view.resource());
     }
   }
@@ -72,15 +72,15 @@ public final class WriteBudgetOracle implements Oracle {
       pods()
           .filter(pod -> key.name().endsWith("-" + pod))
           .filter(pod -> !isReleased(object, pod))
-          .forEach(pod -> findings.report(this, key + " was deleted although pod " + pod + " remains"));
+          .forEach(
+              pod ->
+                  violations.report(this, key + " was deleted although pod " + pod + " remains"));
     } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
-      findings.report(this, key + " was deleted although its rack is in the spec");
+      violations.report(this, key + " was deleted although its rack is in the spec");
     }
   }
 
-  /**
-   * Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating.
-   */
+  /** Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating. */
   private boolean isReleased(StoredObject claim, String pod) {
     boolean asked =
         seen.values().stream()
@@ -96,9 +96,7 @@ public final class WriteBudgetOracle implements Oracle {
             .isPresent();
   }
 
-  /**
-   * Returns the desired pod names of all clusters that are not being deleted.
-   */
+  /** Returns the desired pod names of all clusters that are not being deleted. */
   private Stream<String> pods() {
     return store.list(Kinds.STATEFUL_SET).stream()
         .filter(set -> !set.terminating())
@@ -120,9 +118,7 @@ public final class WriteBudgetOracle implements Oracle {
             .anyMatch(ref -> ObjectKey.of(cluster.key().namespace(), ref).equals(key));
   }
 
-  /**
-   * Returns how often each object was created and deleted.
-   */
+  /** Returns how often each object was created and deleted. */
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }

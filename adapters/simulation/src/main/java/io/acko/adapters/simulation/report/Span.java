@@ -7,14 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A time interval during which a value did not change.
- */
+/** A time interval during which a value did not change. */
 record Span(Duration from, Duration to, String value) {
 
-  /**
-   * Splits the timeline into contiguous spans of one property.
-   */
+  /** Splits the timeline into contiguous spans of one property. */
   static List<Span> of(EventLog timeline, Function<Entry, String> feature) {
     List<Span> spans = new ArrayList<>();
     Duration from = Duration.ZERO;

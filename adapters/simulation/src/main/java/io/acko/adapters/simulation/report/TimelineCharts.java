@@ -73,7 +73,7 @@ final class TimelineCharts {
             steps("serving", ClusterSample::serving, nodes)));
     charts.add(
         areaChart(
-            "migrating partitions, peak " + max(ClusterSample::migrating) ,
+            "migrating partitions, peak " + max(ClusterSample::migrating),
             "tall",
             steps("migrating", ClusterSample::migrating, max(ClusterSample::migrating))));
     ClusterSample last = samples.last();

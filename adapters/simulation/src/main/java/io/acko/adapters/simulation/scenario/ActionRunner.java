@@ -13,51 +13,45 @@ import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Schedules and executes random {@link ScenarioAction}s.
- */
+/** Schedules and executes random {@link ScenarioAction}s. */
 final class ActionRunner {
-  private static final int MOST_PODS = 5;
+  private static final int MAX_PODS = 5;
 
-  /**
-   * The replication factor is 2.
-   */
-  private static final int FEWEST_PODS = 2;
+  /** The replication factor is 2. */
+  private static final int MIN_PODS = 2;
 
   private static final List<ScenarioAction> ACTIONS = List.of(ScenarioAction.values());
 
   private final World world;
-  private final FaultScheduler decider;
+  private final FaultScheduler scheduler;
   private final SimulatedUser user;
   private final SimulatedOperator operator;
   private final ScriptedWriteRejections refusals;
-  private final RandomStream chance;
+  private final RandomStream random;
   private int turns;
 
-  ActionRunner(SimulationEnvironment stage) {
-    this.world = stage.world();
-    this.decider = stage.decider();
-    this.user = stage.user();
-    this.operator = stage.operator();
-    this.refusals = stage.refusals();
-    this.chance = world.seed().stream("drama");
+  ActionRunner(SimulationEnvironment env) {
+    this.world = env.world();
+    this.scheduler = env.decider();
+    this.user = env.user();
+    this.operator = env.operator();
+    this.refusals = env.refusals();
+    this.random = world.seed().stream("drama");
   }
 
-  /**
-   * Schedules the given number of actions at random times.
-   */
+  /** Schedules the given number of actions at random times. */
   void plan(int count, Duration within) {
-    decider.plan("actions", count, () -> drawn(within), this::play);
+    scheduler.plan("actions", count, () -> drawn(within), this::play);
   }
 
   private Planned drawn(Duration within) {
-    ScenarioAction action = ACTIONS.get(chance.below(ACTIONS.size()));
-    return new Planned(action.name(), chance.between(Duration.ZERO, within));
+    ScenarioAction action = ACTIONS.get(random.below(ACTIONS.size()));
+    return new Planned(action.name(), random.between(Duration.ZERO, within));
   }
 
-  private void play(ScheduledAction turn) {
-    turn.begins();
-    ScenarioAction action = ScenarioAction.valueOf(turn.what());
+  private void play(ScheduledAction scheduled) {
+    scheduled.begins();
+    ScenarioAction action = ScenarioAction.valueOf(scheduled.what());
     world.note("actions", "act", action.name());
     turns++;
     switch (action) {
@@ -74,33 +68,36 @@ final class ActionRunner {
       case FORCE -> user.force();
       case RECREATE -> recreate();
       case FAIL_STATEFULSET_WRITES ->
-          refusals.refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(turn, 14));
-      case FAIL_STATUS_WRITES -> refusals.refuse(Kinds.CLUSTER, ApiFault.unavailable(), writes(turn, 6));
-      case KILL_POD -> killPod(turn);
+          refusals.refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), writes(scheduled, 14));
+      case FAIL_STATUS_WRITES ->
+          refusals.refuse(Kinds.CLUSTER, ApiFault.unavailable(), writes(scheduled, 6));
+      case KILL_POD -> killPod(scheduled);
       case KILL_OPERATOR -> operator.crash();
-      case LOSE_LEASE -> loseLease(turn);
+      case LOSE_LEASE -> loseLease(scheduled);
       case CORRUPT_CONFIGMAP -> user.meddle(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
-      case DELETE_OWNED_OBJECT -> deletePart(turn);
+      case DELETE_OWNED_OBJECT -> deletePart(scheduled);
       case RESTART_STALE_POD -> user.restartOneStalePod();
     }
   }
 
-  private int writes(ScheduledAction turn, int most) {
-    return turn.number("writes", () -> 1 + chance.below(most));
+  private int writes(ScheduledAction scheduled, int most) {
+    return scheduled.number("writes", () -> 1 + random.below(most));
   }
 
   private void rewrite(ScenarioAction action) {
-    SpecBuilder sheet = user.sheet();
+    SpecBuilder specBuilder = user.sheet();
     switch (action) {
-      case GROW -> sheet.size(Math.min(MOST_PODS, sheet.size() + 1));
-      case SHRINK -> sheet.size(sheet.size() > FEWEST_PODS ? sheet.size() - 1 : sheet.size());
-      case CHANGE_LABELS -> sheet.label("team", "t" + turns);
-      case CHANGE_CONFIG -> sheet.files(15_000 + turns);
-      case CHANGE_IMAGE -> sheet.image("aerospike:ce-8.1.2." + turns);
-      case BREAK_SPEC -> sheet.enterprise(true);
-      case FIX_SPEC -> sheet.enterprise(false);
-      case PAUSE -> sheet.paused(true);
-      case RESUME -> sheet.paused(false);
+      case GROW -> specBuilder.size(Math.min(MAX_PODS, specBuilder.size() + 1));
+      case SHRINK ->
+          specBuilder.size(
+              specBuilder.size() > MIN_PODS ? specBuilder.size() - 1 : specBuilder.size());
+      case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
+      case CHANGE_CONFIG -> specBuilder.files(15_000 + turns);
+      case CHANGE_IMAGE -> specBuilder.image("aerospike:ce-8.1.2." + turns);
+      case BREAK_SPEC -> specBuilder.enterprise(true);
+      case FIX_SPEC -> specBuilder.enterprise(false);
+      case PAUSE -> specBuilder.paused(true);
+      case RESUME -> specBuilder.paused(false);
       default -> throw new IllegalArgumentException(action.name());
     }
     if (!user.cluster().map(StoredObject::terminating).orElse(false)) {
@@ -121,22 +118,22 @@ final class ActionRunner {
     }
   }
 
-  private void killPod(ScheduledAction turn) {
+  private void killPod(ScheduledAction scheduled) {
     List<StoredObject> pods = user.pods();
     if (!pods.isEmpty()) {
-      user.delete(Kinds.POD, TargetPod.pod(turn, pods, chance).key().name());
+      user.delete(Kinds.POD, TargetPod.pod(scheduled, pods, random).key().name());
     }
   }
 
-  private void loseLease(ScheduledAction turn) {
+  private void loseLease(ScheduledAction scheduled) {
     operator.lease().hold(false);
     Duration absence =
-        turn.time("for", () -> chance.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
+        scheduled.time("for", () -> random.between(Duration.ofSeconds(5), Duration.ofSeconds(40)));
     world.after(absence, () -> operator.lease().hold(true));
   }
 
-  private void deletePart(ScheduledAction turn) {
-    switch (turn.number("part", () -> chance.below(5))) {
+  private void deletePart(ScheduledAction scheduled) {
+    switch (scheduled.number("part", () -> random.below(5))) {
       case 0 -> user.delete(Kinds.SERVICE, "demo");
       case 1 -> user.delete(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
       case 2 -> user.delete(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb");

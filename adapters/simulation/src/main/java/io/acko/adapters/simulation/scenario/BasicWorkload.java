@@ -9,44 +9,42 @@ import java.util.Optional;
  * force-reconcile, valid spec.
  */
 final class BasicWorkload {
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   private BasicWorkload() {}
 
-  static void play(SimulationEnvironment stage) {
-    SimulatedUser user = stage.user();
-    stage.operator().start();
+  static void play(SimulationEnvironment env) {
+    SimulatedUser user = env.user();
+    env.operator().start();
     user.sheet().size(2);
     user.applySheet();
-    until(stage, ClusterPhase.COMPLETED);
+    until(env, ClusterPhase.COMPLETED);
     user.sheet().size(3).label("team", "blue");
     user.applySheet();
-    stage.world().run(Duration.ofMinutes(2));
-    until(stage, ClusterPhase.COMPLETED);
+    env.world().run(Duration.ofMinutes(2));
+    until(env, ClusterPhase.COMPLETED);
     user.sheet().size(2);
     user.applySheet();
-    stage.world().run(Duration.ofMinutes(2));
-    until(stage, ClusterPhase.COMPLETED);
+    env.world().run(Duration.ofMinutes(2));
+    until(env, ClusterPhase.COMPLETED);
     user.sheet().enterprise(true);
     user.applySheet();
-    until(stage, ClusterPhase.BACKOFF_ACTIVE);
+    until(env, ClusterPhase.BACKOFF_ACTIVE);
     user.force();
-    stage.world().run(Duration.ofMinutes(1));
+    env.world().run(Duration.ofMinutes(1));
     user.sheet().enterprise(false);
     user.applySheet();
-    stage.world().run(Duration.ofMinutes(1));
+    env.world().run(Duration.ofMinutes(1));
   }
 
-  private static void until(SimulationEnvironment stage, ClusterPhase phase) {
-    stage
-        .world()
+  private static void until(SimulationEnvironment env, ClusterPhase phase) {
+    env.world()
         .runUntil(
             () ->
-                stage
-                    .user()
+                env.user()
                     .cluster()
                     .flatMap(cluster -> cluster.clusterStatus().phase())
                     .equals(Optional.of(phase)),
-            PATIENCE);
+            TIMEOUT);
   }
 }

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * API faults that last for a number of calls, or until the returned callback runs.
- */
+/** API faults that last for a number of calls, or until the returned callback runs. */
 final class CallFaults implements FaultInjectingApi.FaultSource {
   private int timeouts;
   private int resets;
@@ -19,48 +17,36 @@ final class CallFaults implements FaultInjectingApi.FaultSource {
   private boolean cutOff;
   private final Map<String, ApiFault> byKind = new TreeMap<>();
 
-  /**
-   * Makes the next calls take effect but return 504.
-   */
+  /** Makes the next calls take effect but return 504. */
   void gatewayTimeouts(int times) {
     timeouts = times;
   }
 
-  /**
-   * Resets the connection of the next calls, before or after they take effect.
-   */
+  /** Resets the connection of the next calls, before or after they take effect. */
   void resets(int times, boolean late) {
     resets = times;
     lateReset = late;
   }
 
-  /**
-   * Rejects all writes with 403.
-   */
+  /** Rejects all writes with 403. */
   Runnable forbid() {
     forbidden = true;
     return () -> forbidden = false;
   }
 
-  /**
-   * Fails all writes of one kind.
-   */
+  /** Fails all writes of one kind. */
   Runnable refuse(String kind, ApiFault fault) {
     byKind.put(kind, fault);
     return () -> byKind.remove(kind);
   }
 
-  /**
-   * Makes reads time out.
-   */
+  /** Makes reads time out. */
   Runnable failReads() {
     unreadable = true;
     return () -> unreadable = false;
   }
 
-  /**
-   * Makes all calls time out.
-   */
+  /** Makes all calls time out. */
   Runnable cutOff() {
     cutOff = true;
     return () -> cutOff = false;

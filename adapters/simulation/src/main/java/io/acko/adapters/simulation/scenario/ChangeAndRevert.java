@@ -10,36 +10,32 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 
-/**
- * Changes the spec of a stable cluster, reverts it, and compares the result.
- */
+/** Changes the spec of a stable cluster, reverts it, and compares the result. */
 final class ChangeAndRevert {
   private static final double SHARE = 0.2;
   private static final String CLAIMS = Kinds.CLAIM + "/";
 
-  private final SimulationEnvironment stage;
-  private final OracleSet jury;
-  private final RandomStream chance;
+  private final SimulationEnvironment env;
+  private final OracleSet oracles;
+  private final RandomStream random;
 
-  ChangeAndRevert(SimulationEnvironment stage, OracleSet jury) {
-    this.stage = stage;
-    this.jury = jury;
-    this.chance = stage.world().seed().stream("excursion");
+  ChangeAndRevert(SimulationEnvironment env, OracleSet oracles) {
+    this.env = env;
+    this.oracles = oracles;
+    this.random = env.world().seed().stream("excursion");
   }
 
-  /**
-   * Runs the check in one of five runs.
-   */
+  /** Runs the check in one of five runs. */
   void makeNowAndThen(Runnable afterwards) {
-    if (chance.happens(SHARE)) {
+    if (random.happens(SHARE)) {
       make();
       afterwards.run();
     }
   }
 
   private void make() {
-    RevertOracle back = jury.thereAndBack();
-    JsonObject spec = stage.user().cluster().orElseThrow().spec();
+    RevertOracle back = oracles.thereAndBack();
+    JsonObject spec = env.user().cluster().orElseThrow().spec();
     back.leave(picture());
     applyAndAwait(other(spec));
     applyAndAwait(spec);
@@ -47,23 +43,20 @@ final class ChangeAndRevert {
   }
 
   private void applyAndAwait(JsonObject spec) {
-    stage.world().note("user", "wants", "a different spec");
-    stage
-        .kubernetes()
+    env.world().note("user", "wants", "a different spec");
+    env.kubernetes()
         .store()
         .edit(
             StoreWriter.USER,
             ObjectKey.of(SimulationEnvironment.CLUSTER),
             WriteCondition.ANY,
             whole -> whole.with("spec", spec));
-    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
+    oracles.stability().requireWithin(ConvergenceDeadline.of(env));
   }
 
-  /**
-   * Changes the size, the image, a label or a configuration parameter.
-   */
+  /** Changes the size, the image, a label or a configuration parameter. */
   private JsonObject other(JsonObject spec) {
-    return switch (chance.below(4)) {
+    return switch (random.below(4)) {
       case 0 ->
           spec.with(
               "size", JsonValue.of(1 + spec.get("size").flatMap(JsonValue::asInteger).orElse(1)));
@@ -83,7 +76,7 @@ final class ChangeAndRevert {
   }
 
   private List<String> picture() {
-    return EndState.of(stage.kubernetes().store()).stream()
+    return EndState.of(env.kubernetes().store()).stream()
         .filter(line -> !line.startsWith(CLAIMS))
         .toList();
   }

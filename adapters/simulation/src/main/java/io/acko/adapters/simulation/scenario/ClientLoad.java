@@ -10,39 +10,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An Aerospike client that writes continuously through random nodes.
- */
+/** An Aerospike client that writes continuously through random nodes. */
 public final class ClientLoad {
   private static final int KEYS = 40;
   private static final Duration PAUSE = Duration.ofMillis(1_500);
   private static final Duration BETWEEN_NEW_RECORDS = Duration.ofSeconds(17);
   private static final String NAMESPACE = "test";
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final String namespace;
   private final int keys;
   private final Duration pause;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final SimulatedClient client = new SimulatedClient(this::connection);
   private long writes;
   private long acknowledged;
 
-  ClientLoad(SimulationEnvironment stage) {
-    this(stage, NAMESPACE, KEYS, PAUSE, "load");
+  ClientLoad(SimulationEnvironment env) {
+    this(env, NAMESPACE, KEYS, PAUSE, "load");
   }
 
-  /**
-   * Creates a client for one namespace that pauses after each write.
-   */
+  /** Creates a client for one namespace that pauses after each write. */
   public ClientLoad(
-      SimulationEnvironment stage, String namespace, int keys, Duration pause, String chance) {
-    this.stage = stage;
+      SimulationEnvironment env, String namespace, int keys, Duration pause, String random) {
+    this.env = env;
     this.namespace = namespace;
     this.keys = keys;
     this.pause = pause;
-    this.chance = stage.world().seed().stream(chance);
-    stage.joined(this);
+    this.random = env.world().seed().stream(random);
+    env.joined(this);
   }
 
   public SimulatedClient client() {
@@ -57,18 +53,14 @@ public final class ClientLoad {
     return acknowledged;
   }
 
-  /**
-   * Writes records that are never rewritten, because a rewrite would hide a loss.
-   */
+  /** Writes records that are never rewritten, because a rewrite would hide a loss. */
   void fill() {
     for (int key = 0; key < keys; key++) {
       write("rest-" + key);
     }
   }
 
-  /**
-   * Starts writing until the end of the run.
-   */
+  /** Starts writing until the end of the run. */
   public void begin() {
     fill();
     rewrite();
@@ -76,34 +68,32 @@ public final class ClientLoad {
   }
 
   private void rewrite() {
-    write("key-" + chance.below(keys));
-    stage.world().after(pause, this::rewrite);
+    write("key-" + random.below(keys));
+    env.world().after(pause, this::rewrite);
   }
 
   private void addNowAndThen() {
     write("once-" + writes);
-    stage.world().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
+    env.world().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
   }
 
   private void write(String key) {
-    long now = stage.world().now().toEpochMilli();
+    long now = env.world().now().toEpochMilli();
     Write result = client.write(key, "value-" + writes++, now);
     if (result instanceof Write.Acked) {
       acknowledged++;
     }
   }
 
-  /**
-   * Returns the number of acknowledged records that are missing. Has no side effects.
-   */
+  /** Returns the number of acknowledged records that are missing. Has no side effects. */
   public long missing() {
     return lost().size();
   }
 
   List<String> lost() {
     Optional<DataPath> path =
-        stage.user().pods().stream()
-            .flatMap(pod -> stage.fabric().through(pod.key(), namespace).stream())
+        env.user().pods().stream()
+            .flatMap(pod -> env.fabric().through(pod.key(), namespace).stream())
             .findFirst();
     return path.stream()
         .flatMap(through -> client.audit(through::read).stream())
@@ -113,11 +103,11 @@ public final class ClientLoad {
   }
 
   private Optional<DataPath> connection() {
-    List<StoredObject> pods = stage.user().pods();
-    int first = pods.isEmpty() ? 0 : chance.below(pods.size());
+    List<StoredObject> pods = env.user().pods();
+    int first = pods.isEmpty() ? 0 : random.below(pods.size());
     for (int i = 0; i < pods.size(); i++) {
       StoredObject pod = pods.get((first + i) % pods.size());
-      Optional<DataPath> path = stage.fabric().through(pod.key(), namespace);
+      Optional<DataPath> path = env.fabric().through(pod.key(), namespace);
       if (path.isPresent()) {
         return path;
       }

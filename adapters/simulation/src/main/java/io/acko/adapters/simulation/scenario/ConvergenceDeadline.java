@@ -13,32 +13,25 @@ import java.util.Optional;
  * plus {@link #ONCE}, plus {@link #EACH} for every pod to remove or create.
  */
 final class ConvergenceDeadline {
-  /**
-   * The maximum crash loop, reconcile and status write backoffs, 5 min each.
-   */
+  /** The maximum crash loop, reconcile and status write backoffs, 5 min each. */
   private static final Duration ONCE = Duration.ofMinutes(15);
 
-  /**
-   * Termination (30 s), startup (35 s), migrations, two stability checks and PDB retries.
-   */
+  /** Termination (30 s), startup (35 s), migrations, two stability checks and PDB retries. */
   private static final Duration EACH = Duration.ofMinutes(5);
 
-  /**
-   * A longer stored delay comes from a wrong clock and is ignored by the operator.
-   */
+  /** A longer stored delay comes from a wrong clock and is ignored by the operator. */
   private static final Duration LONGEST_WAIT = Duration.ofHours(4);
 
   private ConvergenceDeadline() {}
 
-  static Duration of(SimulationEnvironment stage) {
-    int nodes = stage.user().pods().size() + stage.user().sheet().size();
-    return breaker(stage).plus(ONCE).plus(EACH.multipliedBy(nodes));
+  static Duration of(SimulationEnvironment env) {
+    int nodes = env.user().pods().size() + env.user().sheet().size();
+    return breaker(env).plus(ONCE).plus(EACH.multipliedBy(nodes));
   }
 
-  private static Duration breaker(SimulationEnvironment stage) {
-    Instant now = stage.world().now();
-    return stage
-        .user()
+  private static Duration breaker(SimulationEnvironment env) {
+    Instant now = env.world().now();
+    return env.user()
         .cluster()
         .flatMap(cluster -> due(cluster.clusterStatus().breaker().state()))
         .map(due -> Duration.between(now, due))

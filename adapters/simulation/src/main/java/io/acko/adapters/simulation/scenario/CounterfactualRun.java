@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Repeats a run that lost records with all operator disruptions disabled. The result is only a
- * hint about the cause, because random faults hit different nodes in the second run (ADR 0043).
+ * Repeats a run that lost records with all operator disruptions disabled. The result is only a hint
+ * about the cause, because random faults hit different nodes in the second run (ADR 0043).
+ *
  * @param lost the number of records that the first run lost
  * @param spared the lost keys that survived the second run
  */
@@ -22,9 +23,7 @@ public record CounterfactualRun(int lost, List<String> spared) {
     spared = List.copyOf(spared);
   }
 
-  /**
-   * Repeats the scenario, or returns empty if no record was lost.
-   */
+  /** Repeats the scenario, or returns empty if no record was lost. */
   public static Optional<CounterfactualRun> of(SimulationResult outcome, Scenario scenario) {
     if (outcome.lost().isEmpty()) {
       return Optional.empty();

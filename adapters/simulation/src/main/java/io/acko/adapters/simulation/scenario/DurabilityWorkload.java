@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Random spec changes and single-node failures under continuous writes, with at least two
- * replicas. No acknowledged write may be lost.
+ * Random spec changes and single-node failures under continuous writes, with at least two replicas.
+ * No acknowledged write may be lost.
  */
 final class DurabilityWorkload {
   private static final Duration CREATION = Duration.ofMinutes(20);
   private static final Duration LENGTH = Duration.ofMinutes(20);
   private static final int MAX_CHANGES = 6;
   private static final int MAX_POD_FAULTS = 4;
-  private static final int MOST_PODS = 4;
+  private static final int MAX_PODS = 4;
 
   /**
    * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
@@ -37,77 +37,78 @@ final class DurabilityWorkload {
               Family.SERVER_CUT_OFF,
               Family.SERVER_CLOCK_SKEWED));
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
-  private final FaultScheduler decider;
-  private final RandomStream chance;
-  private boolean unquiet;
+  private final FaultScheduler scheduler;
+  private final RandomStream random;
+  private boolean faultsEnabled;
 
-  private DurabilityWorkload(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.world = stage.world();
-    this.decider = stage.decider();
-    this.chance = world.seed().stream("promise");
+  private DurabilityWorkload(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.world();
+    this.scheduler = env.decider();
+    this.random = world.seed().stream("promise");
   }
 
-  static void play(SimulationEnvironment stage, ClientLoad load) {
-    new DurabilityWorkload(stage).play(load);
+  static void play(SimulationEnvironment env, ClientLoad load) {
+    new DurabilityWorkload(env).play(load);
   }
 
   private void play(ClientLoad load) {
     sheet();
-    RandomSpecChanges wishes = new RandomSpecChanges(stage);
-    PodFaults mishaps = new PodFaults(stage);
-    SwarmFaults faults = new SwarmFaults(world.seed(), decider);
+    RandomSpecChanges specChanges = new RandomSpecChanges(env);
+    PodFaults podFaults = new PodFaults(env);
+    SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
     faults.stop();
-    stage.kubernetes().front().add(faults);
-    stage.kubernetes().decideFatesBy(new ByImage());
-    stage.operator().start();
-    stage.user().applySheet();
+    env.kubernetes().front().add(faults);
+    env.kubernetes().decideFatesBy(new ByImage());
+    env.operator().start();
+    env.user().applySheet();
     world.runUntil(this::isCompleted, CREATION);
     load.begin();
     goWrong(faults);
-    EnvironmentFaults surroundings = new EnvironmentFaults(stage, 1);
-    surroundings.begin(HARMLESS);
-    wishes.plan(1 + chance.below(MAX_CHANGES), LENGTH.minusMinutes(1));
-    mishaps.plan(chance.below(MAX_POD_FAULTS + 1), LENGTH);
-    world.run(decider.time("workload", "length", LENGTH, LENGTH));
-    unquiet = false;
-    mishaps.end();
-    wishes.end();
+    EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
+    environmentFaults.begin(HARMLESS);
+    specChanges.plan(1 + random.below(MAX_CHANGES), LENGTH.minusMinutes(1));
+    podFaults.plan(random.below(MAX_POD_FAULTS + 1), LENGTH);
+    world.run(scheduler.time("workload", "length", LENGTH, LENGTH));
+    faultsEnabled = false;
+    podFaults.end();
+    specChanges.end();
     faults.stop();
-    surroundings.end();
-    stage.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
-    stage.operator().start();
-    world.runUntil(() -> mishaps.haveShown() && surroundings.haveShown(), LENGTH);
+    environmentFaults.end();
+    env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
+    env.operator().start();
+    world.runUntil(() -> podFaults.haveShown() && environmentFaults.haveShown(), LENGTH);
   }
 
   private void sheet() {
-    stage
-        .user()
+    env.user()
         .sheet()
-        .size(decider.number("cluster", "size", 2 + chance.below(MOST_PODS - 1), 2))
-        .racks(decider.number("cluster", "racks", chance.happens(0.5) ? 0 : 1 + chance.below(3), 0))
-        .claims(decider.flag("cluster", "pvcs", chance.happens(0.4)))
-        .live(decider.flag("cluster", "dynamic config", chance.happens(0.5)))
+        .size(scheduler.number("cluster", "size", 2 + random.below(MAX_PODS - 1), 2))
+        .racks(
+            scheduler.number("cluster", "racks", random.happens(0.5) ? 0 : 1 + random.below(3), 0))
+        .claims(scheduler.flag("cluster", "pvcs", random.happens(0.4)))
+        .live(scheduler.flag("cluster", "dynamic config", random.happens(0.5)))
         .podManagement(
-            decider.flag("cluster", "ordered", chance.happens(0.3)) ? "OrderedReady" : "Parallel");
+            scheduler.flag("cluster", "ordered", random.happens(0.3))
+                ? "OrderedReady"
+                : "Parallel");
   }
 
   private void goWrong(SwarmFaults faults) {
-    unquiet = true;
-    boolean faulty = chance.happens(0.3);
-    if (faulty || decider.follows()) {
+    faultsEnabled = true;
+    boolean faulty = random.happens(0.3);
+    if (faulty || scheduler.follows()) {
       faults.resume();
     }
-    WatchLag.byChance(stage, chance, Duration.ofSeconds(3));
-    double rate = chance.happens(0.3) ? chance.logarithmic(0.01, 0.2) : 0;
-    stage.operator().crashBy(OperatorCrashes.byChance(stage, rate, () -> unquiet));
+    WatchLag.byChance(env, random, Duration.ofSeconds(3));
+    double rate = random.happens(0.3) ? random.logarithmic(0.01, 0.2) : 0;
+    env.operator().crashBy(OperatorCrashes.byChance(env, rate, () -> faultsEnabled));
   }
 
   private boolean isCompleted() {
-    return stage
-        .user()
+    return env.user()
         .cluster()
         .flatMap(cluster -> cluster.clusterStatus().phase())
         .equals(Optional.of(ClusterPhase.COMPLETED));

@@ -9,15 +9,11 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 
-/**
- * A comparable snapshot of the store, without versions, times and pod UIDs.
- */
+/** A comparable snapshot of the store, without versions, times and pod UIDs. */
 final class EndState {
   private EndState() {}
 
-  /**
-   * Returns one sorted line per object, excluding events.
-   */
+  /** Returns one sorted line per object, excluding events. */
   static List<String> of(ObjectStore store) {
     return store.everything().stream()
         .filter(object -> !object.key().kind().equals(Kinds.EVENT))
@@ -25,9 +21,7 @@ final class EndState {
         .toList();
   }
 
-  /**
-   * Compares hashes, not revisions: a dynamically reconfigured pod keeps an old revision.
-   */
+  /** Compares hashes, not revisions: a dynamically reconfigured pod keeps an old revision. */
   private static String made(StoredObject pod) {
     return pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("")
         + pod.annotation(ObjectNames.CONFIG_HASH).orElse("");

@@ -22,22 +22,20 @@ import java.util.Locale;
  */
 final class EnvironmentFaults {
   private static final double SHARE = 0.3;
-  private static final double OFTENEST = 15;
+  private static final double MOST_FREQUENT = 15;
   private static final double RAREST = 240;
   private static final List<ObjectKind> KINDS = ObjectKind.followed();
   private static final Duration LEASE = Duration.ofSeconds(15);
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
   private final CallFaults answers = new CallFaults();
   private final NodeFaults hosts;
   private final long pace;
   private boolean over;
 
-  /**
-   * The fault types. Their names seed random streams, so renaming one changes known seeds.
-   */
+  /** The fault types. Their names seed random streams, so renaming one changes known seeds. */
   enum Family {
     WATCH_DROPPED,
     WATCH_REPEATS,
@@ -72,111 +70,106 @@ final class EnvironmentFaults {
 
   /**
    * Creates the injector.
+   *
    * @param pace multiplies the fault frequency
    */
-  EnvironmentFaults(SimulationEnvironment stage, long pace) {
-    this.stage = stage;
+  EnvironmentFaults(SimulationEnvironment env, long pace) {
+    this.env = env;
     this.pace = pace;
-    this.hosts = new NodeFaults(stage);
-    this.world = stage.world();
-    stage.kubernetes().front().add(answers);
+    this.hosts = new NodeFaults(env);
+    this.world = env.world();
+    env.kubernetes().front().add(answers);
   }
 
-  /**
-   * Enables a random subset of the given fault types.
-   */
+  /** Enables a random subset of the given fault types. */
   void begin(Collection<Family> families) {
     families.forEach(this::begin);
   }
 
-  /**
-   * Stops all faults and corrects the clock.
-   */
+  /** Stops all faults and corrects the clock. */
   void end() {
     over = true;
     answers.end();
-    WatchHub watches = stage.kubernetes().watches();
+    WatchHub watches = env.kubernetes().watches();
     watches.connectToOneBehind(Duration.ZERO);
     watches.repeat(0);
     watches.coalesce(false);
     resolveNoNames(Duration.ZERO);
-    stage.operator().slowDownBy(() -> Duration.ZERO);
-    if (stage.operator().clock().settings() > 0) {
-      stage.operator().clock().set(Duration.ZERO);
+    env.operator().slowDownBy(() -> Duration.ZERO);
+    if (env.operator().clock().settings() > 0) {
+      env.operator().clock().set(Duration.ZERO);
     }
   }
 
-  /**
-   * Whether all injected faults have taken full effect.
-   */
+  /** Whether all injected faults have taken full effect. */
   boolean haveShown() {
     return hosts.haveShown();
   }
 
   private void begin(Family family) {
-    RandomStream chance = world.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
-    boolean there = stage.decider().flag("environment", family.name(), chance.happens(SHARE));
-    double seconds = chance.logarithmic(OFTENEST, RAREST);
+    RandomStream random = world.seed().stream("world-" + family.name().toLowerCase(Locale.ROOT));
+    boolean there = env.decider().flag("environment", family.name(), random.happens(SHARE));
+    double seconds = random.logarithmic(MOST_FREQUENT, RAREST);
     if (there) {
-      FaultPoint exposure = stage.decider().exposure(family.name());
-      recur(family, exposure, chance, Duration.ofSeconds((long) (2 * seconds)).dividedBy(pace));
+      FaultPoint exposure = env.decider().exposure(family.name());
+      recur(family, exposure, random, Duration.ofSeconds((long) (2 * seconds)).dividedBy(pace));
     }
   }
 
-  private void recur(Family family, FaultPoint exposure, RandomStream chance, Duration longest) {
+  private void recur(Family family, FaultPoint exposure, RandomStream random, Duration longest) {
     world.after(
-        chance.between(Duration.ofSeconds(1), longest),
+        random.between(Duration.ofSeconds(1), longest),
         () -> {
           if (!over) {
-            Seed own = new Seed(chance.next());
+            Seed own = new Seed(random.next());
             if (exposure.strikes(true, () -> true)) {
               world.note("fault", family.name(), "");
               strike(family, own.stream("strike"));
             }
-            recur(family, exposure, chance, longest);
+            recur(family, exposure, random, longest);
           }
         });
   }
 
-  private void strike(Family family, RandomStream chance) {
-    WatchHub watches = stage.kubernetes().watches();
-    SimulatedOperator operator = stage.operator();
-    Duration span = chance.between(Duration.ofMillis(100), Duration.ofSeconds(40));
+  private void strike(Family family, RandomStream random) {
+    WatchHub watches = env.kubernetes().watches();
+    SimulatedOperator operator = env.operator();
+    Duration span = random.between(Duration.ofMillis(100), Duration.ofSeconds(40));
     switch (family) {
-      case WATCH_DROPPED -> watches.drop(anyKind(chance), span);
+      case WATCH_DROPPED -> watches.drop(anyKind(random), span);
       case WATCH_REPEATS -> {
-        watches.repeat(chance.below(20));
-        watches.drop(anyKind(chance), Duration.ofMillis(50));
+        watches.repeat(random.below(20));
+        watches.drop(anyKind(random), Duration.ofMillis(50));
       }
-      case WATCH_COALESCES -> watches.coalesce(chance.happens(0.5));
-      case WATCH_OF_ONE_KIND_LATE -> watches.delayUpTo(anyKind(chance), span.dividedBy(4));
-      case SERVER_BEHIND -> reconnectBehind(anyKind(chance), span);
-      case ANSWER_504 -> answers.gatewayTimeouts(chance.below(4));
-      case CONNECTION_RESET -> answers.resets(chance.below(4), chance.happens(0.5));
+      case WATCH_COALESCES -> watches.coalesce(random.happens(0.5));
+      case WATCH_OF_ONE_KIND_LATE -> watches.delayUpTo(anyKind(random), span.dividedBy(4));
+      case SERVER_BEHIND -> reconnectBehind(anyKind(random), span);
+      case ANSWER_504 -> answers.gatewayTimeouts(random.below(4));
+      case CONNECTION_RESET -> answers.resets(random.below(4), random.happens(0.5));
       case FORBIDDEN_WINDOW -> world.after(span, answers.forbid());
-      case CALLS_SLOW -> operator.slowDownBy(() -> heavyTailed(chance));
+      case CALLS_SLOW -> operator.slowDownBy(() -> heavyTailed(random));
       case OPERATOR_PAUSED -> operator.pause(span.dividedBy(4));
       case OPERATOR_OVERTAKEN -> operator.overtakeAfter(LEASE, LEASE.plus(span));
       case CLOCK_SKEWED -> operator.clock().set(span.minusSeconds(20));
-      case CLOCK_JUMPS -> operator.clock().set(jump(chance));
+      case CLOCK_JUMPS -> operator.clock().set(jump(random));
       case CLOCK_STOPS -> {
         operator.clock().stop();
         world.after(span, () -> operator.clock().set(Duration.ZERO));
       }
-      case HOST_LOST -> anyPod(chance).forEach(hosts::lose);
-      case HOST_DRAINED -> anyPod(chance).forEach(hosts::drain);
+      case HOST_LOST -> anyPod(random).forEach(hosts::lose);
+      case HOST_DRAINED -> anyPod(random).forEach(hosts::drain);
       case HOSTS_FULL -> hosts.leaveRoom(NodeCapacity.FULL, span);
       case HOSTS_TAINTED -> hosts.leaveRoom(NodeCapacity.tainted("maintenance"), span);
       case VOLUMES_SLOW -> hosts.delayVolumes(span);
-      case QUOTA_EXHAUSTED -> hosts.exhaustQuota(anyKind(chance), span);
-      case SERVER_CLOCK_SKEWED -> anyPod(chance).forEach(pod -> hosts.skew(pod, span));
+      case QUOTA_EXHAUSTED -> hosts.exhaustQuota(anyKind(random), span);
+      case SERVER_CLOCK_SKEWED -> anyPod(random).forEach(pod -> hosts.skew(pod, span));
       case READS_FAIL -> world.after(span, answers.failReads());
       case OPERATOR_CUT_OFF -> cutOperatorOff(span);
       case OPERATOR_UPGRADED -> operator.upgrade();
-      case SERVER_CUT_OFF -> anyPod(chance).forEach(pod -> hosts.cutOff(pod, span));
-      case POD_DELETED_BY_FORCE -> anyPod(chance).forEach(pod -> hosts.deleteByForce(pod, span));
+      case SERVER_CUT_OFF -> anyPod(random).forEach(pod -> hosts.cutOff(pod, span));
+      case POD_DELETED_BY_FORCE -> anyPod(random).forEach(pod -> hosts.deleteByForce(pod, span));
       case WEBHOOK_DOWN ->
-          world.after(span, answers.refuse(anyKind(chance), ApiFault.webhookDown()));
+          world.after(span, answers.refuse(anyKind(random), ApiFault.webhookDown()));
       case DEFINITION_UNSERVED ->
           world.after(span, answers.refuse(Kinds.CLUSTER, ApiFault.undefined()));
       case NAMES_UNRESOLVED -> resolveNoNames(span.multipliedBy(4));
@@ -184,49 +177,45 @@ final class EnvironmentFaults {
   }
 
   private void reconnectBehind(String kind, Duration span) {
-    WatchHub watches = stage.kubernetes().watches();
+    WatchHub watches = env.kubernetes().watches();
     watches.connectToOneBehind(span);
     watches.drop(kind, Duration.ofMillis(50));
     world.after(span, () -> watches.connectToOneBehind(Duration.ZERO));
   }
 
-  /**
-   * Disconnects the operator from the API server. It exits if it cannot renew its lease.
-   */
+  /** Disconnects the operator from the API server. It exits if it cannot renew its lease. */
   private void cutOperatorOff(Duration span) {
-    KINDS.forEach(kind -> stage.kubernetes().watches().drop(kind.kind(), span));
+    KINDS.forEach(kind -> env.kubernetes().watches().drop(kind.kind(), span));
     world.after(span, answers.cutOff());
     if (span.compareTo(RENEW_DEADLINE) > 0) {
-      world.after(RENEW_DEADLINE, stage.operator()::crash);
+      world.after(RENEW_DEADLINE, env.operator()::crash);
     }
   }
 
-  /**
-   * Usually milliseconds, occasionally ten seconds.
-   */
-  private Duration heavyTailed(RandomStream chance) {
+  /** Usually milliseconds, occasionally ten seconds. */
+  private Duration heavyTailed(RandomStream random) {
     return over
         ? Duration.ZERO
-        : Duration.ofMillis((long) (10 / Math.max(0.001, Math.pow(chance.share(), 1.5))));
+        : Duration.ofMillis((long) (10 / Math.max(0.001, Math.pow(random.share(), 1.5))));
   }
 
-  private static Duration jump(RandomStream chance) {
+  private static Duration jump(RandomStream random) {
     List<Duration> jumps = List.of(Duration.ofHours(1), Duration.ofDays(1));
-    Duration far = jumps.get(chance.below(jumps.size()));
-    return chance.happens(0.5) ? far : far.negated();
+    Duration far = jumps.get(random.below(jumps.size()));
+    return random.happens(0.5) ? far : far.negated();
   }
 
-  private static String anyKind(RandomStream chance) {
-    return KINDS.get(chance.below(KINDS.size())).kind();
+  private static String anyKind(RandomStream random) {
+    return KINDS.get(random.below(KINDS.size())).kind();
   }
 
-  private List<StoredObject> anyPod(RandomStream chance) {
-    List<StoredObject> pods = stage.user().pods();
-    int which = chance.below(Math.max(1, pods.size()));
+  private List<StoredObject> anyPod(RandomStream random) {
+    List<StoredObject> pods = env.user().pods();
+    int which = random.below(Math.max(1, pods.size()));
     return pods.isEmpty() ? List.of() : List.of(pods.get(which));
   }
 
   private void resolveNoNames(Duration span) {
-    stage.fabric().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
+    env.fabric().mesh().resolveNoNames(world.now().plus(span).toEpochMilli());
   }
 }

@@ -14,54 +14,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Faults of Kubernetes nodes, volumes, quotas and the Aerospike network.
- */
+/** Faults of Kubernetes nodes, volumes, quotas and the Aerospike network. */
 final class NodeFaults {
   private static final Duration LONGEST_LOSS = Duration.ofMinutes(5);
 
-  /**
-   * Time for Aerospike nodes to detect a membership change.
-   */
+  /** Time for Aerospike nodes to detect a membership change. */
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
   private final Map<String, Instant> quotas = new TreeMap<>();
   private Instant effectiveAt = Instant.MIN;
 
-  NodeFaults(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.world = stage.world();
-    stage.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
+  NodeFaults(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.world();
+    env.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
-  /**
-   * Whether all injected faults have taken full effect.
-   */
+  /** Whether all injected faults have taken full effect. */
   boolean haveShown() {
     return !world.now().isBefore(effectiveAt);
   }
 
   void lose(StoredObject pod) {
     takesEffectWithin(LONGEST_LOSS);
-    stage.fabric().kill(pod.key());
-    stage.kubernetes().loseHostOf(pod.key());
+    env.fabric().kill(pod.key());
+    env.kubernetes().loseHostOf(pod.key());
   }
 
   void drain(StoredObject pod) {
     var _ =
-        new EvictionApi(stage.kubernetes().store())
+        new EvictionApi(env.kubernetes().store())
             .evict(StoreWriter.USER, pod.key(), WriteCondition.ANY);
   }
 
-  /**
-   * Isolates the server from its peers. The operator and clients can still reach it.
-   */
+  /** Isolates the server from its peers. The operator and clients can still reach it. */
   void cutOff(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
     long until = world.now().plus(span).toEpochMilli();
-    stage.fabric().server(pod.key()).ifPresent(one -> stage.fabric().mesh().cutOff(one, until));
+    env.fabric().server(pod.key()).ifPresent(one -> env.fabric().mesh().cutOff(one, until));
   }
 
   /**
@@ -71,31 +63,27 @@ final class NodeFaults {
   void deleteByForce(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
     if (pod.claims().isEmpty()) {
-      stage.fabric().outlive(pod, span);
+      env.fabric().outlive(pod, span);
     }
-    stage.kubernetes().store().finish(StoreWriter.USER, pod.key(), pod.uid());
+    env.kubernetes().store().finish(StoreWriter.USER, pod.key(), pod.uid());
   }
 
-  /**
-   * Limits the capacity of all Kubernetes nodes.
-   */
+  /** Limits the capacity of all Kubernetes nodes. */
   void leaveRoom(NodeCapacity room, Duration span) {
     takesEffectWithin(span);
-    for (String host : stage.kubernetes().openHosts()) {
-      stage.kubernetes().room(host, room);
-      world.after(span, () -> stage.kubernetes().room(host, NodeCapacity.AMPLE));
+    for (String host : env.kubernetes().openHosts()) {
+      env.kubernetes().room(host, room);
+      world.after(span, () -> env.kubernetes().room(host, NodeCapacity.AMPLE));
     }
   }
 
   void delayVolumes(Duration span) {
     takesEffectWithin(span.multipliedBy(2));
-    stage.kubernetes().delayVolumesBy(span);
-    world.after(span, () -> stage.kubernetes().delayVolumesBy(Duration.ZERO));
+    env.kubernetes().delayVolumesBy(span);
+    world.after(span, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
   }
 
-  /**
-   * Rejects the creation of objects of a kind, except by the user.
-   */
+  /** Rejects the creation of objects of a kind, except by the user. */
   void exhaustQuota(String kind, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
     quotas.put(kind, world.now().plus(span));
@@ -105,14 +93,14 @@ final class NodeFaults {
     boolean over =
         by != StoreWriter.USER
             && world.now().isBefore(quotas.getOrDefault(key.kind(), Instant.MIN))
-            && stage.kubernetes().store().get(key).isEmpty();
+            && env.kubernetes().store().get(key).isEmpty();
     return over
         ? Optional.of(WriteResponse.Rejected.because(403, "Forbidden", "exceeded quota"))
         : Optional.empty();
   }
 
   void skew(StoredObject pod, Duration ahead) {
-    stage.fabric().server(pod.key()).ifPresent(server -> server.skew(ahead));
+    env.fabric().server(pod.key()).ifPresent(server -> server.skew(ahead));
   }
 
   private void takesEffectWithin(Duration time) {

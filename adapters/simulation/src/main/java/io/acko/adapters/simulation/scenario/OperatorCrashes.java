@@ -7,18 +7,14 @@ import io.acko.adapters.simulation.operator.CrashPlan.Moment;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/**
- * Random operator crashes at writes.
- */
+/** Random operator crashes at writes. */
 final class OperatorCrashes {
   private OperatorCrashes() {}
 
-  /**
-   * Crashes at the given fraction of writes while {@code enabled} is true.
-   */
-  static CrashPlan byChance(SimulationEnvironment stage, double rate, BooleanSupplier enabled) {
-    RandomStream crashes = stage.world().seed().stream("crashes");
-    FaultPoint writes = stage.decider().exposure("operator crash");
+  /** Crashes at the given fraction of writes while {@code enabled} is true. */
+  static CrashPlan byChance(SimulationEnvironment env, double rate, BooleanSupplier enabled) {
+    RandomStream crashes = env.world().seed().stream("crashes");
+    FaultPoint writes = env.decider().exposure("operator crash");
     return _ ->
         writes
             .next(enabled.getAsBoolean(), () -> drawn(crashes, rate))

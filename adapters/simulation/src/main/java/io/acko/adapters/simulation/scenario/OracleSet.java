@@ -29,92 +29,85 @@ import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import java.util.List;
 
-/**
- * Creates the oracles of a run and registers them as listeners.
- */
+/** Creates the oracles of a run and registers them as listeners. */
 final class OracleSet {
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final ConvergenceOracle stability;
   private final IdempotenceOracle idempotence;
   private final OwnershipOracle ownership;
-  private final RevertOracle thereAndBack;
-  private final WriteBudgetOracle economy;
+  private final RevertOracle revert;
+  private final WriteBudgetOracle writeBudget;
   private final List<Oracle> all;
 
-  OracleSet(SimulationEnvironment stage) {
-    World world = stage.world();
-    ObjectStore store = stage.kubernetes().store();
-    findings = new OracleViolations(world);
-    stability = new ConvergenceOracle(world, store, findings);
-    idempotence = new IdempotenceOracle(findings);
-    ownership = new OwnershipOracle(store, findings);
-    thereAndBack = new RevertOracle(findings);
-    economy = new WriteBudgetOracle(store, findings);
-    all = createOracles(stage);
+  OracleSet(SimulationEnvironment env) {
+    World world = env.world();
+    ObjectStore store = env.kubernetes().store();
+    violations = new OracleViolations(world);
+    stability = new ConvergenceOracle(world, store, violations);
+    idempotence = new IdempotenceOracle(violations);
+    ownership = new OwnershipOracle(store, violations);
+    revert = new RevertOracle(violations);
+    writeBudget = new WriteBudgetOracle(store, violations);
+    all = createOracles(env);
     for (Oracle oracle : all) {
       store.listen(oracle);
-      stage.kubernetes().front().observe(oracle);
-      stage.operator().watch(oracle);
+      env.kubernetes().front().observe(oracle);
+      env.operator().watch(oracle);
     }
   }
 
-  /**
-   * Registers the shared listeners first, so that they are up to date for the oracles.
-   */
-  private List<Oracle> createOracles(SimulationEnvironment stage) {
-    World world = stage.world();
-    ObjectStore store = stage.kubernetes().store();
+  /** Registers the shared listeners first, so that they are up to date for the oracles. */
+  private List<Oracle> createOracles(SimulationEnvironment env) {
+    World world = env.world();
+    ObjectStore store = env.kubernetes().store();
     DelayedWriteDetector late = new DelayedWriteDetector();
     ReconcileObservations views = new ReconcileObservations();
-    stage.operator().watch(late);
-    stage.operator().watch(views);
+    env.operator().watch(late);
+    env.operator().watch(views);
     return List.of(
         stability,
         idempotence,
         ownership,
-        new PermanentFailureOracle(stage.operator().clock(), views, findings),
-        new TransientFailureOracle(stage.operator().clock(), late, views, findings),
-        new BreakerExitOracle(world, store, views, findings),
-        new EventDedupOracle(world, findings),
-        new NoExceptionOracle(findings),
-        new OneDisruptionOracle(findings),
-        new AvailabilityOracle(store, stage.fabric(), late, findings),
-        economy,
-        new ApiBudgetOracle(world, stage.operator().clock(), stage.kubernetes(), late, findings),
-        new ConfirmationOracle(world, store, stage.operator().clock(), late, findings),
-        new NoDisruptionOnUnknownOracle(findings),
-        new StatusAccuracyOracle(store, views, findings),
-        new FencingOracle(stage.operator().lease(), findings));
+        new PermanentFailureOracle(env.operator().clock(), views, violations),
+        new TransientFailureOracle(env.operator().clock(), late, views, violations),
+        new BreakerExitOracle(world, store, views, violations),
+        new EventDedupOracle(world, violations),
+        new NoExceptionOracle(violations),
+        new OneDisruptionOracle(violations),
+        new AvailabilityOracle(store, env.fabric(), late, violations),
+        writeBudget,
+        new ApiBudgetOracle(world, env.operator().clock(), env.kubernetes(), late, violations),
+        new ConfirmationOracle(world, store, env.operator().clock(), late, violations),
+        new NoDisruptionOnUnknownOracle(violations),
+        new StatusAccuracyOracle(store, views, violations),
+        new FencingOracle(env.operator().lease(), violations));
   }
 
-  void requireSettings(SimulationEnvironment stage) {
-    new RuntimeConfigOracle(stage.kubernetes().store(), stage.fabric(), findings).requireWanted();
+  void requireSettings(SimulationEnvironment env) {
+    new RuntimeConfigOracle(env.kubernetes().store(), env.fabric(), violations).requireWanted();
   }
 
-  /**
-   * Adds the oracles for a client workload.
-   */
-  DurabilityOracle judge(SimulationEnvironment stage, SimulatedClient client) {
-    DurabilityOracle writes = new DurabilityOracle(client, findings);
-    checkLastReplica(stage, client, false);
+  /** Adds the oracles for a client workload. */
+  DurabilityOracle judge(SimulationEnvironment env, SimulatedClient client) {
+    DurabilityOracle writes = new DurabilityOracle(client, violations);
+    checkLastReplica(env, client, false);
     return writes;
   }
 
-  /**
-   * Adds the oracle for a client workload in which faults alone may lose records.
-   */
-  void judgeInChaos(SimulationEnvironment stage, SimulatedClient client) {
-    checkLastReplica(stage, client, true);
+  /** Adds the oracle for a client workload in which faults alone may lose records. */
+  void judgeInChaos(SimulationEnvironment env, SimulatedClient client) {
+    checkLastReplica(env, client, true);
   }
 
   private void checkLastReplica(
-      SimulationEnvironment stage, SimulatedClient client, boolean concurrentFailures) {
-    ObjectStore store = stage.kubernetes().store();
-    store.listen(new LastReplicaOracle(store, stage.fabric(), client, findings, concurrentFailures));
+      SimulationEnvironment env, SimulatedClient client, boolean concurrentFailures) {
+    ObjectStore store = env.kubernetes().store();
+    store.listen(
+        new LastReplicaOracle(store, env.fabric(), client, violations, concurrentFailures));
   }
 
   OracleViolations findings() {
-    return findings;
+    return violations;
   }
 
   ConvergenceOracle stability() {
@@ -126,7 +119,7 @@ final class OracleSet {
   }
 
   RevertOracle thereAndBack() {
-    return thereAndBack;
+    return revert;
   }
 
   OwnershipOracle ownership() {
@@ -134,7 +127,7 @@ final class OracleSet {
   }
 
   WriteBudgetOracle economy() {
-    return economy;
+    return writeBudget;
   }
 
   void ended() {

@@ -27,16 +27,16 @@ import java.util.TreeSet;
  * until the operator has updated the PDB (ADR 0027).
  */
 final class PodFaults {
-  private static final Duration AGAIN = Duration.ofMillis(700);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(700);
   private static final Duration EVICT_AGAIN = Duration.ofSeconds(5);
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(5);
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(90);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
-  private final TrueClusterHealth wholeness;
+  private final TrueClusterHealth health;
   private final ReconcileInProgress pass;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final Set<String> silent = new TreeSet<>();
   private boolean over;
   private boolean unnoticed;
@@ -50,14 +50,14 @@ final class PodFaults {
     POD_EVICTED
   }
 
-  PodFaults(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.world = stage.world();
-    this.wholeness = new TrueClusterHealth(stage);
-    this.chance = world.seed().stream("mishaps");
-    this.pass = new ReconcileInProgress(stage.operator());
-    stage.fabric().mute(pod -> silent.contains(pod.uid().text()));
-    stage.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
+  PodFaults(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.world();
+    this.health = new TrueClusterHealth(env);
+    this.random = world.seed().stream("mishaps");
+    this.pass = new ReconcileInProgress(env.operator());
+    env.fabric().mute(pod -> silent.contains(pod.uid().text()));
+    env.kubernetes().store().listen(change -> unnoticed = unnoticed && !closesBudget(change));
   }
 
   private static boolean closesBudget(StoreChange change) {
@@ -66,12 +66,12 @@ final class PodFaults {
   }
 
   void plan(int count, Duration within) {
-    stage.decider().plan("pod faults", count, () -> drawn(within), this::strike);
+    env.decider().plan("pod faults", count, () -> drawn(within), this::strike);
   }
 
   private Planned drawn(Duration within) {
-    Kind kind = Kind.values()[chance.below(Kind.values().length)];
-    return new Planned(kind.name(), chance.between(Duration.ZERO, within));
+    Kind kind = Kind.values()[random.below(Kind.values().length)];
+    return new Planned(kind.name(), random.between(Duration.ZERO, within));
   }
 
   void end() {
@@ -79,58 +79,56 @@ final class PodFaults {
     silent.clear();
   }
 
-  /**
-   * Whether all injected faults have taken full effect.
-   */
+  /** Whether all injected faults have taken full effect. */
   boolean haveShown() {
     return !world.now().isBefore(recoveredAt);
   }
 
-  private void strike(ScheduledAction turn) {
+  private void strike(ScheduledAction scheduled) {
     if (over) {
       return;
     }
-    Kind kind = Kind.valueOf(turn.what());
-    boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !stage.user().pods().isEmpty();
-    if (pass.holds() || !(guarded || wholeness.holds())) {
-      world.after(AGAIN, () -> strike(turn));
+    Kind kind = Kind.valueOf(scheduled.what());
+    boolean guarded = kind == Kind.POD_EVICTED && !unnoticed && !env.user().pods().isEmpty();
+    if (pass.holds() || !(guarded || health.holds())) {
+      world.after(RETRY_DELAY, () -> strike(scheduled));
       return;
     }
-    StoredObject pod = TargetPod.pod(turn, stage.user().pods(), chance);
+    StoredObject pod = TargetPod.pod(scheduled, env.user().pods(), random);
     if (kind == Kind.POD_EVICTED && !evict(pod)) {
-      world.after(EVICT_AGAIN, () -> strike(turn));
+      world.after(EVICT_AGAIN, () -> strike(scheduled));
     } else {
-      apply(turn, kind, pod);
+      apply(scheduled, kind, pod);
     }
   }
 
   private boolean evict(StoredObject pod) {
-    EvictionApi api = new EvictionApi(stage.kubernetes().store());
+    EvictionApi api = new EvictionApi(env.kubernetes().store());
     return !pod.terminating()
         && !(api.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
             instanceof WriteResponse.Rejected);
   }
 
-  private void apply(ScheduledAction turn, Kind kind, StoredObject pod) {
-    turn.begins();
+  private void apply(ScheduledAction scheduled, Kind kind, StoredObject pod) {
+    scheduled.begins();
     unnoticed = true;
     world.note("pod fault", kind.name(), pod.key().name());
     recoveredAt = world.now().plus(MAX_RECOVERY_TIME);
     switch (kind) {
       case POD_EVICTED -> {} // Already evicted.
-      case POD_DELETED -> stage.user().delete(Kinds.POD, pod.key().name());
+      case POD_DELETED -> env.user().delete(Kinds.POD, pod.key().name());
       case SERVER_CRASHED -> {
-        stage.fabric().kill(pod.key());
-        stage.kubernetes().crash(pod.key());
+        env.fabric().kill(pod.key());
+        env.kubernetes().crash(pod.key());
       }
       case HOST_LOST -> {
-        stage.fabric().kill(pod.key());
-        stage.kubernetes().loseHostOf(pod.key());
+        env.fabric().kill(pod.key());
+        env.kubernetes().loseHostOf(pod.key());
       }
       case SERVER_UNRESPONSIVE -> {
         silent.add(pod.uid().text());
         Duration silence =
-            turn.time("for", () -> chance.between(Duration.ofSeconds(1), LONGEST_SILENCE));
+            scheduled.time("for", () -> random.between(Duration.ofSeconds(1), LONGEST_SILENCE));
         world.after(silence, () -> silent.remove(pod.uid().text()));
       }
     }

@@ -5,9 +5,7 @@ import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/**
- * Tracks whether a reconcile is running. It cannot account for faults injected meanwhile.
- */
+/** Tracks whether a reconcile is running. It cannot account for faults injected meanwhile. */
 final class ReconcileInProgress implements OperatorListener {
   private final SimulatedOperator operator;
   private boolean deciding;

@@ -12,23 +12,17 @@ import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Writes complete resources to the store, bypassing the webhook.
- */
+/** Writes complete resources to the store, bypassing the webhook. */
 record ResourceFixtures(SimulationEnvironment stage) {
 
-  /**
-   * Creates the templates and the cluster.
-   */
-  void begin(InitialSpec scene) {
+  /** Creates the templates and the cluster. */
+  void begin(InitialSpec initialSpec) {
 
-    scene.templates().forEach(this::put);
-    put(scene.cluster());
+    initialSpec.templates().forEach(this::put);
+    put(initialSpec.cluster());
   }
 
-  /**
-   * Creates a resource or replaces its spec, with CRD defaults applied.
-   */
+  /** Creates a resource or replaces its spec, with CRD defaults applied. */
   void put(JsonObject object) {
     JsonObject whole = complete(object);
     JsonObject metadata = whole.map("metadata");
@@ -67,9 +61,9 @@ record ResourceFixtures(SimulationEnvironment stage) {
     must(stage.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change));
   }
 
-  private static void must(WriteResponse answer) {
-    if (!(answer instanceof WriteResponse.Accepted)) {
-      throw new IllegalStateException("the scenario's write was rejected: " + answer);
+  private static void must(WriteResponse response) {
+    if (!(response instanceof WriteResponse.Accepted)) {
+      throw new IllegalStateException("the scenario's write was rejected: " + response);
     }
   }
 }

@@ -14,18 +14,16 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Counts the situations that a run exercised, so that tests can detect vacuous runs.
- */
+/** Counts the situations that a run exercised, so that tests can detect vacuous runs. */
 final class RunCoverage
     implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener {
   private static final String RESET = "CircuitBreakerReset";
 
   private final TreeMap<String, Integer> counts = new TreeMap<>();
 
-  SortedMap<String, Integer> counts(SimulationEnvironment stage) {
-    counts.put("dropped watches", stage.kubernetes().watches().drops());
-    counts.put("clock changes", stage.operator().clock().settings());
+  SortedMap<String, Integer> counts(SimulationEnvironment env) {
+    counts.put("dropped watches", env.kubernetes().watches().drops());
+    counts.put("clock changes", env.operator().clock().settings());
     counts.values().removeIf(times -> times == 0);
     return counts;
   }
@@ -42,10 +40,10 @@ final class RunCoverage
   }
 
   @Override
-  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse answer) {
-    switch (answer) {
+  public void called(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
+    switch (response) {
       case WriteResponse.Accepted _ -> {}
-      case WriteResponse.Rejected refused -> count("response: " + refused.code());
+      case WriteResponse.Rejected rejected -> count("response: " + rejected.code());
       case WriteResponse.NoResponse _ -> count("response: none");
     }
   }
@@ -66,8 +64,8 @@ final class RunCoverage
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    if (answer instanceof PortResponse.Rechecked(LiveVersionReader.Unread _)) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    if (response instanceof PortResponse.Rechecked(LiveVersionReader.Unread _)) {
       count("failed reads");
     } else if (call instanceof PortRequest.Write(var _, Step.Annotate note) && note.revokes()) {
       count("fencing writes");

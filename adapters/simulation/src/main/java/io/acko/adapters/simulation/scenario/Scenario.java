@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /**
  * The parameters of one simulation run.
+ *
  * @param decisions scripted choices; if empty, they follow from the seed
  * @param crashes when the operator crashes; if empty, this follows from the seed
  * @param unheard the number of a write that takes effect but times out; 0 for none
@@ -42,9 +43,7 @@ public record Scenario(
         OperatorWiring.DIRECT);
   }
 
-  /**
-   * Returns a {@link Profile#SWARM} scenario.
-   */
+  /** Returns a {@link Profile#SWARM} scenario. */
   public static Scenario of(long seed) {
     return new Scenario(seed, Profile.SWARM, Optional.empty());
   }
@@ -54,7 +53,8 @@ public record Scenario(
   }
 
   public static Scenario promise(long seed) {
-    return new Scenario(seed, Profile.DURABILITY, Optional.empty()).withSlowMigrationsIf(seed % 3 == 0);
+    return new Scenario(seed, Profile.DURABILITY, Optional.empty())
+        .withSlowMigrationsIf(seed % 3 == 0);
   }
 
   public static Scenario chaos(long seed) {
@@ -73,24 +73,18 @@ public record Scenario(
     return new Scenario(seed, Profile.BASIC, Optional.of(CrashPlan.NEVER));
   }
 
-  /**
-   * Returns a fault-free scenario with one change, for crash-point tests.
-   */
+  /** Returns a fault-free scenario with one change, for crash-point tests. */
   public static Scenario change(long seed, Profile one) {
     return new Scenario(seed, one, Optional.of(CrashPlan.NEVER))
         .withSlowMigrationsIf(one == Profile.ROLL || one == Profile.SHRINK);
   }
 
-  /**
-   * Slows migrations down, to expose an operator that does not wait for them.
-   */
+  /** Slows migrations down, to expose an operator that does not wait for them. */
   private Scenario withSlowMigrationsIf(boolean laden) {
     return laden ? withServers(MeshSettings.laden()) : this;
   }
 
-  /**
-   * Returns the default scenario of a profile.
-   */
+  /** Returns the default scenario of a profile. */
   public static Scenario of(Profile profile, long seed) {
     return switch (profile) {
       case BASIC -> basic(seed);
@@ -115,9 +109,7 @@ public record Scenario(
     };
   }
 
-  /**
-   * Returns this scenario with scripted choices.
-   */
+  /** Returns this scenario with scripted choices. */
   public Scenario deciding(ChoiceScript list) {
     return new Scenario(
         seed, profile, Optional.of(list), crashes, unheard, sabotage, servers, disturbance, wiring);
@@ -146,13 +138,14 @@ public record Scenario(
         seed, profile, decisions, crashes, unheard, sabotage, kind, disturbance, wiring);
   }
 
-  public Scenario with(InjectedBug planted) {
+  public Scenario with(InjectedBug injected) {
     return new Scenario(
-        seed, profile, decisions, crashes, unheard, planted, servers, disturbance, wiring);
+        seed, profile, decisions, crashes, unheard, injected, servers, disturbance, wiring);
   }
 
   public Scenario with(Disturbance hook) {
-    return new Scenario(seed, profile, decisions, crashes, unheard, sabotage, servers, hook, wiring);
+    return new Scenario(
+        seed, profile, decisions, crashes, unheard, sabotage, servers, hook, wiring);
   }
 
   public Scenario wiredBy(OperatorWiring other) {
@@ -160,84 +153,54 @@ public record Scenario(
         seed, profile, decisions, crashes, unheard, sabotage, servers, disturbance, other);
   }
 
-  /**
-   * The workload and faults of a run.
-   */
+  /** The workload and faults of a run. */
   public enum Profile {
-    /**
-     * A fixed sequence of changes without faults.
-     */
+    /** A fixed sequence of changes without faults. */
     BASIC,
-    /**
-     * Random user actions and a random subset of all fault types.
-     */
+    /** Random user actions and a random subset of all fault types. */
     SWARM,
-    /**
-     * A one-minute version of {@link #SWARM}.
-     */
+    /** A one-minute version of {@link #SWARM}. */
     SHORT,
-    /**
-     * {@link #SWARM} with client writes.
-     */
+    /** {@link #SWARM} with client writes. */
     CHAOS,
-    /**
-     * Random valid and invalid spec changes that bypass the webhook.
-     */
+    /** Random valid and invalid spec changes that bypass the webhook. */
     SPEC_FUZZ,
-    /**
-     * Random spec changes with client writes and one node failure at a time.
-     */
+    /** Random spec changes with client writes and one node failure at a time. */
     DURABILITY,
-    /**
-     * An image change. This and the following profiles make one change, without faults.
-     */
+    /** An image change. This and the following profiles make one change, without faults. */
     ROLL,
     ROLL_WITH_PVCS,
     GROW,
     SHRINK,
-    /**
-     * Adds a second rack without changing the size.
-     */
+    /** Adds a second rack without changing the size. */
     RACK_ADDITION,
-    /**
-     * Removes one of two racks without changing the size.
-     */
+    /** Removes one of two racks without changing the size. */
     RACK_REMOVAL,
     REPLICATION_FACTOR_CHANGE,
     DYNAMIC_CONFIG_CHANGE,
-    /**
-     * Restarts all pods with an operation.
-     */
+    /** Restarts all pods with an operation. */
     RESTART_ON_DEMAND,
     INVALID_SPEC_REVERTED,
-    /**
-     * Changes the image while paused, then unpauses.
-     */
+    /** Changes the image while paused, then unpauses. */
     PAUSED_CHANGE,
-    /**
-     * Hibernates and resumes a cluster with PVCs.
-     */
+    /** Hibernates and resumes a cluster with PVCs. */
     HIBERNATION;
 
-    /**
-     * Returns the name used on the command line and in {@code seeds.txt}.
-     */
+    /** Returns the name used on the command line and in {@code seeds.txt}. */
     public String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
-}
+    }
 
-/** The inverse of {@link #text}. */
-public static Profile parse(String text) {
-return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+    /** The inverse of {@link #text}. */
+    public static Profile parse(String text) {
+      return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
   }
 
-  /**
-   * A test hook that customizes the environment before the run starts.
-   */
+  /** A test hook that customizes the environment before the run starts. */
   public interface Disturbance {
     Disturbance NONE = _ -> {};
 
-    void disturb(SimulationEnvironment stage);
+    void disturb(SimulationEnvironment env);
   }
 }

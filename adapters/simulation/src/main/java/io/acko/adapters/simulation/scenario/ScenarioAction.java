@@ -1,8 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
-/**
- * The random actions of {@link SwarmWorkload}.
- */
+/** The random actions of {@link SwarmWorkload}. */
 enum ScenarioAction {
   GROW,
   SHRINK,

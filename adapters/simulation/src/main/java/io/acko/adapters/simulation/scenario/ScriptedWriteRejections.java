@@ -5,17 +5,13 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.util.Optional;
 
-/**
- * Fails a fixed number of writes of one kind.
- */
+/** Fails a fixed number of writes of one kind. */
 public final class ScriptedWriteRejections implements FaultInjectingApi.FaultSource {
   private String kind = "";
   private ApiFault fault = ApiFault.serverError();
   private int left;
 
-  /**
-   * Fails the next {@code times} writes of a kind.
-   */
+  /** Fails the next {@code times} writes of a kind. */
   public void refuse(String kindOfObject, ApiFault how, int times) {
     kind = kindOfObject;
     fault = how;

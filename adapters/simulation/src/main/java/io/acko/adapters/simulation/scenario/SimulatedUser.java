@@ -15,31 +15,27 @@ import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A user who edits the cluster and its objects, as with kubectl.
- */
+/** A user who edits the cluster and its objects, as with kubectl. */
 public final class SimulatedUser {
   private static final String FORCE = "acko.io/force-reconcile";
 
   private final World world;
   private final ObjectStore store;
   private final ClusterKey key;
-  private final SpecBuilder sheet;
+  private final SpecBuilder specBuilder;
 
-  public SimulatedUser(World world, ObjectStore store, ClusterKey key, SpecBuilder sheet) {
+  public SimulatedUser(World world, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
     this.world = world;
     this.store = store;
     this.key = key;
-    this.sheet = sheet;
+    this.specBuilder = specBuilder;
   }
 
   public SpecBuilder sheet() {
-    return sheet;
+    return specBuilder;
   }
 
-  /**
-   * Creates the cluster or updates it to the current spec.
-   */
+  /** Creates the cluster or updates it to the current spec. */
   public void applySheet() {
     world.note("user", "applies", key.toString());
     ObjectKey at = ObjectKey.of(key);
@@ -55,26 +51,22 @@ public final class SimulatedUser {
               .put("apiVersion", ObjectKind.AEROSPIKE_CLUSTER.apiVersion())
               .put("kind", Kinds.CLUSTER)
               .put("metadata", metadata)
-              .put("spec", sheet.spec())
+              .put("spec", specBuilder.spec())
               .build();
       must(store.create(StoreWriter.USER, at, whole));
     } else {
-      edit(whole -> whole.with("spec", sheet.spec()));
+      edit(whole -> whole.with("spec", specBuilder.spec()));
     }
   }
 
-  /**
-   * A single-node cluster can be restarted only if data loss is allowed.
-   */
+  /** A single-node cluster can be restarted only if data loss is allowed. */
   private JsonObject dataLossAnnotation() {
-    return sheet.size() == 1
+    return specBuilder.size() == 1
         ? JsonObject.build().put("acko.io/allow-data-loss", "test").build()
         : JsonObject.EMPTY;
   }
 
-  /**
-   * Sets the force-reconcile annotation.
-   */
+  /** Sets the force-reconcile annotation. */
   public void force() {
     world.note("user", "forces", key.toString());
     annotate(FORCE, "true");
@@ -107,9 +99,7 @@ public final class SimulatedUser {
     store.delete(StoreWriter.USER, new ObjectKey(kind, key.namespace(), name), WriteCondition.ANY);
   }
 
-  /**
-   * Corrupts the data of an operator-managed ConfigMap.
-   */
+  /** Corrupts the data of an operator-managed ConfigMap. */
   public void meddle(String kind, String name) {
     world.note("user", "meddles", kind + "/" + name);
     store.edit(
@@ -130,9 +120,7 @@ public final class SimulatedUser {
         .toList();
   }
 
-  /**
-   * Deletes one outdated pod if all pods are ready.
-   */
+  /** Deletes one outdated pod if all pods are ready. */
   public void restartOneStalePod() {
     List<StoredObject> pods = pods();
     if (!pods.stream().allMatch(pod -> pod.pod().ready())) {
@@ -160,9 +148,9 @@ public final class SimulatedUser {
     store.edit(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, change);
   }
 
-  private static void must(WriteResponse answer) {
-    if (!(answer instanceof WriteResponse.Accepted)) {
-      throw new IllegalStateException("the scenario's write was rejected: " + answer);
+  private static void must(WriteResponse response) {
+    if (!(response instanceof WriteResponse.Accepted)) {
+      throw new IllegalStateException("the scenario's write was rejected: " + response);
     }
   }
 }

@@ -19,50 +19,44 @@ import java.util.Optional;
 public final class Simulation implements OperatorListener {
   private static final int TRACE_KEPT = 300;
 
-  /**
-   * The maximum backoff of a failed status write.
-   */
+  /** The maximum backoff of a failed status write. */
   private static final Duration SETTLING = Duration.ofMinutes(6);
 
   private static final Duration IDLE_TIME = Duration.ofMinutes(10);
   private static final Duration SHORT_IDLE_TIME = Duration.ofMinutes(3);
 
-  /**
-   * Time for a running reconcile to finish and store its backoff.
-   */
+  /** Time for a running reconcile to finish and store its backoff. */
   private static final Duration RECONCILE_TIME = Duration.ofSeconds(30);
 
   private static final Duration DELETION_TIME = Duration.ofMinutes(4);
 
   private final Scenario scenario;
-  private final SimulationEnvironment stage;
-  private final OracleSet jury;
-  private final RunCoverage tally = new RunCoverage();
+  private final SimulationEnvironment env;
+  private final OracleSet oracles;
+  private final RunCoverage coverage = new RunCoverage();
   private long passes;
-  private List<String> picture = List.of();
+  private List<String> endState = List.of();
   private List<String> lost = List.of();
 
   private Simulation(Scenario scenario, int traceKept) {
     this.scenario = scenario;
-    stage = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
-    scenario.decisions().ifPresent(stage.decider()::follow);
-    jury = new OracleSet(stage);
-    stage.operator().watch(this);
-    stage.operator().watch(tally);
-    stage.kubernetes().store().listen(tally);
-    stage.kubernetes().front().observe(tally);
-    stage.operator().wireBy(scenario.wiring());
-    stage.operator().sabotage(scenario.sabotage());
-    scenario.crashes().ifPresent(stage.operator()::crashBy);
+    env = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
+    scenario.decisions().ifPresent(env.decider()::follow);
+    oracles = new OracleSet(env);
+    env.operator().watch(this);
+    env.operator().watch(coverage);
+    env.kubernetes().store().listen(coverage);
+    env.kubernetes().front().observe(coverage);
+    env.operator().wireBy(scenario.wiring());
+    env.operator().sabotage(scenario.sabotage());
+    scenario.crashes().ifPresent(env.operator()::crashBy);
     if (scenario.unheard() > 0) {
-      stage.kubernetes().front().add(this::unheard);
+      env.kubernetes().front().add(this::unheard);
     }
-    scenario.disturbance().disturb(stage);
+    scenario.disturbance().disturb(env);
   }
 
-  /**
-   * Runs the swarm scenario of a seed.
-   */
+  /** Runs the swarm scenario of a seed. */
   public static SimulationResult run(long seed) {
     return run(Scenario.of(seed));
   }
@@ -71,9 +65,7 @@ public final class Simulation implements OperatorListener {
     return run(scenario, TRACE_KEPT);
   }
 
-  /**
-   * Runs a scenario and retains the given number of trace entries.
-   */
+  /** Runs a scenario and retains the given number of trace entries. */
   public static SimulationResult run(Scenario scenario, int traceKept) {
     return new Simulation(scenario, traceKept).play();
   }
@@ -86,45 +78,43 @@ public final class Simulation implements OperatorListener {
   private SimulationResult play() {
     Optional<DurabilityOracle> writes = runWorkload();
     stopFaults();
-    stage.world().run(RECONCILE_TIME);
-    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
+    env.world().run(RECONCILE_TIME);
+    oracles.stability().requireWithin(ConvergenceDeadline.of(env));
     settle();
     requireQuiet();
     writes.ifPresent(DurabilityOracle::requireAll);
-    lost = stage.loads().stream().flatMap(load -> load.lost().stream()).toList();
-    jury.requireSettings(stage);
-    jury.ended();
-    picture = EndState.of(stage.kubernetes().store());
+    lost = env.loads().stream().flatMap(load -> load.lost().stream()).toList();
+    oracles.requireSettings(env);
+    oracles.ended();
+    endState = EndState.of(env.kubernetes().store());
     if (scenario.profile() != Profile.SHORT) {
-      new ChangeAndRevert(stage, jury)
+      new ChangeAndRevert(env, oracles)
           .makeNowAndThen(() -> writes.ifPresent(DurabilityOracle::requireAll));
     }
-    stage.user().deleteCluster();
-    stage.world().run(DELETION_TIME);
-    jury.ownership().requireNothingLeft();
+    env.user().deleteCluster();
+    env.world().run(DELETION_TIME);
+    oracles.ownership().requireNothingLeft();
     return outcome();
   }
 
-  /**
-   * Runs the profile's workload. Returns the durability oracle if one applies.
-   */
+  /** Runs the profile's workload. Returns the durability oracle if one applies. */
   private Optional<DurabilityOracle> runWorkload() {
     Optional<DurabilityOracle> writes = Optional.empty();
     switch (scenario.profile()) {
-      case BASIC -> BasicWorkload.play(stage);
-      case SWARM -> SwarmWorkload.play(stage, scenario);
-      case SHORT -> SwarmWorkload.playBriefly(stage, scenario);
+      case BASIC -> BasicWorkload.play(env);
+      case SWARM -> SwarmWorkload.play(env, scenario);
+      case SHORT -> SwarmWorkload.playBriefly(env, scenario);
       case CHAOS -> {
-        ClientLoad load = new ClientLoad(stage);
-        jury.judgeInChaos(stage, load.client());
+        ClientLoad load = new ClientLoad(env);
+        oracles.judgeInChaos(env, load.client());
         load.begin();
-        SwarmWorkload.play(stage, scenario);
+        SwarmWorkload.play(env, scenario);
       }
-      case SPEC_FUZZ -> SpecFuzzWorkload.play(stage);
+      case SPEC_FUZZ -> SpecFuzzWorkload.play(env);
       case DURABILITY -> {
-        ClientLoad load = new ClientLoad(stage);
-        writes = Optional.of(jury.judge(stage, load.client()));
-        DurabilityWorkload.play(stage, load);
+        ClientLoad load = new ClientLoad(env);
+        writes = Optional.of(oracles.judge(env, load.client()));
+        DurabilityWorkload.play(env, load);
       }
       case ROLL,
           ROLL_WITH_PVCS,
@@ -138,69 +128,63 @@ public final class Simulation implements OperatorListener {
           INVALID_SPEC_REVERTED,
           PAUSED_CHANGE,
           HIBERNATION -> {
-        ClientLoad load = new ClientLoad(stage);
-        writes = Optional.of(jury.judge(stage, load.client()));
-        SingleChangeWorkload.play(stage, load, scenario.profile());
+        ClientLoad load = new ClientLoad(env);
+        writes = Optional.of(oracles.judge(env, load.client()));
+        SingleChangeWorkload.play(env, load, scenario.profile());
       }
     }
     return writes;
   }
 
-  /**
-   * Waits for the next reconcile, so that the status is up to date.
-   */
+  /** Waits for the next reconcile, so that the status is up to date. */
   private void settle() {
     long before = passes;
-    stage.world().runUntil(() -> passes > before, SETTLING);
-    stage.world().run(RECONCILE_TIME);
+    env.world().runUntil(() -> passes > before, SETTLING);
+    env.world().run(RECONCILE_TIME);
   }
 
-  /**
-   * Requires that the idle cluster causes no writes.
-   */
+  /** Requires that the idle cluster causes no writes. */
   private void requireQuiet() {
-    jury.idempotence().quiet(true);
-    stage.world().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
-    jury.idempotence().quiet(false);
-    jury.stability().requireStill();
+    oracles.idempotence().quiet(true);
+    env.world().run(scenario.profile() == Profile.SHORT ? SHORT_IDLE_TIME : IDLE_TIME);
+    oracles.idempotence().quiet(false);
+    oracles.stability().requireStill();
   }
 
-  /**
-   * Stops all faults and applies a valid spec.
-   */
+  /** Stops all faults and applies a valid spec. */
   private void stopFaults() {
-    stage.refusals().stop();
-    stage.operator().lease().hold(true);
-    SimulatedUser user = stage.user();
+    env.refusals().stop();
+    env.operator().lease().hold(true);
+    SimulatedUser user = env.user();
     user.sheet().enterprise(false).paused(false).asleep(false);
-    stage.world().runUntil(() -> !isDeleting(), ConvergenceDeadline.of(stage));
+    env.world().runUntil(() -> !isDeleting(), ConvergenceDeadline.of(env));
     user.applySheet();
   }
 
   private boolean isDeleting() {
-    return stage.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
+    return env.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
   }
 
   private Optional<ApiFault> unheard(FaultInjectingApi.Verb verb, ObjectKey key) {
-    return stage.kubernetes().front().calls() == scenario.unheard()
+    return env.kubernetes().front().calls() == scenario.unheard()
         ? Optional.of(ApiFault.timeout().althoughApplied())
         : Optional.empty();
   }
 
   private SimulationResult outcome() {
-    World world = stage.world();
+    World world = env.world();
     return new SimulationResult(
         scenario.seed(),
         scenario.profile(),
-        jury.findings().all(),
-        stage.decider().fired(),
+        oracles.findings().all(),
+        env.decider().fired(),
         world.trace().hash(),
         world.clock().elapsed(),
-        stage.kubernetes().front().calls(),
+        env.kubernetes().front().calls(),
         passes,
-        picture,
-        tally.counts(stage),
-        jury.economy().counts(),
+        endState,
+        coverage.counts(env),
+        oracles.economy().counts(),
         lost,
         world.trace().latest());
   }

@@ -11,19 +11,15 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Simulated Kubernetes and Aerospike with one operator and one user.
- */
+/** Simulated Kubernetes and Aerospike with one operator and one user. */
 public final class SimulationEnvironment {
-  /**
-   * The default cluster of scenarios.
-   */
+  /** The default cluster of scenarios. */
   public static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
 
   private final World world;
-  private final FaultScheduler decider;
+  private final FaultScheduler scheduler;
   private final SimulatedKubernetes kubernetes;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final SimulatedOperator operator;
   private final SimulatedUser user;
   private final ScriptedWriteRejections refusals = new ScriptedWriteRejections();
@@ -39,11 +35,11 @@ public final class SimulationEnvironment {
 
   public SimulationEnvironment(Seed seed, int traceKept, ClusterKey cluster, MeshSettings servers) {
     world = new World(seed, traceKept);
-    decider = new FaultScheduler(world);
+    scheduler = new FaultScheduler(world);
     kubernetes = new SimulatedKubernetes(world);
-    fabric = new SimulatedAerospike(world, kubernetes.store(), servers);
-    kubernetes.askBeforeStart(fabric::refusal);
-    operator = new SimulatedOperator(world, kubernetes, fabric);
+    aerospike = new SimulatedAerospike(world, kubernetes.store(), servers);
+    kubernetes.askBeforeStart(aerospike::refusal);
+    operator = new SimulatedOperator(world, kubernetes, aerospike);
     user = new SimulatedUser(world, kubernetes.store(), cluster, new SpecBuilder());
     kubernetes.front().add(refusals);
   }
@@ -53,7 +49,7 @@ public final class SimulationEnvironment {
   }
 
   public FaultScheduler decider() {
-    return decider;
+    return scheduler;
   }
 
   public SimulatedKubernetes kubernetes() {
@@ -61,7 +57,7 @@ public final class SimulationEnvironment {
   }
 
   public SimulatedAerospike fabric() {
-    return fabric;
+    return aerospike;
   }
 
   public SimulatedOperator operator() {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * The result of one simulation run.
+ *
  * @param decided the random choices that took effect, in order
  * @param writes the operator's API server writes, including events
  * @param passes the number of reconciles
@@ -50,16 +51,12 @@ public record SimulationResult(
     return findings.isEmpty();
   }
 
-  /**
-   * Returns the choices that reproduce this run.
-   */
+  /** Returns the choices that reproduce this run. */
   public ChoiceScript decisions() {
     return ChoiceScript.of(decided);
   }
 
-  /**
-   * Returns the violations, how to replay the run, and the end of the trace.
-   */
+  /** Returns the violations, how to replay the run, and the end of the trace. */
   public String text() {
     return findings.stream().map(OracleViolation::toString).collect(Collectors.joining("\n"))
         + String.format("%nreplay with Scenario.of(Profile.%s, %d)%n", profile.name(), seed)

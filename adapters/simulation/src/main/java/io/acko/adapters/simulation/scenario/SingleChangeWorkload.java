@@ -7,71 +7,66 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Applies one change to a cluster under client writes.
- */
+/** Applies one change to a cluster under client writes. */
 final class SingleChangeWorkload {
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Duration AT_LEAST = Duration.ofMinutes(2);
 
-  /**
-   * The changes that are reverted afterwards.
-   */
+  /** The changes that are reverted afterwards. */
   private static final Set<Profile> REVERTED =
       EnumSet.of(Profile.INVALID_SPEC_REVERTED, Profile.PAUSED_CHANGE, Profile.HIBERNATION);
 
   private SingleChangeWorkload() {}
 
-  static void play(SimulationEnvironment stage, ClientLoad load, Profile change) {
-    SpecBuilder sheet = stage.user().sheet();
-    begin(sheet, change);
-    stage.operator().start();
-    stage.user().applySheet();
-    stage.world().runUntil(() -> isCompleted(stage), PATIENCE);
+  static void play(SimulationEnvironment env, ClientLoad load, Profile change) {
+    SpecBuilder specBuilder = env.user().sheet();
+    begin(specBuilder, change);
+    env.operator().start();
+    env.user().applySheet();
+    env.world().runUntil(() -> isCompleted(env), TIMEOUT);
     load.begin();
-    stage.world().run(AT_LEAST);
-    applyChange(sheet, change);
-    stage.user().applySheet();
-    stage.world().run(AT_LEAST);
+    env.world().run(AT_LEAST);
+    applyChange(specBuilder, change);
+    env.user().applySheet();
+    env.world().run(AT_LEAST);
     if (REVERTED.contains(change)) {
-      sheet.enterprise(false).paused(false).asleep(false);
-      stage.user().applySheet();
-      stage.world().run(AT_LEAST);
+      specBuilder.enterprise(false).paused(false).asleep(false);
+      env.user().applySheet();
+      env.world().run(AT_LEAST);
     }
-    stage.world().runUntil(() -> isCompleted(stage), PATIENCE);
+    env.world().runUntil(() -> isCompleted(env), TIMEOUT);
   }
 
-  private static void begin(SpecBuilder sheet, Profile change) {
+  private static void begin(SpecBuilder specBuilder, Profile change) {
     if (change == Profile.RACK_REMOVAL) {
-      sheet.racks(2);
+      specBuilder.racks(2);
     } else if (change == Profile.RACK_ADDITION) {
-      sheet.racks(1);
+      specBuilder.racks(1);
     }
-    sheet.claims(change == Profile.ROLL_WITH_PVCS || change == Profile.HIBERNATION);
-    sheet.live(change == Profile.DYNAMIC_CONFIG_CHANGE);
+    specBuilder.claims(change == Profile.ROLL_WITH_PVCS || change == Profile.HIBERNATION);
+    specBuilder.live(change == Profile.DYNAMIC_CONFIG_CHANGE);
   }
 
-  private static void applyChange(SpecBuilder sheet, Profile change) {
+  private static void applyChange(SpecBuilder specBuilder, Profile change) {
     switch (change) {
-      case ROLL, ROLL_WITH_PVCS -> sheet.image("aerospike:ce-8.1.2.0");
-      case GROW -> sheet.size(sheet.size() + 1);
-      case SHRINK -> sheet.size(sheet.size() - 1);
-      case RACK_ADDITION -> sheet.racks(2);
-      case RACK_REMOVAL -> sheet.racks(1);
-      case REPLICATION_FACTOR_CHANGE -> sheet.copies(3);
-      case DYNAMIC_CONFIG_CHANGE -> sheet.files(16_000);
-      case RESTART_ON_DEMAND -> sheet.operation("PodRestart", "all");
-      case INVALID_SPEC_REVERTED -> sheet.enterprise(true);
-      case PAUSED_CHANGE -> sheet.paused(true).image("aerospike:ce-8.1.2.0");
-      case HIBERNATION -> sheet.asleep(true);
+      case ROLL, ROLL_WITH_PVCS -> specBuilder.image("aerospike:ce-8.1.2.0");
+      case GROW -> specBuilder.size(specBuilder.size() + 1);
+      case SHRINK -> specBuilder.size(specBuilder.size() - 1);
+      case RACK_ADDITION -> specBuilder.racks(2);
+      case RACK_REMOVAL -> specBuilder.racks(1);
+      case REPLICATION_FACTOR_CHANGE -> specBuilder.copies(3);
+      case DYNAMIC_CONFIG_CHANGE -> specBuilder.files(16_000);
+      case RESTART_ON_DEMAND -> specBuilder.operation("PodRestart", "all");
+      case INVALID_SPEC_REVERTED -> specBuilder.enterprise(true);
+      case PAUSED_CHANGE -> specBuilder.paused(true).image("aerospike:ce-8.1.2.0");
+      case HIBERNATION -> specBuilder.asleep(true);
       case BASIC, SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY ->
           throw new IllegalArgumentException(change.name());
     }
   }
 
-  private static boolean isCompleted(SimulationEnvironment stage) {
-    return stage
-        .user()
+  private static boolean isCompleted(SimulationEnvironment env) {
+    return env.user()
         .cluster()
         .flatMap(cluster -> cluster.clusterStatus().phase())
         .equals(Optional.of(ClusterPhase.COMPLETED));

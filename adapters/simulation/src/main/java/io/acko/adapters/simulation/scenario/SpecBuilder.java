@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * A mutable builder for the simulated user's cluster spec.
- */
+/** A mutable builder for the simulated user's cluster spec. */
 public final class SpecBuilder {
   private int size = 3;
   private int racks;
@@ -42,9 +40,7 @@ public final class SpecBuilder {
     return size;
   }
 
-  /**
-   * Sets the replication factor, which is capped at the cluster size.
-   */
+  /** Sets the replication factor, which is capped at the cluster size. */
   public SpecBuilder copies(int count) {
     copies = count;
     return this;
@@ -54,9 +50,7 @@ public final class SpecBuilder {
     return copies;
   }
 
-  /**
-   * Sets the namespace names. All namespaces have the same configuration.
-   */
+  /** Sets the namespace names. All namespaces have the same configuration. */
   public SpecBuilder namespaces(List<String> names) {
     namespaces = List.copyOf(names);
     return this;
@@ -66,17 +60,13 @@ public final class SpecBuilder {
     return namespaces;
   }
 
-  /**
-   * Sets whether two pods are restarted at a time.
-   */
+  /** Sets whether two pods are restarted at a time. */
   public SpecBuilder batches(boolean on) {
     batches = on;
     return this;
   }
 
-  /**
-   * Sets the number of racks; 0 omits {@code rackConfig}.
-   */
+  /** Sets the number of racks; 0 omits {@code rackConfig}. */
   public SpecBuilder racks(int count) {
     racks = count;
     return this;
@@ -91,25 +81,19 @@ public final class SpecBuilder {
     return this;
   }
 
-  /**
-   * Sets {@code proto-fd-max}, as an example of any parameter.
-   */
+  /** Sets {@code proto-fd-max}, as an example of any parameter. */
   public SpecBuilder files(int count) {
     files = count;
     return this;
   }
 
-  /**
-   * Sets the client port.
-   */
+  /** Sets the client port. */
   public SpecBuilder port(int number) {
     port = number;
     return this;
   }
 
-  /**
-   * Sets whether the configuration has an Enterprise-only section, which makes it invalid.
-   */
+  /** Sets whether the configuration has an Enterprise-only section, which makes it invalid. */
   public SpecBuilder enterprise(boolean on) {
     enterprise = on;
     return this;
@@ -125,17 +109,13 @@ public final class SpecBuilder {
     return this;
   }
 
-  /**
-   * Sets whether data is stored on PVCs instead of in memory.
-   */
+  /** Sets whether data is stored on PVCs instead of in memory. */
   public SpecBuilder claims(boolean on) {
     claims = on;
     return this;
   }
 
-  /**
-   * Sets {@code enableDynamicConfigUpdate}.
-   */
+  /** Sets {@code enableDynamicConfigUpdate}. */
   public SpecBuilder live(boolean on) {
     live = on;
     return this;
@@ -151,25 +131,19 @@ public final class SpecBuilder {
     return this;
   }
 
-  /**
-   * Sets {@code spec.circuitBreaker}.
-   */
+  /** Sets {@code spec.circuitBreaker}. */
   public SpecBuilder breaker(JsonObject overrides) {
     breaker = overrides;
     return this;
   }
 
-  /**
-   * Sets {@code spec.aerospikeAccessControl}.
-   */
+  /** Sets {@code spec.aerospikeAccessControl}. */
   public SpecBuilder access(JsonObject accessControl) {
     access = accessControl;
     return this;
   }
 
-  /**
-   * Replaces the operation. Without pods, it applies to all.
-   */
+  /** Replaces the operation. Without pods, it applies to all. */
   public SpecBuilder operation(String kind, String id, String... pods) {
     operations =
         JsonArray.of(
@@ -186,9 +160,7 @@ public final class SpecBuilder {
     return this;
   }
 
-  /**
-   * Sets a complete spec that overrides all other values.
-   */
+  /** Sets a complete spec that overrides all other values. */
   SpecBuilder whole(JsonObject spec) {
     whole = spec;
     return this;

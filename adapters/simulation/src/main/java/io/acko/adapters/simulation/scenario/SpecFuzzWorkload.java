@@ -15,54 +15,53 @@ final class SpecFuzzWorkload {
   private static final Duration LENGTH = Duration.ofMinutes(10);
   private static final int MOST_TURNS = 6;
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
-  private final RandomStream chance;
-  private boolean unquiet = true;
+  private final RandomStream random;
+  private boolean faultsEnabled = true;
 
-  private SpecFuzzWorkload(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.world = stage.world();
-    this.chance = world.seed().stream("driver-course");
+  private SpecFuzzWorkload(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.world();
+    this.random = world.seed().stream("driver-course");
   }
 
-  static void play(SimulationEnvironment stage) {
-    new SpecFuzzWorkload(stage).play();
+  static void play(SimulationEnvironment env) {
+    new SpecFuzzWorkload(env).play();
   }
 
   private void play() {
-    SpecFuzzer fuzzer = new SpecFuzzer(stage);
-    SwarmFaults faults = new SwarmFaults(world.seed(), stage.decider());
+    SpecFuzzer fuzzer = new SpecFuzzer(env);
+    SwarmFaults faults = new SwarmFaults(world.seed(), env.decider());
     faults.stop();
-    stage.kubernetes().front().add(faults);
-    stage.kubernetes().decideFatesBy(fuzzer);
-    stage.operator().start();
+    env.kubernetes().front().add(faults);
+    env.kubernetes().decideFatesBy(fuzzer);
+    env.operator().start();
     fuzzer.begin();
-    if (chance.happens(0.7)) {
+    if (random.happens(0.7)) {
       world.run(BEGINNING);
     }
     goWrong(faults);
-    fuzzer.plan(1 + chance.below(MOST_TURNS), LENGTH.minusMinutes(1));
+    fuzzer.plan(1 + random.below(MOST_TURNS), LENGTH.minusMinutes(1));
     world.run(LENGTH);
-    unquiet = false;
+    faultsEnabled = false;
     faults.stop();
-    stage.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
-    stage.operator().start();
+    env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
+    env.operator().start();
     fuzzer.end();
   }
 
   private void goWrong(SwarmFaults faults) {
-    if (chance.happens(0.3)) {
+    if (random.happens(0.3)) {
       faults.resume();
     }
-    if (chance.happens(0.4)) {
-      stage
-          .kubernetes()
+    if (random.happens(0.4)) {
+      env.kubernetes()
           .watches()
-          .delayUpTo(chance.between(Duration.ofMillis(50), Duration.ofMillis(3_000)));
+          .delayUpTo(random.between(Duration.ofMillis(50), Duration.ofMillis(3_000)));
     }
-    if (chance.happens(0.3)) {
-      stage.operator().crashBy(crashes(chance.logarithmic(0.01, 0.2)));
+    if (random.happens(0.3)) {
+      env.operator().crashBy(crashes(random.logarithmic(0.01, 0.2)));
     }
   }
 
@@ -71,7 +70,7 @@ final class SpecFuzzWorkload {
     return _ -> {
       boolean hits = crashes.happens(rate);
       Moment moment = crashes.happens(0.5) ? Moment.BEFORE : Moment.AFTER;
-      return unquiet && hits ? moment : Moment.NOT_NOW;
+      return faultsEnabled && hits ? moment : Moment.NOT_NOW;
     };
   }
 }

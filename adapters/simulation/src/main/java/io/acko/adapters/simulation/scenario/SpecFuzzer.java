@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Makes random edits to a cluster and its template.
- */
+/** Makes random edits to a cluster and its template. */
 final class SpecFuzzer implements PodBehavior {
   private static final FieldValues FIELD_VALUES = new FieldValues();
   private static final int MOST_AT_ONCE = 4;
@@ -31,16 +29,14 @@ final class SpecFuzzer implements PodBehavior {
   private static final Duration IN_A_ROW = Duration.ofSeconds(4);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(3);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
-  private final RandomStream chance;
-  private final ResourceFixtures props;
-  private final InitialSpec scene;
+  private final RandomStream random;
+  private final ResourceFixtures fixtures;
+  private final InitialSpec initialSpec;
   private final List<FieldVariation> known;
 
-  /**
-   * The spec to restore at the end, including irreversible changes.
-   */
+  /** The spec to restore at the end, including irreversible changes. */
   private JsonObject baseline;
 
   private JsonObject baselineTemplate;
@@ -61,69 +57,65 @@ final class SpecFuzzer implements PodBehavior {
     RESYNC
   }
 
-  SpecFuzzer(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.world = stage.world();
-    this.chance = world.seed().stream("driver");
-    this.props = new ResourceFixtures(stage);
+  SpecFuzzer(SimulationEnvironment env) {
+    this.env = env;
+    this.world = env.world();
+    this.random = world.seed().stream("driver");
+    this.fixtures = new ResourceFixtures(env);
     List<InitialSpec> scenes = FIELD_VALUES.scenes();
-    this.scene = scenes.get(chance.below(scenes.size()));
-    this.known = FIELD_VALUES.variationsOf(scene);
-    this.baseline = scene.cluster();
-    this.baselineTemplate = scene.template().orElse(JsonObject.EMPTY);
+    this.initialSpec = scenes.get(random.below(scenes.size()));
+    this.known = FIELD_VALUES.variationsOf(initialSpec);
+    this.baseline = initialSpec.cluster();
+    this.baselineTemplate = initialSpec.template().orElse(JsonObject.EMPTY);
     this.cluster = baseline;
     this.template = baselineTemplate;
   }
 
   void begin() {
-    props.begin(scene);
-    stage.user().sheet().whole(cluster.map("spec"));
+    fixtures.begin(initialSpec);
+    env.user().sheet().whole(cluster.map("spec"));
   }
 
   void plan(int turns, Duration within) {
     for (int i = 0; i < turns; i++) {
-      Action turn = Action.values()[chance.below(Action.values().length)];
-      world.after(chance.between(Duration.ZERO, within), () -> take(turn));
+      Action scheduled = Action.values()[random.below(Action.values().length)];
+      world.after(random.between(Duration.ZERO, within), () -> take(scheduled));
     }
   }
 
-  /**
-   * Restores the initial spec and cancels pending edits.
-   */
+  /** Restores the initial spec and cancels pending edits. */
   void end() {
     over = true;
     restoreTemplate();
     cluster = baseline;
     apply();
-    if (!stage.user().isGone()) {
+    if (!env.user().isGone()) {
       allowClaimsThatWereLeft();
-      if (scene.template().isPresent()) {
-        props.annotate(TemplateResolver.RESYNC, "true");
+      if (initialSpec.template().isPresent()) {
+        fixtures.annotate(TemplateResolver.RESYNC, "true");
       }
     }
   }
 
-  /**
-   * Allows reuse of the PVCs that a scale-down left behind.
-   */
+  /** Allows reuse of the PVCs that a scale-down left behind. */
   private void allowClaimsThatWereLeft() {
     String pods =
-        stage.kubernetes().store().list(Kinds.CLAIM).stream()
+        env.kubernetes().store().list(Kinds.CLAIM).stream()
             .map(claim -> claim.key().name())
             .map(name -> name.substring(name.indexOf(SimulationEnvironment.CLUSTER.name() + "-")))
             .distinct()
             .collect(Collectors.joining(","));
-    props.annotate(StalePvcCheck.ANNOTATION, pods);
+    fixtures.annotate(StalePvcCheck.ANNOTATION, pods);
   }
 
-  private void take(Action turn) {
+  private void take(Action scheduled) {
     if (over) {
       return;
     }
-    world.note("fuzzer", "turn", turn.name());
-    switch (turn) {
+    world.note("fuzzer", "turn", scheduled.name());
+    switch (scheduled) {
       case EDIT -> edit();
-      case EDITS_IN_A_ROW -> inARow(1 + chance.below(MOST_IN_A_ROW));
+      case EDITS_IN_A_ROW -> inARow(1 + random.below(MOST_IN_A_ROW));
       case REVERT -> back();
       case INVALID_EDIT -> invalidEdit();
       case TEMPORARY_INVALID_EDIT -> {
@@ -138,13 +130,13 @@ final class SpecFuzzer implements PodBehavior {
       }
       case FORCE_TWICE -> {
         force();
-        world.after(chance.between(Duration.ZERO, IN_A_ROW), this::force);
+        world.after(random.between(Duration.ZERO, IN_A_ROW), this::force);
       }
       case RECREATE -> {
         cluster = baseline;
         restoreTemplate();
         liftProtection();
-        stage.user().deleteCluster();
+        env.user().deleteCluster();
         applyWhenGone();
       }
       case EDIT_TEMPLATE -> editTemplate();
@@ -152,23 +144,18 @@ final class SpecFuzzer implements PodBehavior {
     }
   }
 
-  /**
-   * A cluster recreated from the edited template could get irreversible values.
-   */
+  /** A cluster recreated from the edited template could get irreversible values. */
   private void restoreTemplate() {
     if (!template.equals(baselineTemplate)) {
       template = baselineTemplate;
-      props.put(template);
+      fixtures.put(template);
     }
   }
 
-  /**
-   * Removes deletion protection first, as the webhook requires.
-   */
+  /** Removes deletion protection first, as the webhook requires. */
   private void liftProtection() {
     boolean kept =
-        stage
-            .user()
+        env.user()
             .cluster()
             .filter(one -> LifecycleSettings.in(one.spec()).isProtected())
             .isPresent();
@@ -178,9 +165,9 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void edit() {
-    int fields = 1 + chance.below(MOST_AT_ONCE);
+    int fields = 1 + random.below(MOST_AT_ONCE);
     for (int i = 0; i < fields; i++) {
-      FieldVariation one = known.get(chance.below(known.size()));
+      FieldVariation one = known.get(random.below(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
           && (isApplied() || !isImmutable(one))) {
         world.note("fuzzer", "writes", one.toString());
@@ -191,17 +178,14 @@ final class SpecFuzzer implements PodBehavior {
     apply();
   }
 
-  /**
-   * Whether the field is immutable once a StatefulSet or PVC has been created with it.
-   */
+  /** Whether the field is immutable once a StatefulSet or PVC has been created with it. */
   private static boolean isImmutable(FieldVariation one) {
     ChangeEffect effect = one.leaf().field().effect();
     return effect == ChangeEffect.NEW_PVC || effect == ChangeEffect.IMMUTABLE;
   }
 
   private boolean isApplied() {
-    return stage
-        .user()
+    return env.user()
         .cluster()
         .filter(one -> !one.terminating())
         .flatMap(one -> one.clusterStatus().appliedSpec())
@@ -211,7 +195,7 @@ final class SpecFuzzer implements PodBehavior {
   private void inARow(int edits) {
     edit();
     if (edits > 1 && !over) {
-      world.after(chance.between(Duration.ZERO, IN_A_ROW), () -> inARow(edits - 1));
+      world.after(random.between(Duration.ZERO, IN_A_ROW), () -> inARow(edits - 1));
     }
   }
 
@@ -222,7 +206,7 @@ final class SpecFuzzer implements PodBehavior {
 
   private void invalidEdit() {
     InvalidEdit[] all = InvalidEdit.values();
-    InvalidEdit one = all[chance.below(all.length)];
+    InvalidEdit one = all[random.below(all.length)];
     world.note("fuzzer", "invalid edit", one.name());
     cluster = one.in(cluster);
     apply();
@@ -234,7 +218,7 @@ final class SpecFuzzer implements PodBehavior {
 
   private void later(Runnable change) {
     world.after(
-        chance.between(Duration.ZERO, LONGEST_PAUSE),
+        random.between(Duration.ZERO, LONGEST_PAUSE),
         () -> {
           if (!over) {
             change.run();
@@ -244,8 +228,8 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void force() {
-    if (!stage.user().isGone()) {
-      stage.user().force();
+    if (!env.user().isGone()) {
+      env.user().force();
     }
   }
 
@@ -256,26 +240,24 @@ final class SpecFuzzer implements PodBehavior {
             .filter(one -> isApplied())
             .toList();
     if (!ofTemplate.isEmpty()) {
-      FieldVariation one = ofTemplate.get(chance.below(ofTemplate.size()));
+      FieldVariation one = ofTemplate.get(random.below(ofTemplate.size()));
       template = one.in(template);
       baselineTemplate = one.stays() ? one.in(baselineTemplate) : baselineTemplate;
-      props.put(template);
+      fixtures.put(template);
     }
   }
 
-  /**
-   * Waits until the cluster exists, so that no immutable value is taken from the template.
-   */
+  /** Waits until the cluster exists, so that no immutable value is taken from the template. */
   private void resync() {
-    if (scene.template().isPresent() && isApplied()) {
-      props.annotate(TemplateResolver.RESYNC, "true");
+    if (initialSpec.template().isPresent() && isApplied()) {
+      fixtures.annotate(TemplateResolver.RESYNC, "true");
     }
   }
 
   private void apply() {
-    stage.user().sheet().whole(cluster.map("spec"));
-    if (!stage.user().cluster().map(StoredObject::terminating).orElse(false)) {
-      props.put(cluster);
+    env.user().sheet().whole(cluster.map("spec"));
+    if (!env.user().cluster().map(StoredObject::terminating).orElse(false)) {
+      fixtures.put(cluster);
     }
   }
 
@@ -283,9 +265,9 @@ final class SpecFuzzer implements PodBehavior {
     if (over) {
       return;
     }
-    if (stage.user().isGone()) {
+    if (env.user().isGone()) {
       apply();
-    } else if (stage.user().cluster().orElseThrow().terminating()) {
+    } else if (env.user().cluster().orElseThrow().terminating()) {
       world.after(Duration.ofMillis(500), this::applyWhenGone);
     }
   }

@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Injects random API server errors. The seed selects the error types and their rates.
- */
+/** Injects random API server errors. The seed selects the error types and their rates. */
 final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private static final double RAREST = 0.005;
-  private static final double OFTENEST = 0.3;
+  private static final double MOST_FREQUENT = 0.3;
 
   private static final String APPLIED = " but applied";
 
@@ -27,8 +25,8 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private final FaultPoint calls;
   private boolean on = true;
 
-  SwarmFaults(Seed seed, FaultScheduler decider) {
-    calls = decider.exposure("api call");
+  SwarmFaults(Seed seed, FaultScheduler scheduler) {
+    calls = scheduler.exposure("api call");
     add(seed, "500", ApiFault.serverError());
     add(seed, "503", ApiFault.unavailable());
     add(seed, "429", ApiFault.throttled(Duration.ofSeconds(2)));
@@ -41,7 +39,7 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
     faults.put(name + APPLIED, fault.althoughApplied());
     RandomStream chance = seed.stream("fault-" + name);
     if (chance.happens(0.5)) {
-      families.add(new Family(chance, chance.logarithmic(RAREST, OFTENEST), name));
+      families.add(new Family(chance, chance.logarithmic(RAREST, MOST_FREQUENT), name));
     }
   }
 

@@ -11,84 +11,81 @@ import io.acko.domain.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Random user actions with a random subset of all fault types (swarm testing).
- */
+/** Random user actions with a random subset of all fault types (swarm testing). */
 final class SwarmWorkload {
   private static final Duration LENGTH = Duration.ofMinutes(5);
   private static final int MOST_ACTS = 7;
   private static final Duration BRIEF_LENGTH = Duration.ofMinutes(1);
   private static final int MOST_BRIEF_ACTS = 2;
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
-  private final FaultScheduler decider;
+  private final FaultScheduler scheduler;
   private final Duration length;
   private final int mostActs;
-  private boolean unquiet = true;
+  private boolean faultsEnabled = true;
 
-  private SwarmWorkload(SimulationEnvironment stage, Duration length, int mostActs) {
+  private SwarmWorkload(SimulationEnvironment env, Duration length, int mostActs) {
     this.length = length;
     this.mostActs = mostActs;
-    this.stage = stage;
-    this.world = stage.world();
-    this.decider = stage.decider();
+    this.env = env;
+    this.world = env.world();
+    this.scheduler = env.decider();
   }
 
-  static void play(SimulationEnvironment stage, Scenario scenario) {
-    new SwarmWorkload(stage, LENGTH, MOST_ACTS).play(scenario);
+  static void play(SimulationEnvironment env, Scenario scenario) {
+    new SwarmWorkload(env, LENGTH, MOST_ACTS).play(scenario);
   }
 
-  /**
-   * Runs a shorter version with proportionally more frequent faults.
-   */
-  static void playBriefly(SimulationEnvironment stage, Scenario scenario) {
-    new SwarmWorkload(stage, BRIEF_LENGTH, MOST_BRIEF_ACTS).play(scenario);
+  /** Runs a shorter version with proportionally more frequent faults. */
+  static void playBriefly(SimulationEnvironment env, Scenario scenario) {
+    new SwarmWorkload(env, BRIEF_LENGTH, MOST_BRIEF_ACTS).play(scenario);
   }
 
   private void play(Scenario scenario) {
-    RandomStream chance = world.seed().stream("course");
-    sheet(chance);
-    SwarmFaults faults = new SwarmFaults(world.seed(), decider);
-    stage.kubernetes().front().add(faults);
-    EnvironmentFaults surroundings = new EnvironmentFaults(stage, LENGTH.dividedBy(length));
-    surroundings.begin(List.of(EnvironmentFaults.Family.values()));
-    injectDelaysAndTimeouts(chance);
+    RandomStream random = world.seed().stream("course");
+    sheet(random);
+    SwarmFaults faults = new SwarmFaults(world.seed(), scheduler);
+    env.kubernetes().front().add(faults);
+    EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
+    environmentFaults.begin(List.of(EnvironmentFaults.Family.values()));
+    injectDelaysAndTimeouts(random);
     if (scenario.crashes().isEmpty()) {
-      double rate = chance.happens(0.5) ? chance.logarithmic(0.01, 0.2) : 0;
-      stage.operator().crashBy(OperatorCrashes.byChance(stage, rate, () -> unquiet));
+      double rate = random.happens(0.5) ? random.logarithmic(0.01, 0.2) : 0;
+      env.operator().crashBy(OperatorCrashes.byChance(env, rate, () -> faultsEnabled));
     }
-    world.after(within(chance, "operator", "starts after"), stage.operator()::start);
-    world.after(within(chance, "user", "begins after"), stage.user()::applySheet);
-    new ActionRunner(stage).plan(chance.below(mostActs + 1), length.multipliedBy(4).dividedBy(5));
-    world.run(decider.time("workload", "length", length, length));
-    unquiet = false;
+    world.after(within(random, "operator", "starts after"), env.operator()::start);
+    world.after(within(random, "user", "begins after"), env.user()::applySheet);
+    new ActionRunner(env).plan(random.below(mostActs + 1), length.multipliedBy(4).dividedBy(5));
+    world.run(scheduler.time("workload", "length", length, length));
+    faultsEnabled = false;
     faults.stop();
-    surroundings.end();
-    stage.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
-    stage.operator().start();
-    world.runUntil(surroundings::haveShown, LENGTH);
+    environmentFaults.end();
+    env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
+    env.operator().start();
+    world.runUntil(environmentFaults::haveShown, LENGTH);
   }
 
-  private Duration within(RandomStream chance, String actor, String what) {
-    return decider.time(
-        actor, what, chance.between(Duration.ZERO, Duration.ofSeconds(5)), Duration.ZERO);
+  private Duration within(RandomStream random, String actor, String what) {
+    return scheduler.time(
+        actor, what, random.between(Duration.ZERO, Duration.ofSeconds(5)), Duration.ZERO);
   }
 
-  private void sheet(RandomStream chance) {
-    stage
-        .user()
+  private void sheet(RandomStream random) {
+    env.user()
         .sheet()
-        .size(decider.number("cluster", "size", 1 + chance.below(3), 1))
-        .claims(decider.flag("cluster", "pvcs", chance.happens(0.5)))
-        .enterprise(decider.flag("cluster", "enterprise", chance.happens(0.1)))
+        .size(scheduler.number("cluster", "size", 1 + random.below(3), 1))
+        .claims(scheduler.flag("cluster", "pvcs", random.happens(0.5)))
+        .enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.1)))
         .podManagement(
-            decider.flag("cluster", "ordered", chance.happens(0.3)) ? "OrderedReady" : "Parallel");
-    boolean own = chance.happens(0.5);
-    int threshold = decider.number("breaker", "threshold", own ? 1 + chance.below(5) : 0, 0);
-    int open = decider.number("breaker", "open for minutes", own ? 1 + chance.below(4) : 0, 0);
+            scheduler.flag("cluster", "ordered", random.happens(0.3))
+                ? "OrderedReady"
+                : "Parallel");
+    boolean own = random.happens(0.5);
+    int threshold = scheduler.number("breaker", "threshold", own ? 1 + random.below(5) : 0, 0);
+    int open = scheduler.number("breaker", "open for minutes", own ? 1 + random.below(4) : 0, 0);
     if (threshold > 0) {
-      stage.user().sheet().breaker(breaker(threshold, open));
+      env.user().sheet().breaker(breaker(threshold, open));
     }
   }
 
@@ -99,23 +96,21 @@ final class SwarmWorkload {
         : breaker.build();
   }
 
-  private void injectDelaysAndTimeouts(RandomStream chance) {
-    WatchLag.byChance(stage, chance, Duration.ofMillis(1500));
-    double timeoutRate = chance.happens(0.3) ? chance.share() : 0;
+  private void injectDelaysAndTimeouts(RandomStream random) {
+    WatchLag.byChance(env, random, Duration.ofMillis(1500));
+    double timeoutRate = random.happens(0.3) ? random.share() : 0;
     RandomStream mutes = world.seed().stream("mutes");
-    FaultPoint queries = decider.exposure("info query");
-    stage.fabric().mute(_ -> queries.strikes(unquiet, () -> mutes.happens(timeoutRate)));
-    double failureRate = chance.happens(0.3) ? chance.share() : 0;
-    stage.kubernetes().decideFatesBy(new FlakyPods(failureRate));
+    FaultPoint queries = scheduler.exposure("info query");
+    env.fabric().mute(_ -> queries.strikes(faultsEnabled, () -> mutes.happens(timeoutRate)));
+    double failureRate = random.happens(0.3) ? random.share() : 0;
+    env.kubernetes().decideFatesBy(new FlakyPods(failureRate));
   }
 
-  /**
-   * Makes pods crash at startup or fail their probes at random.
-   */
+  /** Makes pods crash at startup or fail their probes at random. */
   private final class FlakyPods implements PodBehavior {
-    private final RandomStream chance = world.seed().stream("pod-crashes");
-    private final FaultPoint starts = decider.exposure("pod start");
-    private final FaultPoint probes = decider.exposure("readiness probe");
+    private final RandomStream random = world.seed().stream("pod-crashes");
+    private final FaultPoint starts = scheduler.exposure("pod start");
+    private final FaultPoint probes = scheduler.exposure("readiness probe");
     private final double failureRate;
 
     FlakyPods(double failureRate) {
@@ -124,12 +119,12 @@ final class SwarmWorkload {
 
     @Override
     public boolean crashes(StoredObject pod) {
-      return starts.strikes(unquiet, () -> chance.happens(failureRate));
+      return starts.strikes(faultsEnabled, () -> random.happens(failureRate));
     }
 
     @Override
     public boolean answersProbes(StoredObject pod) {
-      return !probes.strikes(unquiet, () -> chance.happens(failureRate));
+      return !probes.strikes(faultsEnabled, () -> random.happens(failureRate));
     }
   }
 }

@@ -5,17 +5,13 @@ import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.util.List;
 
-/**
- * Chooses the pod that an action targets.
- */
+/** Chooses the pod that an action targets. */
 final class TargetPod {
   private TargetPod() {}
 
-  /**
-   * Returns the chosen pod, or the last pod if it no longer exists.
-   */
-  static StoredObject pod(ScheduledAction turn, List<StoredObject> pods, RandomStream chance) {
-    String name = turn.text("pod", () -> pods.get(chance.below(pods.size())).key().name());
+  /** Returns the chosen pod, or the last pod if it no longer exists. */
+  static StoredObject pod(ScheduledAction scheduled, List<StoredObject> pods, RandomStream random) {
+    String name = scheduled.text("pod", () -> pods.get(random.below(pods.size())).key().name());
     return pods.stream()
         .filter(pod -> pod.key().name().equals(name))
         .findFirst()

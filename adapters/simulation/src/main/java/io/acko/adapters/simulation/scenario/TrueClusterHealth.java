@@ -8,14 +8,10 @@ import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The actual health of the cluster, read directly from the simulated servers.
- */
+/** The actual health of the cluster, read directly from the simulated servers. */
 public record TrueClusterHealth(SimulationEnvironment stage) {
 
-  /**
-   * Whether all pods are ready and form one Aerospike cluster without migrations.
-   */
+  /** Whether all pods are ready and form one Aerospike cluster without migrations. */
   public boolean holds() {
     List<StoredObject> pods = stage.user().pods();
     return !pods.isEmpty()

@@ -16,24 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A failing seed is shown made small, with the list of what is left and a test of it. */
 class RandomWorldsTest {
   private static final long NOISY = 44;
 
-  /** A lost race is taken for a failure. */
+  /** Counts a write conflict as a failure. */
   private static final InjectedBug FAULT =
       new InjectedBug() {
         @Override
-        public PortResponse heard(PortRequest call, PortResponse answer) {
+        public PortResponse heard(PortRequest call, PortResponse response) {
           return call instanceof PortRequest.Write
-                  && answer instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
+                  && response instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
               ? new PortResponse.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
-              : answer;
+              : response;
         }
       };
 
   @Test
-  void aFailingSeedIsShownMadeSmall() {
+  void printsShrunkRunAndRegressionTest() {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     List<RunRecording> shown = new ArrayList<>();
@@ -41,16 +40,16 @@ class RandomWorldsTest {
         new RandomWorlds(
             new PrintWriter(out),
             new PrintWriter(err),
-            performance -> {
-              shown.add(performance);
-              return performance.holds() ? 0 : 1;
+            recording -> {
+              shown.add(recording);
+              return recording.holds() ? 0 : 1;
             },
             OperatorWiring.DIRECT);
 
     int code = worlds.shrunk(() -> Scenario.of(NOISY).with(FAULT));
 
     assertThat(code).isEqualTo(1);
-    assertThat(shown).singleElement().matches(performance -> !performance.holds());
+    assertThat(shown).singleElement().matches(recording -> !recording.holds());
     assertThat(err.toString()).contains(" of at most ", " choices left");
     assertThat(out.toString())
         .containsSubsequence(

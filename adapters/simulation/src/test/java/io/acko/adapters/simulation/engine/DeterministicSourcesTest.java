@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Nothing in the deterministic packages can differ from one run to the next. */
+/** Forbids sources of nondeterminism in the simulation code. */
 class DeterministicSourcesTest {
   private static final Path SOURCES = Path.of("src/main/java/io/acko/adapters/simulation");
   private static final List<String> PACKAGES =
@@ -38,12 +38,12 @@ class DeterministicSourcesTest {
               + "|\\bThread\\b|Executor|java\\.util\\.concurrent|\\.parallel\\(");
 
   @Test
-  void noClockThreadHashOrderOrSharedChance() throws IOException {
+  void usesNoWallClockThreadsHashOrderOrSharedRandom() throws IOException {
     assertThat(offences()).isEmpty();
   }
 
   @Test
-  void theRuleCanFail() {
+  void patternDetectsViolations() {
     assertThat(FORBIDDEN.matcher("var map = new HashMap<String, String>();").find()).isTrue();
     assertThat(FORBIDDEN.matcher("Instant.now()").find()).isTrue();
     assertThat(FORBIDDEN.matcher("new TreeMap<>()").find()).isFalse();

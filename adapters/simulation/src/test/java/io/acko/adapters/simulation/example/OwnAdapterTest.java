@@ -30,14 +30,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A use case, and the whole operator in its simulated world, work on the own adapter. */
+/** Runs a use case and the simulated operator with a custom adapter. */
 class OwnAdapterTest {
   private static final ClusterSpec ANOTHER_IMAGE =
       ClusterSpec.read(new SpecBuilder().size(3).image("aerospike:ce-8.1.2.0").spec());
 
   private final RecordedCluster cluster = new RecordedCluster();
 
-  /** What of the core the example uses; bootstrap has the like for its commands. */
+  /** Provides the use case, as the bootstrap module does for the CLI. */
   private static final class PreviewModule extends AbstractModule {
     @Provides
     static PlanCluster plan(
@@ -57,7 +57,7 @@ class OwnAdapterTest {
   }
 
   @Test
-  void aPreviewSeesTheServersAsTheyWereRecorded() {
+  void previewUsesRecordedResponses() {
     assertThat(nodes(cluster.recording()).values())
         .hasSize(3)
         .allSatisfy(
@@ -67,34 +67,34 @@ class OwnAdapterTest {
   }
 
   @Test
-  void aServerThatWasNotRecordedIsUnknownToThePreview() {
+  void unrecordedNodeIsUnknown() {
     assertThat(nodes(cluster.recording().without("demo-0-1")).get("demo-0-1"))
         .isEqualTo(new Reading.Unknown<>("no recording of demo-0-1"));
   }
 
   @Test
-  void theWholeOperatorTakesNoPodUntilTheRecordingHasEveryServer() {
-    SimulationEnvironment stage = cluster.stage();
-    List<Uid> before = uids(stage);
+  void restartsNoPodUntilAllNodesAreRecorded() {
+    SimulationEnvironment env = cluster.stage();
+    List<Uid> before = uids(env);
 
-    restartOn(stage, cluster.recording().without("demo-0-1"));
-    stage.user().sheet().image("aerospike:ce-8.1.2.0");
-    stage.user().applySheet();
-    stage.world().run(Duration.ofMinutes(10));
-    assertThat(uids(stage)).as("the simulated servers would have answered").isEqualTo(before);
+    restartOn(env, cluster.recording().without("demo-0-1"));
+    env.user().sheet().image("aerospike:ce-8.1.2.0");
+    env.user().applySheet();
+    env.world().run(Duration.ofMinutes(10));
+    assertThat(uids(env)).as("the simulated servers would have answered").isEqualTo(before);
 
-    restartOn(stage, cluster.recording());
-    stage.world().run(Duration.ofMinutes(2));
-    assertThat(uids(stage)).isNotEqualTo(before);
+    restartOn(env, cluster.recording());
+    env.world().run(Duration.ofMinutes(2));
+    assertThat(uids(env)).isNotEqualTo(before);
   }
 
-  private static void restartOn(SimulationEnvironment stage, Recording recording) {
-    stage.operator().probeBy(new RecordedNodeProbe(recording));
-    stage.operator().crash();
+  private static void restartOn(SimulationEnvironment env, Recording recording) {
+    env.operator().probeBy(new RecordedNodeProbe(recording));
+    env.operator().crash();
   }
 
-  private static List<Uid> uids(SimulationEnvironment stage) {
-    return stage.user().pods().stream().map(StoredObject::uid).toList();
+  private static List<Uid> uids(SimulationEnvironment env) {
+    return env.user().pods().stream().map(StoredObject::uid).toList();
   }
 
   private SortedMap<String, Reading<AerospikeNodeInfo>> nodes(Recording recording) {

@@ -11,20 +11,20 @@ import io.acko.domain.observation.NodeInfoQuery;
 import java.time.Duration;
 import java.util.List;
 
-/** Three simulated servers at rest, and what they answer, written down and read again. */
+/** Three stable simulated Aerospike nodes and a recording of their info responses. */
 final class RecordedCluster {
-  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 1);
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 1);
   private final Recording recording;
 
   RecordedCluster() {
-    stage.user().sheet().size(3);
-    stage.operator().start();
-    stage.user().applySheet();
-    stage.world().run(Duration.ofMinutes(5));
+    env.user().sheet().size(3);
+    env.operator().start();
+    env.user().applySheet();
+    env.world().run(Duration.ofMinutes(5));
     recording = Recording.of(record().text());
   }
 
-  /** For every number of servers that an asker may take for the whole cluster. */
+  /** Records the queries for every expected cluster size. */
   private Recording record() {
     Recording fresh = Recording.empty();
     for (StoredObject pod : pods()) {
@@ -36,13 +36,13 @@ final class RecordedCluster {
   }
 
   private String answer(Recording fresh, StoredObject pod, String command) {
-    String answer = stage.fabric().info(pod.key(), command).orElseThrow();
-    fresh.note(pod.key().name(), command, answer);
-    return answer;
+    String response = env.fabric().info(pod.key(), command).orElseThrow();
+    fresh.note(pod.key().name(), command, response);
+    return response;
   }
 
   SimulationEnvironment stage() {
-    return stage;
+    return env;
   }
 
   Recording recording() {
@@ -56,15 +56,14 @@ final class RecordedCluster {
   }
 
   private List<StoredObject> pods() {
-    return List.copyOf(stage.kubernetes().store().list(Kinds.POD));
+    return List.copyOf(env.kubernetes().store().list(Kinds.POD));
   }
 
-  /** The ports of a process that only looks, with its caches filled. */
   OperatorProcess onlooker() {
     OperatorProcess process =
         new OperatorProcess(
-            stage.world(), stage.kubernetes(), stage.fabric(), new SimulatedLease(), _ -> {});
-    stage.world().run(Duration.ofSeconds(1));
+            env.world(), env.kubernetes(), env.fabric(), new SimulatedLease(), _ -> {});
+    env.world().run(Duration.ofSeconds(1));
     return process;
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Asks a recording instead of servers; what was never recorded is unknown, as it must be. */
+/** Replays recorded info responses. Unrecorded nodes are unknown. */
 final class RecordedNodeProbe implements AerospikeInfoReader {
   private static final String NEVER_ASKED = "ERROR:4:not recorded";
 

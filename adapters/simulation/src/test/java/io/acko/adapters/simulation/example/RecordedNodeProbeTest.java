@@ -5,7 +5,6 @@ import io.acko.application.port.runtime.AerospikeInfoReaderContract;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.util.List;
 
-/** A replayed recording keeps the contract of the probe. */
 class RecordedNodeProbeTest extends AerospikeInfoReaderContract {
   private final RecordedCluster cluster = new RecordedCluster();
   private Recording recording = cluster.recording();

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.example;
 import com.google.inject.AbstractModule;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 
-/** Binds the one port that is another's here; it goes over the module of the simulation. */
+/** Overrides one port binding of the simulation module. */
 final class RecordedProbeModule extends AbstractModule {
   private final Recording recording;
 

@@ -5,14 +5,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What servers answered to info commands, by pod and command; kept as text of three columns. */
+/** Info responses by pod and command, stored as tab-separated text. */
 record Recording(SortedMap<String, SortedMap<String, String>> answers) {
 
   static Recording empty() {
     return new Recording(new TreeMap<>());
   }
 
-  /** Reads what {@link #text} wrote. */
   static Recording of(List<String> lines) {
     Recording recording = empty();
     for (String line : lines) {
@@ -22,8 +21,8 @@ record Recording(SortedMap<String, SortedMap<String, String>> answers) {
     return recording;
   }
 
-  void note(String pod, String command, String answer) {
-    answers.computeIfAbsent(pod, _ -> new TreeMap<>()).put(command, answer);
+  void note(String pod, String command, String response) {
+    answers.computeIfAbsent(pod, _ -> new TreeMap<>()).put(command, response);
   }
 
   List<String> text() {
@@ -35,12 +34,10 @@ record Recording(SortedMap<String, SortedMap<String, String>> answers) {
         .toList();
   }
 
-  /** The answers of one server, if any were recorded. */
   Optional<SortedMap<String, String>> of(String pod) {
     return Optional.ofNullable(answers.get(pod));
   }
 
-  /** The same as if a server had never answered. */
   Recording without(String pod) {
     SortedMap<String, SortedMap<String, String>> rest = new TreeMap<>(answers);
     rest.remove(pod);

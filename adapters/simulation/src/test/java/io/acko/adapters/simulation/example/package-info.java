@@ -1,14 +1,9 @@
 /**
- * How somebody plugs an adapter of their own into the simulated world, without a line of the core:
- * here a {@code AerospikeInfoReader} that replays what servers once answered.
+ * An example of a custom adapter: an {@code AerospikeInfoReader} that replays recorded responses.
  *
- * <p>Three steps. The adapter implements the port ({@code RecordedNodeProbe}) and reads the texts
- * of the info protocol with the domain's {@code NodeInfoQuery}, as every adapter does. The port's
- * contract shows that it may stand where the others stand ({@code RecordedNodeProbeTest}); it is an
- * abstract class in the test-jar of {@code acko-application}. A module of one binding goes over the
- * simulation's own ({@code RecordedProbeModule}, {@code OwnAdapterTest}), and the use cases never
- * know. The whole operator of a simulated world takes it by {@code SimulatedOperator.probeBy}, and
- * adapters for Kubernetes by {@code connectBy}.
+ * <p>Implement the port, verify it with the port's contract test from the {@code acko-application}
+ * test-jar, and override the binding with a Guice module. {@code SimulatedOperator} also accepts
+ * custom Aerospike and Kubernetes adapters.
  */
 @NullMarked
 package io.acko.adapters.simulation.example;

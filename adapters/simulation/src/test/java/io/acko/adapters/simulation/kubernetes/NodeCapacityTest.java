@@ -14,7 +14,7 @@ class NodeCapacityTest {
   }
 
   @Test
-  void aTaintKeepsOffWhoDoesNotTolerateIt() {
+  void taintRequiresToleration() {
     JsonObject pod = with("tolerations", JsonObject.ofTexts(Map.of("key", "database")));
 
     assertThat(NodeCapacity.tainted("database").takes(pod, 0)).isTrue();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The store does as an API server does. */
+/** Checks that the store has the semantics of the API server. */
 class SimulatedStoreTest {
   private static final ObjectKey KEY = new ObjectKey("ConfigMap", "default", "settings");
 
@@ -26,7 +26,7 @@ class SimulatedStoreTest {
   private final ObjectStore store = new ObjectStore(world);
 
   @Test
-  void oneCounterGivesEveryVersion() {
+  void resourceVersionsShareOneCounter() {
     StoredObject one = accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     StoredObject other =
         accepted(store.create(StoreWriter.USER, KEY.beside("ConfigMap", "other"), data("a", "1")));
@@ -37,15 +37,15 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void aNameIsTakenOnce() {
+  void rejectsDuplicateName() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
 
-    assertThat(refused(store.create(StoreWriter.USER, KEY, data("a", "2"))).reason())
+    assertThat(rejected(store.create(StoreWriter.USER, KEY, data("a", "2"))).reason())
         .isEqualTo("AlreadyExists");
   }
 
   @Test
-  void whatAnApplyLeavesOutVanishesAndWhatOthersWroteStays() {
+  void applyRemovesOmittedFieldsAndKeepsForeignFields() {
     accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
     accepted(
         store.edit(
@@ -60,7 +60,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void keyedListsMergeByTheirKeysAndOthersAreReplaced() {
+  void applyMergesKeyedLists() {
     accepted(store.apply(StoreWriter.OPERATOR, KEY, containers("one", "two"), Optional.empty()));
     accepted(
         store.edit(
@@ -72,7 +72,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void anApplyWithoutADifferenceHasNoVersion() {
+  void noOpApplyKeepsResourceVersion() {
     StoredObject first =
         accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), Optional.empty()));
 
@@ -81,16 +81,16 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void anApplyMeetsOnlyTheObjectThatWasExpected() {
+  void applyChecksExpectedUid() {
     Optional<Uid> nobody = Optional.of(new Uid("nobody"));
 
-    assertThat(refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), nobody)).code())
+    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), nobody)).code())
         .isEqualTo(409);
     accepted(store.apply(StoreWriter.OPERATOR, KEY, data("a", "1"), Optional.empty()));
-    assertThat(refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), nobody)).code())
+    assertThat(rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), nobody)).code())
         .isEqualTo(409);
     assertThat(
-            refused(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), Optional.empty()))
+            rejected(store.apply(StoreWriter.OPERATOR, KEY, data("a", "2"), Optional.empty()))
                 .reason())
         .isEqualTo("AlreadyExists");
   }
@@ -102,16 +102,17 @@ class SimulatedStoreTest {
     WriteCondition stale =
         new WriteCondition(Optional.of(seen.uid()), Optional.of(seen.resourceVersion()));
 
-    assertThat(refused(store.edit(StoreWriter.OPERATOR, KEY, stale, _ -> data("a", "3"))).code())
+    assertThat(rejected(store.edit(StoreWriter.OPERATOR, KEY, stale, _ -> data("a", "3"))).code())
         .isEqualTo(409);
-    assertThat(refused(store.delete(StoreWriter.OPERATOR, KEY, stale)).code()).isEqualTo(409);
+    assertThat(rejected(store.delete(StoreWriter.OPERATOR, KEY, stale)).code()).isEqualTo(409);
     assertThat(
-            refused(store.updateStatus(StoreWriter.OPERATOR, KEY, stale, ObjectStatus.NONE)).code())
+            rejected(store.updateStatus(StoreWriter.OPERATOR, KEY, stale, ObjectStatus.NONE))
+                .code())
         .isEqualTo(409);
   }
 
   @Test
-  void onlyAChangeOfWhatIsWantedMakesAGeneration() {
+  void onlySpecChangesIncrementGeneration() {
     ObjectKey key = KEY.beside("PodDisruptionBudget", "budget");
     accepted(store.create(StoreWriter.USER, key, data("a", "1")));
     JsonObject labels = JsonObject.build().put("labels", data("l", "1").map("data")).build();
@@ -132,7 +133,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void nobodyCountsTheGenerationsOfAConfigMap() {
+  void configMapHasNoGeneration() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     accepted(
         store.edit(
@@ -143,7 +144,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void whatSomebodyElseTookOverStaysThoughItsApplierLeavesItOut() {
+  void applyKeepsOmittedFieldOwnedByOtherManager() {
     StoredObject first =
         accepted(
             store.apply(StoreWriter.OPERATOR, KEY, data("a", "1", "b", "1"), Optional.empty()));
@@ -157,11 +158,11 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void anApplyThatDoesNotInsistStopsAtWhatOthersOwn() {
+  void unforcedApplyConflictsWithOtherManager() {
     accepted(store.create(StoreWriter.USER, KEY, data("a", "1")));
     ObjectStore.Application mild = new ObjectStore.Application("somebody", false, data("a", "2"));
 
-    assertThat(refused(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
+    assertThat(rejected(store.apply(StoreWriter.USER, mild, KEY, WriteCondition.ANY)).reason())
         .isEqualTo(FieldOwners.CONFLICT);
     ObjectStore.Application firm = new ObjectStore.Application("somebody", true, data("a", "2"));
     accepted(store.apply(StoreWriter.USER, firm, KEY, WriteCondition.ANY));
@@ -169,7 +170,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void whatIsRehearsedLeavesNothingBehind() {
+  void dryRunChangesNothing() {
     long before = store.version();
     accepted(store.rehearsed(() -> store.create(StoreWriter.USER, KEY, data("a", "1"))));
 
@@ -178,7 +179,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void aFinalizerHoldsADeletedObjectUntilItIsTakenAway() {
+  void finalizerBlocksDeletion() {
     JsonObject held =
         JsonObject.build()
             .put("finalizers", JsonArray.of(JsonValue.of("example.com/held")))
@@ -205,13 +206,13 @@ class SimulatedStoreTest {
                 ? Optional.of(Rejected.because(422, "Invalid", "data.a"))
                 : Optional.empty());
 
-    assertThat(refused(store.create(StoreWriter.USER, KEY, data("a", "bad"))).code())
+    assertThat(rejected(store.create(StoreWriter.USER, KEY, data("a", "bad"))).code())
         .isEqualTo(422);
     assertThat(store.get(KEY)).isEmpty();
   }
 
   @Test
-  void aWatcherIsToldOfAKindInOrderAndLate() {
+  void watchDeliversInOrderWithDelay() {
     WatchHub hub = new WatchHub(world, store);
     List<String> heard = new ArrayList<>();
     accepted(store.create(StoreWriter.USER, KEY, data("a", "0")));
@@ -242,7 +243,7 @@ class SimulatedStoreTest {
   }
 
   @Test
-  void whatAGoneOwnerLeavesIsCollectedByItsUid() {
+  void collectsOrphansByOwnerUid() {
     SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
     ObjectKey ownerKey = KEY.beside("ConfigMap", "owner");
     StoredObject owner =
@@ -269,14 +270,14 @@ class SimulatedStoreTest {
     return Integer.parseInt(text);
   }
 
-  private static StoredObject accepted(WriteResponse answer) {
-    assertThat(answer).isInstanceOf(Accepted.class);
-    return ((Accepted) answer).object();
+  private static StoredObject accepted(WriteResponse response) {
+    assertThat(response).isInstanceOf(Accepted.class);
+    return ((Accepted) response).object();
   }
 
-  private static Rejected refused(WriteResponse answer) {
-    assertThat(answer).isInstanceOf(Rejected.class);
-    return (Rejected) answer;
+  private static Rejected rejected(WriteResponse response) {
+    assertThat(response).isInstanceOf(Rejected.class);
+    return (Rejected) response;
   }
 
   private static JsonObject data(String... entries) {

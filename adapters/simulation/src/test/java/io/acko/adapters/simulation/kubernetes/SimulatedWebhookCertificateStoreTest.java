@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.kubernetes.WebhookCertificateStoreContract;
 
-/** The simulated registry keeps the contract of the port. */
 class SimulatedWebhookCertificateStoreTest extends WebhookCertificateStoreContract {
   private final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();
 

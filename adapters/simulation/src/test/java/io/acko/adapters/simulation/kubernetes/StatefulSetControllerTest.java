@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** StatefulSets make, keep and replace pods as Kubernetes' own controller does. */
 class StatefulSetControllerTest {
   private static final ObjectKey KEY = new ObjectKey(Kinds.STATEFUL_SET, "default", "db");
   private static final Duration LONG = Duration.ofMinutes(10);
@@ -20,63 +19,63 @@ class StatefulSetControllerTest {
   private final World world = new World(new Seed(7));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(world);
   private final ObjectStore store = kubernetes.store();
-  private final List<String> story = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
 
   StatefulSetControllerTest() {
     store.listen(this::record);
   }
 
   @Test
-  void inOrderEachPodWaitsForTheOneBefore() {
+  void orderedReadyWaitsForPreviousPod() {
     create("OrderedReady", "OnDelete", 3);
     world.run(LONG);
 
-    assertThat(story)
+    assertThat(events)
         .containsExactly(
             "made db-0", "ready db-0", "made db-1", "ready db-1", "made db-2", "ready db-2");
   }
 
   @Test
-  void inParallelAllAreMadeAtOnce() {
+  void parallelCreatesAllPodsAtOnce() {
     create("Parallel", "OnDelete", 3);
     world.run(LONG);
 
-    assertThat(story.subList(0, 3)).containsExactly("made db-0", "made db-1", "made db-2");
+    assertThat(events.subList(0, 3)).containsExactly("made db-0", "made db-1", "made db-2");
     assertThat(ready()).isEqualTo(3);
   }
 
   @Test
-  void inOrderTheHighestGoesFirstAndOneAtATime() {
+  void orderedReadyDeletesHighestOrdinalFirst() {
     create("OrderedReady", "OnDelete", 3);
     world.run(LONG);
-    story.clear();
+    events.clear();
     scale(1);
     world.run(LONG);
 
-    assertThat(story).containsExactly("gone db-2", "gone db-1");
+    assertThat(events).containsExactly("gone db-2", "gone db-1");
   }
 
   @Test
   void onDeleteNothingIsReplacedUntilItIsDeleted() {
     create("Parallel", "OnDelete", 2);
     world.run(LONG);
-    story.clear();
+    events.clear();
     image("second");
     world.run(LONG);
-    assertThat(story).isEmpty();
+    assertThat(events).isEmpty();
 
     store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
     world.run(LONG);
-    assertThat(story).containsExactly("gone db-0", "made db-0", "ready db-0");
+    assertThat(events).containsExactly("gone db-0", "made db-0", "ready db-0");
     assertThat(imageOf("db-0")).isEqualTo("second");
     assertThat(imageOf("db-1")).isEqualTo("first");
   }
 
   @Test
-  void aRollingUpdateGoesDownFromTheHighestAndStopsAtThePartition() {
+  void rollingUpdateStopsAtPartition() {
     create("Parallel", "RollingUpdate", 3);
     world.run(LONG);
-    story.clear();
+    events.clear();
     edit(
         spec ->
             spec.with(
@@ -88,7 +87,7 @@ class StatefulSetControllerTest {
     image("second");
     world.run(LONG);
 
-    assertThat(story)
+    assertThat(events)
         .containsExactly(
             "gone db-2", "made db-2", "ready db-2", "gone db-1", "made db-1", "ready db-1");
     store.delete(StoreWriter.USER, KEY.beside(Kinds.POD, "db-0"), WriteCondition.ANY);
@@ -100,16 +99,16 @@ class StatefulSetControllerTest {
   void aRollingUpdateWaitsForAPodThatDoesNotBecomeReady() {
     create("Parallel", "RollingUpdate", 3);
     world.run(LONG);
-    story.clear();
+    events.clear();
     kubernetes.decideFatesBy(new Mute());
     image("second");
     world.run(LONG);
 
-    assertThat(story).containsExactly("gone db-2", "made db-2");
+    assertThat(events).containsExactly("gone db-2", "made db-2");
   }
 
   @Test
-  void claimsComeBeforePodsAndOutliveThem() {
+  void retainsPvcsAfterScaleDown() {
     create("Parallel", "OnDelete", 2);
     world.run(LONG);
     assertThat(store.list(Kinds.CLAIM))
@@ -123,7 +122,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void aClaimInUseIsProtected() {
+  void protectsPvcInUse() {
     create("Parallel", "OnDelete", 1);
     world.run(LONG);
     ObjectKey claim = KEY.beside(Kinds.CLAIM, "data-db-0");
@@ -142,7 +141,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void aClaimThatIsDeletedUnderAPodWithoutANodeGoesAndIsMadeAgain() {
+  void recreatesDeletedPvcOfUnscheduledPod() {
     kubernetes.hosts(List.of("host"));
     kubernetes.cordon("host", true);
     create("Parallel", "OnDelete", 1);
@@ -159,7 +158,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void aCrashingPodSaysSoAndComesUpOnceItsCauseIsGone() {
+  void crashLoopingPodRecovers() {
     kubernetes.decideFatesBy(new Crashing());
     create("Parallel", "OnDelete", 1);
     world.run(Duration.ofMinutes(2));
@@ -200,11 +199,11 @@ class StatefulSetControllerTest {
     }
     String name = change.key().name();
     switch (change.kind()) {
-      case ADDED -> story.add("made " + name);
-      case DELETED -> story.add("gone " + name);
+      case ADDED -> events.add("made " + name);
+      case DELETED -> events.add("gone " + name);
       case MODIFIED -> {
         if (change.after().pod().ready() && !change.before().pod().ready()) {
-          story.add("ready " + name);
+          events.add("ready " + name);
         }
       }
     }

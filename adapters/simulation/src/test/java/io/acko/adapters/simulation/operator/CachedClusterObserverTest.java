@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterObserverContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class CachedClusterObserverTest extends ClusterObserverContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final ClusterObserver tested = world.process().observer();

@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.ClusterAnnotator;
 import io.acko.application.port.kubernetes.ClusterAnnotatorContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreClusterAnnotatorTest extends ClusterAnnotatorContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final ClusterAnnotator tested = world.process().annotator();

@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterEditorContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreClusterEditorTest extends ClusterEditorContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final OperatorProcess process = world.process();

@@ -5,7 +5,6 @@ import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreClusterReaderTest extends ClusterReaderContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final OperatorProcess process = world.process();

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The simulated world as the contracts of the ports arrange it. */
+/** The simulated store as a fixture for the port contract tests. */
 public final class StoreContractWorld implements ContractWorld {
   private final World world = new World(new Seed(11));
   private final SimulatedKubernetes kubernetes = SimulatedKubernetes.withoutControllers(world);
@@ -57,7 +57,7 @@ public final class StoreContractWorld implements ContractWorld {
         .findFirst();
   }
 
-  /** A process of the operator whose caches are filled. */
+  /** Returns operator ports with synced caches. */
   public OperatorProcess process() {
     OperatorProcess process =
         new OperatorProcess(
@@ -214,10 +214,10 @@ public final class StoreContractWorld implements ContractWorld {
     ObjectKey budget =
         new ObjectKey(
             ObjectKind.POD_DISRUPTION_BUDGET.kind(), key.namespace(), key.name() + "-never");
-    WriteResponse answer =
+    WriteResponse response =
         store.create(StoreWriter.USER, budget, JsonObject.build().put("spec", spec).build());
-    if (!(answer instanceof WriteResponse.Accepted)) {
-      throw new IllegalStateException(answer.toString());
+    if (!(response instanceof WriteResponse.Accepted)) {
+      throw new IllegalStateException(response.toString());
     }
   }
 

@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.EventRecorderContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreEventRecorderTest extends EventRecorderContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final EventRecorder tested = world.process().notices();

@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReaderContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreLiveVersionReaderTest extends LiveVersionReaderContract {
   private final StoreContractWorld world = new StoreContractWorld();
 

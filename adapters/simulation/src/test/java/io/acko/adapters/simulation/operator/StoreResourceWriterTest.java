@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.ResourceWriterContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreResourceWriterTest extends ResourceWriterContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final ResourceWriter tested = world.process().writer();

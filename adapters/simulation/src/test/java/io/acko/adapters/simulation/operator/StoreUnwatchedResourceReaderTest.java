@@ -4,7 +4,6 @@ import io.acko.application.port.ContractWorld;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 
-/** The simulated adapter keeps the contract of its port. */
 class StoreUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
   private final StoreContractWorld world = new StoreContractWorld();
   private final UnwatchedResourceReader tested = world.process().surveyor();

@@ -12,12 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class FencingOracleTest {
   @Test
-  void aStatefulSetThatIsRescaledWhicheverItIsIsFound() {
-    OracleViolations findings = new OracleViolations(new World(new Seed(1), 10));
+  void detectsScalingWithoutPrecondition() {
+    OracleViolations violations = new OracleViolations(new World(new Seed(1), 10));
     ObjectKey set = new ObjectKey(Kinds.STATEFUL_SET, "data", "demo-0");
 
-    new FencingOracle(() -> true, findings).asked(Verb.PATCH, set, WriteCondition.ANY);
+    new FencingOracle(() -> true, violations).asked(Verb.PATCH, set, WriteCondition.ANY);
 
-    assertThat(findings.all()).extracting(OracleViolation::oracle).containsExactly("FencingOracle");
+    assertThat(violations.all())
+        .extracting(OracleViolation::oracle)
+        .containsExactly("FencingOracle");
   }
 }

@@ -8,17 +8,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OracleViolationsTest {
-  private final OracleViolations findings = new OracleViolations(new World(new Seed(1), 10));
+  private final OracleViolations violations = new OracleViolations(new World(new Seed(1), 10));
 
   @Test
-  void oneOracleThatFindsSomethingEverySecondSilencesNoOther() {
+  void noisyOracleDoesNotHideOthers() {
     IntStream.range(0, 1_000)
-        .forEach(_ -> findings.report(new NoExceptionOracle(findings), "again"));
-    findings.report(new IdempotenceOracle(findings), "once");
+        .forEach(_ -> violations.report(new NoExceptionOracle(violations), "again"));
+    violations.report(new IdempotenceOracle(violations), "once");
 
-    assertThat(findings.all())
+    assertThat(violations.all())
         .extracting(OracleViolation::oracle)
         .contains("NoExceptionOracle", "IdempotenceOracle");
-    assertThat(findings.all()).hasSizeLessThan(20);
+    assertThat(violations.all()).hasSizeLessThan(20);
   }
 }

@@ -21,14 +21,13 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-/** The page says what the timeline says, and needs nothing from elsewhere. */
 class SimulationReportTest {
-  private static final RunRecording PERFORMANCE =
+  private static final RunRecording RECORDING =
       new SeedReplay(Scenario.promise(2)).performance("a <title> & more");
-  private static final String PAGE = SimulationReport.render(PERFORMANCE);
+  private static final String PAGE = SimulationReport.render(RECORDING);
 
   @Test
-  void bothPagesAreWellFormedAndNameNothingFromElsewhere() throws Exception {
+  void isWellFormedAndSelfContained() throws Exception {
     for (String text : List.of(PAGE, SimulationReport.render(new DemoScenario(1).run()))) {
       assertThat(parsed(text).getDocumentElement().getTagName()).isEqualTo("html");
       assertThat(text)
@@ -38,32 +37,32 @@ class SimulationReportTest {
   }
 
   @Test
-  void everyLineOfTheTimelineIsOnThePageInItsOrder() throws Exception {
+  void listsAllEntriesInOrder() throws Exception {
     List<String> rows = texts(parsed(PAGE), "p");
-    rows.removeIf(row -> !lines(PERFORMANCE.timeline()).contains(row));
+    rows.removeIf(row -> !lines(RECORDING.timeline()).contains(row));
 
-    assertThat(rows).isEqualTo(lines(PERFORMANCE.timeline()));
+    assertThat(rows).isEqualTo(lines(RECORDING.timeline()));
   }
 
   @Test
-  void theFactsAreThoseOfTheChart() throws Exception {
+  void showsSummaryFigures() throws Exception {
     Document document = parsed(PAGE);
 
     assertThat(texts(document, "dt"))
-        .containsExactlyElementsOf(SimulationSummary.of(PERFORMANCE).figures().keySet());
+        .containsExactlyElementsOf(SimulationSummary.of(RECORDING).figures().keySet());
     assertThat(texts(document, "dd"))
-        .containsExactlyElementsOf(SimulationSummary.of(PERFORMANCE).figures().values());
-    assertThat(SimulationSummary.of(PERFORMANCE).figures())
+        .containsExactlyElementsOf(SimulationSummary.of(RECORDING).figures().values());
+    assertThat(SimulationSummary.of(RECORDING).figures())
         .containsEntry("missing records", "0")
         .containsEntry(
-            "acknowledged writes", String.valueOf(PERFORMANCE.chart().last().acknowledged()));
+            "acknowledged writes", String.valueOf(RECORDING.chart().last().acknowledged()));
   }
 
   @Test
-  void everyPodHasAPictureWithAllItsStays() throws Exception {
+  void chartsAllIntervalsOfEveryPod() throws Exception {
     Document document = parsed(PAGE);
 
-    PERFORMANCE
+    RECORDING
         .chart()
         .lanes()
         .forEach(
@@ -76,7 +75,7 @@ class SimulationReportTest {
   }
 
   @Test
-  void noPictureGoesBeyondItsBox() throws Exception {
+  void barsStayWithinChart() throws Exception {
     NodeList bars = parsed(PAGE).getElementsByTagName("rect");
     assertThat(bars.getLength()).isPositive();
     for (int i = 0; i < bars.getLength(); i++) {
@@ -90,27 +89,26 @@ class SimulationReportTest {
 
   @ParameterizedTest
   @ValueSource(longs = {2, 40, 90, 600, 7_200, 200_000})
-  void everyTimeUnderThePicturesIsAnother(long seconds) throws Exception {
+  void axisLabelsAreDistinct(long seconds) throws Exception {
     EventLog timeline =
-        new EventLog(
-            PERFORMANCE.timeline().entries().subList(0, 1), 1, Duration.ofSeconds(seconds));
-    RunRecording performance =
+        new EventLog(RECORDING.timeline().entries().subList(0, 1), 1, Duration.ofSeconds(seconds));
+    RunRecording recording =
         new RunRecording(
             "short", 1, timeline, new ClusterTimeline(List.of(), List.of()), List.of());
 
-    assertThat(texts(parsed(SimulationReport.render(performance)), "time"))
+    assertThat(texts(parsed(SimulationReport.render(recording)), "time"))
         .hasSizeGreaterThan(4)
         .doesNotHaveDuplicates();
   }
 
   @Test
-  void aProblemIsShownWithItsTimeAndWithoutItsMarkup() throws Exception {
+  void showsProblemWithTimeAndEscapesMarkup() throws Exception {
     RunRecording broken =
         new RunRecording(
             "broken",
             7,
-            PERFORMANCE.timeline(),
-            PERFORMANCE.chart(),
+            RECORDING.timeline(),
+            RECORDING.chart(),
             List.of(
                 new io.acko.adapters.simulation.scenario.chart.ObservedProblem(
                     Duration.ofSeconds(61), "3 < 5 records & more")));
@@ -123,8 +121,8 @@ class SimulationReportTest {
     return timeline.entries().stream().map(EventLog.Entry::text).toList();
   }
 
-  private static long stays(Element picture) {
-    NodeList bars = picture.getElementsByTagName("rect");
+  private static long stays(Element endState) {
+    NodeList bars = endState.getElementsByTagName("rect");
     long stays = 0;
     for (int i = 0; i < bars.getLength(); i++) {
       stays += ((Element) bars.item(i)).getAttribute("class").startsWith("p-") ? 1 : 0;
@@ -135,9 +133,9 @@ class SimulationReportTest {
   private static Element picture(Document document, String name) {
     NodeList pictures = document.getElementsByTagName("svg");
     for (int i = 0; i < pictures.getLength(); i++) {
-      Element picture = (Element) pictures.item(i);
-      if (picture.getAttribute("aria-label").equals(name)) {
-        return picture;
+      Element endState = (Element) pictures.item(i);
+      if (endState.getAttribute("aria-label").equals(name)) {
+        return endState;
       }
     }
     throw new AssertionError("no picture of " + name);

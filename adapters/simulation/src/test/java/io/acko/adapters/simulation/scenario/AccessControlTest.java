@@ -19,11 +19,11 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The whole operator and clusters whose spec has access control. */
+/** Scenarios with {@code spec.aerospikeAccessControl}. */
 class AccessControlTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(7), 20_000);
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 20_000);
 
   private static JsonObject user(String name, String... roles) {
     return JsonObject.build()
@@ -33,7 +33,7 @@ class AccessControlTest {
         .build();
   }
 
-  private static JsonObject wish() {
+  private static JsonObject accessControl() {
     JsonObject role =
         JsonObject.build()
             .put("name", "reporting")
@@ -53,13 +53,13 @@ class AccessControlTest {
   }
 
   private void create() {
-    stage.user().sheet().access(wish());
-    stage.operator().start();
-    stage.user().applySheet();
+    env.user().sheet().access(accessControl());
+    env.operator().start();
+    env.user().applySheet();
   }
 
   private ClusterStatus status() {
-    return stage.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
+    return env.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 
   private Condition synced() {
@@ -67,7 +67,7 @@ class AccessControlTest {
   }
 
   private void await(String what, Predicate<ClusterStatus> condition) {
-    boolean met = stage.world().runUntil(() -> condition.test(status()), PATIENCE);
+    boolean met = env.world().runUntil(() -> condition.test(status()), TIMEOUT);
     assertThat(met).as("%s, but %s", what, status()).isTrue();
   }
 
@@ -76,7 +76,7 @@ class AccessControlTest {
   }
 
   private List<String> events(String reason) {
-    return stage.kubernetes().store().list(Kinds.EVENT).stream()
+    return env.kubernetes().store().list(Kinds.EVENT).stream()
         .filter(event -> event.written().text("reason").equals(Optional.of(reason)))
         .map(event -> event.written().text("message").orElse(""))
         .toList();
@@ -91,12 +91,12 @@ class AccessControlTest {
     assertThat(synced().truth()).isEqualTo(Status.FALSE);
     assertThat(synced().reason()).isEqualTo("EditionUnsupported");
     assertThat(synced().message()).contains("spec.aerospikeAccessControl", "networkPolicyConfig");
-    stage.world().run(Duration.ofMinutes(2));
-    long writes = stage.kubernetes().front().calls();
+    env.world().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().front().calls();
 
-    stage.world().run(Duration.ofHours(3));
+    env.world().run(Duration.ofHours(3));
 
-    assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
     assertThat(events("EditionUnsupported")).hasSize(1);
     assertThat(status().breaker().isClean()).isTrue();
   }
@@ -105,13 +105,13 @@ class AccessControlTest {
   void operatorRestartDoesNotRepeatTheEvent() {
     create();
     awaitCompleted();
-    stage.world().run(Duration.ofMinutes(2));
-    long writes = stage.kubernetes().front().calls();
+    env.world().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().front().calls();
 
-    stage.operator().crash();
-    stage.world().run(Duration.ofHours(1));
+    env.operator().crash();
+    env.world().run(Duration.ofHours(1));
 
-    assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
     assertThat(events("EditionUnsupported")).hasSize(1);
   }
 }

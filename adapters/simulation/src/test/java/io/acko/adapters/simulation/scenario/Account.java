@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 
-/** A run with what the operator made and deleted in it, to be held against another. */
+/** A fault-free run that runs with faults are compared with. */
 record Account(SimulationResult outcome) {
 
   static Account of(Scenario scenario) {
@@ -13,8 +13,8 @@ record Account(SimulationResult outcome) {
   }
 
   /**
-   * Each has one fault, which has to fire, and has to end like this run at one more write an object
-   * at most (B080).
+   * Requires that each fault fires, the end state is equal, and each object gets at most one extra
+   * write (B080).
    */
   void requireAlike(List<Scenario> disturbed) {
     assertThat(outcome.findings()).as(outcome::text).isEmpty();
@@ -38,6 +38,7 @@ record Account(SimulationResult outcome) {
         .as("the fault fired")
         .matches(
             run ->
-                run.traceHash() != outcome.traceHash() || run.tally().containsKey("response: none"));
+                run.traceHash() != outcome.traceHash()
+                    || run.tally().containsKey("response: none"));
   }
 }

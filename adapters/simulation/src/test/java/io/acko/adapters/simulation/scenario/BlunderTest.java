@@ -20,56 +20,52 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * What nobody should write is written into a cluster in use past the webhook, and taken back: the
- * operator makes no mistake of its own, and the cluster becomes what it was.
- */
+/** Stores invalid specs past the webhook and reverts them. The cluster must recover. */
 class BlunderTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(45);
+  private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final Duration WHILE = Duration.ofMinutes(8);
-  private static final InitialSpec SCENE = new FieldValues().scene("two-namespaces");
+  private static final InitialSpec INITIAL_SPEC = new FieldValues().scene("two-namespaces");
 
-  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(5), 200);
-  private final OracleSet jury = new OracleSet(stage);
-  private final ResourceFixtures props = new ResourceFixtures(stage);
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 200);
+  private final OracleSet oracles = new OracleSet(env);
+  private final ResourceFixtures fixtures = new ResourceFixtures(env);
 
   private void begin() {
-    stage.kubernetes().decideFatesBy(new ByImage());
-    props.begin(SCENE);
-    stage.operator().start();
+    env.kubernetes().decideFatesBy(new ByImage());
+    fixtures.begin(INITIAL_SPEC);
+    env.operator().start();
     awaitCompleted();
   }
 
   private ClusterStatus status() {
-    return stage.user().cluster().orElseThrow().clusterStatus();
+    return env.user().cluster().orElseThrow().clusterStatus();
   }
 
   private void awaitCompleted() {
-    stage.world().run(Duration.ofMinutes(1));
+    env.world().run(Duration.ofMinutes(1));
     boolean met =
-        stage
-            .world()
-            .runUntil(() -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)), PATIENCE);
+        env.world()
+            .runUntil(() -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)), TIMEOUT);
     assertThat(met).as(status().phaseReason()).isTrue();
-    jury.stability().requireWithin(WHILE);
-    stage.world().run(Duration.ofMinutes(2));
+    oracles.stability().requireWithin(WHILE);
+    env.world().run(Duration.ofMinutes(2));
   }
 
   @ParameterizedTest
   @EnumSource
-  void isSurvivedAndHeals(InvalidEdit blunder) {
+  void recoversAfterRevert(InvalidEdit edit) {
     begin();
-    List<String> before = Likeness.of(stage);
+    List<String> before = Likeness.of(env);
 
-    props.put(blunder.in(SCENE.cluster()));
-    stage.world().run(WHILE);
-    props.put(SCENE.cluster());
+    fixtures.put(edit.in(INITIAL_SPEC.cluster()));
+    env.world().run(WHILE);
+    fixtures.put(INITIAL_SPEC.cluster());
     awaitCompleted();
 
-    jury.requireSettings(stage);
-    jury.ended();
-    assertThat(jury.findings().all()).isEmpty();
-    assertThat(Likeness.of(stage)).isEqualTo(before);
+    oracles.requireSettings(env);
+    oracles.ended();
+    assertThat(oracles.findings().all()).isEmpty();
+    assertThat(Likeness.of(env)).isEqualTo(before);
   }
 
   @ParameterizedTest
@@ -85,12 +81,12 @@ class BlunderTest {
       })
   @Tag("B088")
   @Tag("F003")
-  void whatCanNeverWorkOpensTheBreakerAtOnceAndTakesNoPod(InvalidEdit blunder) {
+  void invalidSpecOpensBreakerWithoutDisruption(InvalidEdit edit) {
     begin();
-    Footprint since = new Footprint(stage);
+    Footprint since = new Footprint(env);
 
-    props.put(blunder.in(SCENE.cluster()));
-    stage.world().run(WHILE);
+    fixtures.put(edit.in(INITIAL_SPEC.cluster()));
+    env.world().run(WHILE);
 
     assertThat(status().breaker().state())
         .isInstanceOfSatisfying(
@@ -99,20 +95,20 @@ class BlunderTest {
   }
 
   @Test
-  void aForceAskedTwiceIsOneTrialMoreAndNoFailure() {
+  void repeatedForceReconcileCausesNoViolation() {
     begin();
-    props.put(InvalidEdit.ENTERPRISE_SECTION.in(SCENE.cluster()));
-    stage.world().run(WHILE);
-    stage.user().force();
-    stage.user().force();
-    stage.world().run(WHILE);
-    stage.user().force();
-    stage.world().run(WHILE);
-    props.put(SCENE.cluster());
+    fixtures.put(InvalidEdit.ENTERPRISE_SECTION.in(INITIAL_SPEC.cluster()));
+    env.world().run(WHILE);
+    env.user().force();
+    env.user().force();
+    env.world().run(WHILE);
+    env.user().force();
+    env.world().run(WHILE);
+    fixtures.put(INITIAL_SPEC.cluster());
     awaitCompleted();
 
-    jury.ended();
-    assertThat(jury.findings().all()).isEmpty();
+    oracles.ended();
+    assertThat(oracles.findings().all()).isEmpty();
   }
 
   private record ByImage() implements PodBehavior {

@@ -15,30 +15,29 @@ class CounterfactualRunTest {
     return CounterfactualRun.of(Simulation.run(scenario), scenario);
   }
 
-  /** A roll in which all pods go as soon as the operator does such a thing. */
+  /** A rolling restart in which all pods are deleted when the operator modifies the given kind. */
   private static Scenario ruinedAt(String kind) {
     return Scenario.change(1, Scenario.Profile.ROLL)
         .with(
-            stage ->
-                stage
-                    .kubernetes()
+            env ->
+                env.kubernetes()
                     .store()
                     .listen(
                         change -> {
                           if (change.by() == StoreWriter.OPERATOR
                               && change.isOf(kind)
                               && change.kind() == StoreChange.Kind.MODIFIED) {
-                            stage.world().after(Duration.ZERO, () -> ruin(stage));
+                            env.world().after(Duration.ZERO, () -> ruin(env));
                           }
                         }));
   }
 
-  private static void ruin(SimulationEnvironment stage) {
-    stage.user().pods().forEach(pod -> stage.user().delete(Kinds.POD, pod.key().name()));
+  private static void ruin(SimulationEnvironment env) {
+    env.user().pods().forEach(pod -> env.user().delete(Kinds.POD, pod.key().name()));
   }
 
   @Test
-  void whatIsLostThroughADisruptionIsKeptWithoutIt() {
+  void lossFromDisruptionDisappears() {
     CounterfactualRun second = of(ruinedAt(Kinds.POD)).orElseThrow();
 
     assertThat(second.spared()).hasSize(second.lost());
@@ -46,12 +45,12 @@ class CounterfactualRunTest {
   }
 
   @Test
-  void whatOthersLoseIsLostAllTheSame() {
+  void externalLossRemains() {
     assertThat(of(ruinedAt(Kinds.STATEFUL_SET)).orElseThrow().spared()).isEmpty();
   }
 
   @Test
-  void aRunThatLosesNothingIsNotPlayedAgain() {
+  void skipsRunWithoutLoss() {
     assertThat(of(Scenario.change(1, Scenario.Profile.ROLL))).isEmpty();
   }
 }

@@ -27,11 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * In the midst of any change the operator may die at any write to the API server or to the servers,
- * or be told that one failed which did not; it begins anew with nothing in its memory, and whatever
- * it promises holds.
- */
+/** Crashes the operator, or drops the response, at every write of every type of change. */
 @Tag("slow")
 class CrashInAChangeTest {
   private static final long SEED = 1;
@@ -41,7 +37,7 @@ class CrashInAChangeTest {
       value = Profile.class,
       names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "DURABILITY"},
       mode = EnumSource.Mode.EXCLUDE)
-  void everyWriteMayBeItsLastOrGoUnheard(Profile change) {
+  void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
     long began = System.nanoTime();
     Count count = new Count();
     Account undisturbed = Account.of(count.counting(Scenario.change(SEED, change)));
@@ -66,7 +62,7 @@ class CrashInAChangeTest {
   }
 
   @Test
-  void withTheBasicCourseThereAreThirteen() {
+  void coversThirteenFaultFreeProfiles() {
     assertThat(Stream.of(Profile.values()))
         .hasSize(
             13
@@ -83,23 +79,20 @@ class CrashInAChangeTest {
     return Scenario.change(SEED, change).withCrash(CrashPlan.once(write, moment));
   }
 
-  /** The n-th order to servers is carried out, and the operator hears that nobody answered. */
+  /** Executes the n-th Aerospike request but drops its response. */
   private static Disturbance unheard(long order) {
-    return stage ->
-        stage
-            .operator()
+    return env ->
+        env.operator()
             .sabotage(
                 new Unheard(
-                    order, Integer.MAX_VALUE, () -> stage.world().note("test", "unheard", "")));
+                    order, Integer.MAX_VALUE, () -> env.world().note("test", "unheard", "")));
   }
 
-  /** The operator dies within the n-th order: after each command to each server. */
+  /** Crashes after each command to each node within the n-th Aerospike request. */
   private static Stream<Scenario> torn(Profile change, long order, int parts) {
     return IntStream.range(1, parts)
         .<Disturbance>mapToObj(
-            sent ->
-                stage ->
-                    stage.operator().sabotage(new Unheard(order, sent, stage.operator()::crash)))
+            sent -> env -> env.operator().sabotage(new Unheard(order, sent, env.operator()::crash)))
         .map(Scenario.change(SEED, change)::with);
   }
 
@@ -117,7 +110,7 @@ class CrashInAChangeTest {
         .toList();
   }
 
-  /** Of one order so many parts arrive, and no answer does. */
+  /** Sends only some commands of one request and drops the response. */
   private static final class Unheard implements InjectedBug {
     private final int sent;
     private final Runnable then;
@@ -145,15 +138,15 @@ class CrashInAChangeTest {
     }
 
     @Override
-    public PortResponse heard(PortRequest call, PortResponse answer) {
+    public PortResponse heard(PortRequest call, PortResponse response) {
       if (call instanceof PortRequest.Instruct && ahead == 0) {
         then.run();
       }
-      return answer;
+      return response;
     }
   }
 
-  /** The writes from the wish until the cluster goes, by their numbers in the whole run. */
+  /** Counts the writes between the spec change and the cluster's deletion. */
   private static final class Count {
     private final Stretch begun = new Stretch();
     private final Stretch calls = new Stretch();
@@ -182,12 +175,9 @@ class CrashInAChangeTest {
       };
     }
 
-    private void listen(SimulationEnvironment stage) {
-      stage
-          .kubernetes()
-          .front()
-          .observe((_, _, _) -> calls.now = stage.kubernetes().front().calls());
-      stage.kubernetes().store().listen(this::changed);
+    private void listen(SimulationEnvironment env) {
+      env.kubernetes().front().observe((_, _, _) -> calls.now = env.kubernetes().front().calls());
+      env.kubernetes().store().listen(this::changed);
     }
 
     private void changed(StoreChange change) {
@@ -205,7 +195,7 @@ class CrashInAChangeTest {
     }
   }
 
-  /** From the first wish on, as the last wish and the end of the cluster close it. */
+  /** A range of write numbers. */
   private static final class Stretch {
     private long now;
     private long first = -1;

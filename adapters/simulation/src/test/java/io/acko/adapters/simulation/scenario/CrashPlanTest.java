@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The operator may die at any write of the basic course, and nothing comes of it. */
+/** Crashes the operator, or drops the response, at every write of the basic workload. */
 @Tag("slow")
 class CrashPlanTest {
 
   @Test
   @Tag("B080")
-  void everyWriteMayBeItsLastOrGoUnheard() {
+  void survivesCrashOrLostResponseAtEveryWrite() {
     long began = System.nanoTime();
     Account undisturbed = Account.of(Scenario.basic());
     long writes = undisturbed.outcome().writes();
@@ -41,7 +41,7 @@ class CrashPlanTest {
   }
 
   @Test
-  void moreWritesThanADeathExplainsAreFound() {
+  void detectsExcessWrites() {
     Account account = Account.of(Scenario.basic());
 
     account.requireWithin(account.outcome().turnover(), 0);

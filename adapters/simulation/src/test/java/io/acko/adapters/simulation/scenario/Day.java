@@ -16,19 +16,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A day on which much happens to a cluster, the same for every cluster: what a field says of
- * restarts, failures, removals or deletion shows on it, and what nothing reads does not.
- *
- * <p>Two clusters that differ in one field from the beginning have the same day, event by event,
- * unless that field is read.
+ * A fixed sequence of restarts, failures, scaling and deletion. Two clusters that differ in one
+ * field have the same trace unless the operator reads that field.
  */
 final class Day {
   private static final Duration WHILE = Duration.ofMinutes(15);
 
-  /** Longer than a breaker of usual settings stays open over two trials that fail. */
+  /** Longer than two failed trials of a default breaker. */
   private static final Duration LONG = Duration.ofHours(4);
 
-  /** More than opens a breaker of usual threshold, and lets its trials fail. */
+  /** Enough failures to open a default breaker and fail its trials. */
   private static final int MANY = 13;
 
   private static final List<String> HOSTS =
@@ -36,67 +33,68 @@ final class Day {
 
   private static final Map<InitialSpec, Long> USUAL = new ConcurrentHashMap<>();
 
-  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(11), 1);
-  private final ResourceFixtures props = new ResourceFixtures(stage);
-  private final InitialSpec scene;
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(11), 1);
+  private final ResourceFixtures fixtures = new ResourceFixtures(env);
+  private final InitialSpec initialSpec;
   private JsonObject cluster;
 
-  private Day(InitialSpec scene) {
-    this.scene = scene;
-    this.cluster = scene.cluster();
+  private Day(InitialSpec initialSpec) {
+    this.initialSpec = initialSpec;
+    this.cluster = initialSpec.cluster();
   }
 
-  /** Whether the day takes another course where the leaf is otherwise from the beginning. */
+  /** Whether the variation changes the trace. */
   static boolean differs(FieldVariation variation) {
-    InitialSpec scene = variation.scene();
-    return new Day(changed(variation)).live() != USUAL.computeIfAbsent(scene, Day::usual);
+    InitialSpec initialSpec = variation.scene();
+    return new Day(changed(variation)).live() != USUAL.computeIfAbsent(initialSpec, Day::usual);
   }
 
-  private static long usual(InitialSpec scene) {
-    return new Day(scene).live();
+  private static long usual(InitialSpec initialSpec) {
+    return new Day(initialSpec).live();
   }
 
   private static InitialSpec changed(FieldVariation variation) {
-    InitialSpec scene = variation.scene();
+    InitialSpec initialSpec = variation.scene();
     if (variation.leaf().kind() == CustomResourceDefinitions.CLUSTERS) {
-      return new InitialSpec(scene.name(), variation.in(scene.cluster()), scene.templates());
+      return new InitialSpec(
+          initialSpec.name(), variation.in(initialSpec.cluster()), initialSpec.templates());
     }
-    List<JsonObject> templates = new ArrayList<>(scene.templates());
+    List<JsonObject> templates = new ArrayList<>(initialSpec.templates());
     templates.set(0, variation.in(templates.getFirst()));
-    return new InitialSpec(scene.name(), scene.cluster(), templates);
+    return new InitialSpec(initialSpec.name(), initialSpec.cluster(), templates);
   }
 
   private long live() {
     int size = cluster.map("spec").get("size").flatMap(JsonValue::asInteger).orElse(3);
-    props.begin(scene);
-    stage.operator().start();
-    stage.world().run(WHILE);
+    fixtures.begin(initialSpec);
+    env.operator().start();
+    env.world().run(WHILE);
     restartAllBesideAPodThatDoesNotStart(size + 1);
-    stage.refusals().refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
+    env.refusals().refuse(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
     want("spec.podSpec.metadata.labels", JsonObject.build().put("day", "second").build());
-    stage.world().run(LONG);
+    env.world().run(LONG);
     want("spec.size", JsonValue.of(size));
-    stage.world().run(WHILE);
+    env.world().run(WHILE);
     want("spec.aerospikeConfig.service.proto-fd-max", JsonValue.of(17_000));
-    stage.world().run(WHILE);
-    stage.user().deleteCluster();
-    stage.world().run(WHILE);
-    return stage.world().trace().hash();
+    env.world().run(WHILE);
+    env.user().deleteCluster();
+    env.world().run(WHILE);
+    return env.world().trace().hash();
   }
 
   private void restartAllBesideAPodThatDoesNotStart(int size) {
-    stage.kubernetes().hosts(List.of());
+    env.kubernetes().hosts(List.of());
     want("spec.size", JsonValue.of(size));
-    stage.world().run(Duration.ofMinutes(2));
-    stage.kubernetes().hosts(HOSTS);
+    env.world().run(Duration.ofMinutes(2));
+    env.kubernetes().hosts(HOSTS);
     want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
-    stage.world().run(WHILE);
-    stage.kubernetes().cordon(HOSTS.getFirst(), false);
-    stage.world().run(WHILE);
+    env.world().run(WHILE);
+    env.kubernetes().cordon(HOSTS.getFirst(), false);
+    env.world().run(WHILE);
   }
 
   private void want(String path, JsonValue value) {
     cluster = new FieldEdit(path, value).in(cluster);
-    props.put(cluster);
+    fixtures.put(cluster);
   }
 }

@@ -7,7 +7,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A seed is the whole story of a run. */
 @Tag("slow")
 class DeterminismTest {
   private static final int EVERY = 200;
@@ -19,22 +18,21 @@ class DeterminismTest {
   }
 
   @Test
-  void anotherSeedIsAnotherStory() {
+  void differentSeedsGiveDifferentRuns() {
     assertThat(Simulation.run(1).traceHash()).isNotEqualTo(Simulation.run(2).traceHash());
   }
 
   @Test
-  void aWallClockInTheWorldIsNoticed() {
+  void detectsWallClockUse() {
     Scenario leaky =
         Scenario.basic()
             .with(
                 (Scenario.Disturbance)
-                    stage ->
-                        stage
-                            .world()
+                    env ->
+                        env.world()
                             .after(
                                 Duration.ofNanos(System.nanoTime() % 1_000_000_000),
-                                () -> stage.world().note("leak", "wall clock", "")));
+                                () -> env.world().note("leak", "wall clock", "")));
 
     assertThat(Simulation.run(leaky).traceHash()).isNotEqualTo(Simulation.run(leaky).traceHash());
   }

@@ -14,31 +14,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What comes between while a cluster falls asleep, sleeps or wakes. */
+/** Interruptions while a cluster hibernates or resumes. */
 @Tag("slow")
 class DisturbedSleepTest {
 
-  /** The user changes their mind after so many seconds. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5, 8, 12, 17, 25})
-  void whoIsWakingIsStoppedOnlyOnceTheGateHasSeenItWhole(int seconds) {
+  void hibernatesResumingClusterOnlyWhenStable(int seconds) {
     SleepingCluster cluster = new SleepingCluster(seconds);
     cluster.sheet().racks(2).size(4);
     cluster.runs();
     cluster.sleeps();
 
     cluster.isToSleep(false);
-    cluster.stage.world().run(Duration.ofSeconds(seconds));
+    cluster.env.world().run(Duration.ofSeconds(seconds));
     cluster.sleeps();
     cluster.wakes();
 
-    assertThat(cluster.jury.findings().all()).isEmpty();
+    assertThat(cluster.oracles.findings().all()).isEmpty();
   }
 
-  /** It would come up without the others, and nobody would have told it to wait for them. */
+  /** The restarted server has lost its dynamic min-cluster-size. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void aServerThatRestartsJustBeforeAllStopTakesNoWriteAlone(long seed) {
+  void restartJustBeforeHibernationLosesNoWrites(long seed) {
     SleepingCluster cluster = new SleepingCluster(seed);
     cluster.sheet().racks(2).size(4);
     cluster.runs();
@@ -47,42 +46,42 @@ class DisturbedSleepTest {
     cluster.await(
         () ->
             cluster
-                .stage
+                .env
                 .user()
                 .cluster()
                 .filter(one -> one.clusterStatus().ledger().hibernation().isPresent())
                 .isPresent());
-    ObjectKey last = cluster.stage.user().pods().stream().map(StoredObject::key).toList().getLast();
-    cluster.stage.kubernetes().crash(last);
+    ObjectKey last = cluster.env.user().pods().stream().map(StoredObject::key).toList().getLast();
+    cluster.env.kubernetes().crash(last);
     cluster.await(ClusterPhase.HIBERNATED);
     cluster.wakes();
 
-    assertThat(cluster.jury.findings().all()).isEmpty();
+    assertThat(cluster.oracles.findings().all()).isEmpty();
   }
 
-  /** As after a restore from a backup, which leaves out what every status says. */
-  @ParameterizedTest(name = "while an operator is there: {0}")
+  /** Simulates a restore from a backup without status. */
+  @ParameterizedTest(name = "operator running: {0}")
   @ValueSource(booleans = {true, false})
-  void aClusterWhoseStatusIsLostWhileItSleepsWakesWithAllWhoSlept(boolean operated) {
+  void resumesAllPodsAfterStatusLoss(boolean operated) {
     SleepingCluster cluster = new SleepingCluster(11);
     cluster.sheet().racks(2).size(4);
     cluster.runs();
     cluster.sleeps();
 
-    cluster.stage.operator().lease().hold(operated);
-    ObjectStore store = cluster.stage.kubernetes().store();
+    cluster.env.operator().lease().hold(operated);
+    ObjectStore store = cluster.env.kubernetes().store();
     store.updateStatus(
         StoreWriter.USER,
         ObjectKey.of(SimulationEnvironment.CLUSTER),
         WriteCondition.ANY,
         ObjectStatus.OfCluster.EMPTY);
-    cluster.stage.world().run(Duration.ofMinutes(1));
+    cluster.env.world().run(Duration.ofMinutes(1));
     cluster.sheet().size(2);
     cluster.isToSleep(false);
-    cluster.stage.operator().lease().hold(true);
+    cluster.env.operator().lease().hold(true);
     cluster.wakes();
 
-    assertThat(cluster.stage.user().pods()).hasSize(2);
-    assertThat(cluster.jury.findings().all()).isEmpty();
+    assertThat(cluster.env.user().pods()).hasSize(2);
+    assertThat(cluster.oracles.findings().all()).isEmpty();
   }
 }

@@ -23,56 +23,53 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * B001: hosts are drained one after the other while the servers, which keep all in memory, take
- * minutes to give a new one its records.
- */
+/** Drains Kubernetes nodes under an in-memory cluster with slow migrations (B001). */
 class DrainTest {
-  private static final Duration PATIENCE = Duration.ofHours(1);
+  private static final Duration TIMEOUT = Duration.ofHours(1);
 
-  private final SimulationEnvironment stage =
+  private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
-  private final OracleSet jury = new OracleSet(stage);
-  private final ClientLoad load = new ClientLoad(stage);
-  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
-  private final EvictionApi evictions = new EvictionApi(stage.kubernetes().store());
+  private final OracleSet oracles = new OracleSet(env);
+  private final ClientLoad load = new ClientLoad(env);
+  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
+  private final EvictionApi evictions = new EvictionApi(env.kubernetes().store());
 
   DrainTest() {
-    stage.user().sheet().size(5);
-    stage.operator().start();
-    stage.user().applySheet();
+    env.user().sheet().size(5);
+    env.operator().start();
+    env.user().applySheet();
     await("made", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
     load.begin();
-    stage.world().run(Duration.ofMinutes(1));
+    env.world().run(Duration.ofMinutes(1));
   }
 
   @Test
   @Tag("B001")
-  void aSecondPodIsNotEvictedBeforeTheFirstHasItsRecordsBack() {
-    assertThat(evicted("demo-0-4")).as("a cluster at rest can be drained").isTrue();
-    await("ready again", () -> stage.user().pods().stream().filter(DrainTest::ready).count() == 5);
+  void blocksSecondEvictionUntilMigrationsFinish() {
+    assertThat(evicted("demo-0-4")).as("a stable cluster can be drained").isTrue();
+    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
     assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Status.TRUE);
 
-    assertThat(evicted("demo-0-3")).as("all are ready, and the new one fills").isFalse();
+    assertThat(evicted("demo-0-3")).as("all pods are ready but still migrating").isFalse();
     assertThat(truth(ConditionType.DATA_AT_RISK))
-        .as("what a deletion would cost")
+        .as("a deletion would risk data")
         .isEqualTo(Status.TRUE);
 
-    await("let go in the end", () -> evicted("demo-0-3"));
+    await("eviction allowed", () -> evicted("demo-0-3"));
     assertThat(condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();
     await("whole", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
-    stage.world().run(Duration.ofMinutes(2));
+    env.world().run(Duration.ofMinutes(2));
     acknowledged.requireAll();
-    assertThat(jury.findings().all()).isEmpty();
+    assertThat(oracles.findings().all()).isEmpty();
   }
 
-  /** That the test above can fail: what the budget holds back loses records. */
+  /** Control for the test above: a deletion bypasses the PDB. */
   @Test
-  void aDeletionAsksNobodyAndTheStatusSaysWhatItMayHaveCost() {
+  void reportsPossibleDataLossAfterDeletion() {
     assertThat(evicted("demo-0-4")).isTrue();
-    await("ready again", () -> stage.user().pods().stream().filter(DrainTest::ready).count() == 5);
+    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
 
-    stage.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
+    env.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
     await(
         "told",
         () ->
@@ -85,49 +82,48 @@ class DrainTest {
   }
 
   @Test
-  void aDrainCostsTwoWritesOfTheBudgetAndThenNone() {
+  void drainBlocksAndReleasesPdbThenStaysIdle() {
     assertThat(evicted("demo-0-4")).isTrue();
     long before = budgetVersion();
     await("held", () -> most() == 0);
-    await("let go", () -> most() == 1);
+    await("released", () -> most() == 1);
     long after = budgetVersion();
     assertThat(after).isNotEqualTo(before);
 
-    stage.world().run(Duration.ofMinutes(2));
-    long writes = stage.kubernetes().front().calls();
-    stage.world().run(Duration.ofHours(1));
+    env.world().run(Duration.ofMinutes(2));
+    long writes = env.kubernetes().front().calls();
+    env.world().run(Duration.ofHours(1));
 
-    assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
+    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
     assertThat(budgetVersion()).isEqualTo(after);
   }
 
   @Test
-  void theDrainOfARandomWorldIsHeldBackByTheBudgetAlone() {
-    ClientLoad many = new ClientLoad(stage, "test", 1_000, PATIENCE, "many");
+  void onlyPdbBlocksRandomEvictions() {
+    ClientLoad many = new ClientLoad(env, "test", 1_000, TIMEOUT, "many");
     many.fill();
-    stage.user().sheet().image("aerospike:ce-8.1.2.0");
-    stage.user().applySheet();
-    stage
-        .decider()
+    env.user().sheet().image("aerospike:ce-8.1.2.0");
+    env.user().applySheet();
+    env.decider()
         .follow(ChoiceScript.NONE.deed("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
-    await("one is taken", () -> !new TrueClusterHealth(stage).holds());
-    new PodFaults(stage).plan(1, PATIENCE);
-    stage.world().run(Duration.ofSeconds(2));
-    assertThat(stage.decider().fired()).isEmpty();
+    await("a pod is disrupted", () -> !new TrueClusterHealth(env).holds());
+    new PodFaults(env).plan(1, TIMEOUT);
+    env.world().run(Duration.ofSeconds(2));
+    assertThat(env.decider().fired()).isEmpty();
 
-    stage.user().sheet().paused(true);
-    stage.user().applySheet();
-    stage.world().run(Duration.ofSeconds(1));
-    stage.user().delete("PodDisruptionBudget", budget().key().name());
-    await("evicted", () -> !stage.decider().fired().isEmpty());
+    env.user().sheet().paused(true);
+    env.user().applySheet();
+    env.world().run(Duration.ofSeconds(1));
+    env.user().delete("PodDisruptionBudget", budget().key().name());
+    await("evicted", () -> !env.decider().fired().isEmpty());
 
-    stage.world().run(Duration.ofMinutes(10));
+    env.world().run(Duration.ofMinutes(10));
     assertThat(many.lost()).isNotEmpty();
   }
 
   private boolean evicted(String pod) {
-    WriteResponse answer = evictions.evict(StoreWriter.USER, key(pod), WriteCondition.ANY);
-    return !(answer instanceof WriteResponse.Rejected);
+    WriteResponse response = evictions.evict(StoreWriter.USER, key(pod), WriteCondition.ANY);
+    return !(response instanceof WriteResponse.Rejected);
   }
 
   private static ObjectKey key(String pod) {
@@ -135,7 +131,7 @@ class DrainTest {
   }
 
   private StoredObject budget() {
-    return stage.kubernetes().store().list("PodDisruptionBudget").iterator().next();
+    return env.kubernetes().store().list("PodDisruptionBudget").iterator().next();
   }
 
   private int most() {
@@ -151,11 +147,11 @@ class DrainTest {
   }
 
   private Optional<ClusterPhase> phase() {
-    return stage.user().cluster().flatMap(one -> one.clusterStatus().phase());
+    return env.user().cluster().flatMap(one -> one.clusterStatus().phase());
   }
 
   private Optional<Condition> condition(ConditionType type) {
-    return stage.user().cluster().flatMap(one -> one.clusterStatus().condition(type));
+    return env.user().cluster().flatMap(one -> one.clusterStatus().condition(type));
   }
 
   private Status truth(ConditionType type) {
@@ -163,6 +159,6 @@ class DrainTest {
   }
 
   private void await(String what, BooleanSupplier done) {
-    assertThat(stage.world().runUntil(done::getAsBoolean, PATIENCE)).as(what).isTrue();
+    assertThat(env.world().runUntil(done::getAsBoolean, TIMEOUT)).as(what).isTrue();
   }
 }

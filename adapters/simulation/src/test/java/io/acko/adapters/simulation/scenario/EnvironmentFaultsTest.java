@@ -14,27 +14,27 @@ import org.junit.jupiter.api.Test;
 
 class EnvironmentFaultsTest {
   @Test
-  void aStrikeThatIsLeftOutLeavesTheOthersAsTheyWere() {
+  void removingOneFaultKeepsTheOthers() {
     List<Instant> all = clockAfter(1, 2, 3);
 
     assertThat(all).hasSize(3);
     assertThat(clockAfter(1, 3)).containsExactly(all.getFirst(), all.getLast());
   }
 
-  /** What the operator's clock shows after each: that tells both when it struck and how hard. */
+  /** Returns the operator's clock after each fault, which shows its time and size. */
   private static List<Instant> clockAfter(int... strikes) {
     ChoiceScript list = ChoiceScript.NONE.setting("environment", "CLOCK_SKEWED", "true");
     for (int strike : strikes) {
       list = list.hit("CLOCK_SKEWED", strike, "injected");
     }
-    SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 1, MeshSettings.fast());
-    stage.decider().follow(list);
-    new EnvironmentFaults(stage, 1).begin(List.of(Family.CLOCK_SKEWED));
+    SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 1, MeshSettings.fast());
+    env.decider().follow(list);
+    new EnvironmentFaults(env, 1).begin(List.of(Family.CLOCK_SKEWED));
     List<Instant> shown = new ArrayList<>();
     for (int second = 0; second < 3_600; second++) {
-      stage.world().run(Duration.ofSeconds(1));
-      if (stage.operator().clock().settings() > shown.size()) {
-        shown.add(stage.operator().clock().now());
+      env.world().run(Duration.ofSeconds(1));
+      if (env.operator().clock().settings() > shown.size()) {
+        shown.add(env.operator().clock().now());
       }
     }
     return shown;

@@ -16,23 +16,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What was done to a cluster since a moment. */
+/** Records what the operator does to a cluster from now on. */
 final class Footprint implements StoreChange.Listener, OperatorListener {
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final Map<String, String> pods;
   private final TreeSet<String> sets;
   private final List<String> status;
-  private boolean told;
+  private boolean sentCommands;
   private boolean templates;
   private boolean objects;
 
-  Footprint(SimulationEnvironment stage) {
-    this.stage = stage;
+  Footprint(SimulationEnvironment env) {
+    this.env = env;
     this.pods = pods();
     this.sets = sets();
     this.status = status();
-    stage.kubernetes().store().listen(this);
-    stage.operator().watch(this);
+    env.kubernetes().store().listen(this);
+    env.operator().watch(this);
   }
 
   @Override
@@ -54,11 +54,11 @@ final class Footprint implements StoreChange.Listener, OperatorListener {
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
-    told |= call instanceof PortRequest.Instruct;
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
+    sentCommands |= call instanceof PortRequest.Instruct;
   }
 
-  /** The strongest of what was done. */
+  /** Returns the most disruptive effect. */
   Seen seen() {
     Map<String, String> now = pods();
     if (!sets.equals(sets())) {
@@ -70,7 +70,7 @@ final class Footprint implements StoreChange.Listener, OperatorListener {
     if (!now.equals(pods)) {
       return Seen.ROLL;
     }
-    if (told) {
+    if (sentCommands) {
       return Seen.LIVE;
     }
     if (templates) {
@@ -84,19 +84,19 @@ final class Footprint implements StoreChange.Listener, OperatorListener {
 
   private Map<String, String> pods() {
     Map<String, String> uids = new TreeMap<>();
-    stage.user().pods().forEach(pod -> uids.put(pod.key().name(), pod.uid().text()));
+    env.user().pods().forEach(pod -> uids.put(pod.key().name(), pod.uid().text()));
     return uids;
   }
 
   private TreeSet<String> sets() {
     TreeSet<String> names = new TreeSet<>();
-    stage.kubernetes().store().list(Kinds.STATEFUL_SET).forEach(s -> names.add(s.key().name()));
+    env.kubernetes().store().list(Kinds.STATEFUL_SET).forEach(s -> names.add(s.key().name()));
     return names;
   }
 
-  /** Without what only repeats the spec and its generation, and without what rules say of it. */
+  /** Excludes the fields that only mirror the spec, and validation warnings. */
   private List<String> status() {
-    return stage.user().cluster().map(StoredObject::clusterStatus).stream()
+    return env.user().cluster().map(StoredObject::clusterStatus).stream()
         .map(Footprint::words)
         .toList();
   }

@@ -17,80 +17,79 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A pod copies its file some seconds after it was made, when that may be another (ADR 0046). */
+/** The ConfigMap changes between a pod's creation and its init container (ADR 0046). */
 class ForeignFileTest {
-  private static final Duration LONG_ENOUGH = Duration.ofMinutes(15);
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(15);
   private static final String POD = "demo-0-1";
 
-  private final SimulationEnvironment stage =
+  private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
-  private final OracleSet jury = new OracleSet(stage);
-  private final SimulatedUser user = stage.user();
-  private final ClientLoad load = new ClientLoad(stage);
-  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+  private final OracleSet oracles = new OracleSet(env);
+  private final SimulatedUser user = env.user();
+  private final ClientLoad load = new ClientLoad(env);
+  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
 
   @BeforeEach
-  void aPodIsMadeAnewAndHasNotStartedYet() {
-    stage.operator().start();
+  void recreatePodWithoutStartingIt() {
+    env.operator().start();
     user.applySheet();
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
     load.begin();
     user.delete(Kinds.POD, POD);
-    stage.world().runUntil(() -> pod().filter(pod -> !pod.terminating()).isPresent(), LONG_ENOUGH);
+    env.world().runUntil(() -> pod().filter(pod -> !pod.terminating()).isPresent(), SETTLE_TIME);
   }
 
   @Test
-  void aSettingThatIsTakenBackMeanwhileDoesNotStayOnItsServer() {
+  void restartsPodWithRevertedParameter() {
     user.sheet().files(20_000);
-    itStartsWithAnotherFile();
+    assertStartsWithDifferentConfig();
 
     user.sheet().files(15_000);
-    itIsMadeAnewAndNothingIsLost();
+    assertRecreatedWithoutDataLoss();
   }
 
   @Test
-  void aNamespaceThatIsTakenBackMeanwhileHoldsNoRollForGood() {
+  void restartsPodWithRevertedNamespace() {
     user.sheet().namespaces(List.of("test", "more"));
-    itStartsWithAnotherFile();
+    assertStartsWithDifferentConfig();
 
     user.sheet().namespaces(List.of("test"));
-    itIsMadeAnewAndNothingIsLost();
+    assertRecreatedWithoutDataLoss();
   }
 
   @Test
-  void oneThatCopiedWhatSomebodyScribbledIsMadeAnew() {
+  void restartsPodWithCorruptedConfig() {
     user.sheet().paused(true);
     user.applySheet();
     user.meddle(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
-    itStartsWithAnotherFile();
+    assertStartsWithDifferentConfig();
 
     user.sheet().paused(false);
-    itIsMadeAnewAndNothingIsLost();
+    assertRecreatedWithoutDataLoss();
   }
 
-  private void itStartsWithAnotherFile() {
+  private void assertStartsWithDifferentConfig() {
     user.applySheet();
-    stage
-        .world()
+    env.world()
         .runUntil(
-            () -> pod().filter(pod -> !pod.pod().copied().isEmpty()).isPresent(), LONG_ENOUGH);
+            () -> pod().filter(pod -> !pod.pod().copied().isEmpty()).isPresent(), SETTLE_TIME);
     StoredObject pod = pod().orElseThrow();
     assertThat(pod.pod().copiedHash())
         .isNotEmpty()
         .isNotEqualTo(pod.annotation(ObjectNames.CONFIG_HASH).orElseThrow());
   }
 
-  private void itIsMadeAnewAndNothingIsLost() {
+  private void assertRecreatedWithoutDataLoss() {
     Uid foreign = pod().orElseThrow().uid();
     user.applySheet();
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
 
     assertThat(pod().orElseThrow().uid()).isNotEqualTo(foreign);
     assertThat(user.cluster().orElseThrow().clusterStatus().phase())
         .contains(ClusterPhase.COMPLETED);
     acknowledged.requireAll();
-    jury.requireSettings(stage);
-    assertThat(jury.findings().all()).isEmpty();
+    oracles.requireSettings(env);
+    assertThat(oracles.findings().all()).isEmpty();
   }
 
   private Optional<StoredObject> pod() {

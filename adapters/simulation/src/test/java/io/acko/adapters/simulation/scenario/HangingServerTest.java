@@ -14,59 +14,59 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that hangs un-ready while the replication factor is to change. */
+/** A server stays unready during a replication factor change. */
 class HangingServerTest {
   private static final ObjectKey HANGING =
       new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-1");
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void deletingItsPodLetsTheChangeGoOnAsTheMessageSays(long seed) {
-    SimulationEnvironment stage = new SimulationEnvironment(new Seed(seed), 100);
-    stage.operator().start();
-    stage.user().applySheet();
-    assertThat(stage.world().runUntil(() -> isCompleted(stage), Duration.ofMinutes(10))).isTrue();
-    hang(stage);
+  void deletingThePodUnblocksTheChange(long seed) {
+    SimulationEnvironment env = new SimulationEnvironment(new Seed(seed), 100);
+    env.operator().start();
+    env.user().applySheet();
+    assertThat(env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10))).isTrue();
+    hang(env);
 
-    stage.user().sheet().copies(3);
-    stage.user().applySheet();
-    stage.world().run(Duration.ofMinutes(5));
+    env.user().sheet().copies(3);
+    env.user().applySheet();
+    env.world().run(Duration.ofMinutes(5));
 
-    assertThat(status(stage).phaseReason())
+    assertThat(status(env).phaseReason())
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1");
-    assertThat(factors(stage)).doesNotContain("3");
+    assertThat(factors(env)).doesNotContain("3");
 
-    stage.user().delete(Kinds.POD, HANGING.name());
-    stage.world().run(Duration.ofMinutes(1));
+    env.user().delete(Kinds.POD, HANGING.name());
+    env.world().run(Duration.ofMinutes(1));
 
-    assertThat(stage.world().runUntil(() -> isCompleted(stage), Duration.ofMinutes(10)))
-        .as(status(stage).phaseReason())
+    assertThat(env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10)))
+        .as(status(env).phaseReason())
         .isTrue();
-    assertThat(factors(stage)).containsExactly("3", "3", "3");
+    assertThat(factors(env)).containsExactly("3", "3", "3");
   }
 
-  /** Its process ended and began again, and never gets ready. */
-  private static void hang(SimulationEnvironment stage) {
-    String uid = stage.kubernetes().store().get(HANGING).orElseThrow().uid().text();
-    stage.kubernetes().decideFatesBy(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
-    stage.fabric().kill(HANGING);
-    stage.kubernetes().crash(HANGING);
-    stage.world().run(Duration.ofMinutes(1));
+  /** Restarts the server so that it never becomes ready. */
+  private static void hang(SimulationEnvironment env) {
+    String uid = env.kubernetes().store().get(HANGING).orElseThrow().uid().text();
+    env.kubernetes().decideFatesBy(PodBehavior.readyIf(pod -> !pod.uid().text().equals(uid)));
+    env.fabric().kill(HANGING);
+    env.kubernetes().crash(HANGING);
+    env.world().run(Duration.ofMinutes(1));
   }
 
-  private static List<String> factors(SimulationEnvironment stage) {
-    return stage.user().pods().stream()
-        .flatMap(pod -> stage.fabric().server(pod.key()).stream())
+  private static List<String> factors(SimulationEnvironment env) {
+    return env.user().pods().stream()
+        .flatMap(pod -> env.fabric().server(pod.key()).stream())
         .flatMap(server -> server.settings().namespace("test").stream())
         .flatMap(settings -> settings.get("replication-factor").stream())
         .toList();
   }
 
-  private static boolean isCompleted(SimulationEnvironment stage) {
-    return status(stage).phase().equals(Optional.of(ClusterPhase.COMPLETED));
+  private static boolean isCompleted(SimulationEnvironment env) {
+    return status(env).phase().equals(Optional.of(ClusterPhase.COMPLETED));
   }
 
-  private static ClusterStatus status(SimulationEnvironment stage) {
-    return stage.user().cluster().orElseThrow().clusterStatus();
+  private static ClusterStatus status(SimulationEnvironment env) {
+    return env.user().cluster().orElseThrow().clusterStatus();
   }
 }

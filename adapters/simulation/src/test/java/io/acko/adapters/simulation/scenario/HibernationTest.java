@@ -12,55 +12,58 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Clusters that sleep while clients go on trying; crashes in it are {@link CrashInAChangeTest}. */
+/** Hibernation under client writes. {@link CrashInAChangeTest} covers operator crashes. */
 class HibernationTest {
   private final SleepingCluster cluster = new SleepingCluster(11);
-  private final SimulationEnvironment stage = cluster.stage;
+  private final SimulationEnvironment env = cluster.env;
 
-  /** Two racks become one and a size another: nobody may be missing when the servers wake. */
   @Test
-  void whateverIsWantedMeanwhileAllWhoSleptComeBackFirst() {
+  void resumesAllPodsBeforeApplyingSpecChanges() {
     cluster.sheet().racks(2).size(4);
     cluster.runs();
 
     cluster.sleeps();
-    stage.world().run(Duration.ofHours(10));
+    env.world().run(Duration.ofHours(10));
     cluster.sheet().racks(1).size(3).image("aerospike:ce-8.1.2.0");
-    stage.user().applySheet();
-    stage.world().run(Duration.ofHours(1));
-    assertThat(stage.kubernetes().store().list(Kinds.CLAIM)).hasSize(4);
+    env.user().applySheet();
+    env.world().run(Duration.ofHours(1));
+    assertThat(env.kubernetes().store().list(Kinds.CLAIM)).hasSize(4);
     cluster.wakes();
 
-    assertThat(stage.user().pods()).hasSize(3);
-    assertThat(cluster.jury.findings().all()).isEmpty();
+    assertThat(env.user().pods()).hasSize(3);
+    assertThat(cluster.oracles.findings().all()).isEmpty();
   }
 
-  /** Half of the servers are up for a while without the others, and clients find them. */
+  /** Half of the nodes keep running for a while and are reachable by clients. */
   @Test
-  void anOperatorThatIsAwayBetweenTwoRacksCostsNoWrite() {
+  void operatorOutageBetweenRacksLosesNoWrites() {
     cluster.sheet().racks(2).size(4).copies(1);
     cluster.runs();
 
-    assertThat(sleepsInHalves()).as("writes that half of them took").isZero();
+    assertThat(hibernateWithOutageBetweenRacks())
+        .as("writes accepted by half of the nodes")
+        .isZero();
     cluster.wakes();
 
-    assertThat(cluster.jury.findings().all()).isEmpty();
+    assertThat(cluster.oracles.findings().all()).isEmpty();
   }
 
-  /** That the promise rests on the word, and that the test above can fail. */
+  /** Control for the test above. */
   @Test
-  void withoutTheWordThatTheyWaitForEachOtherWritesAreLost() {
+  void losesWritesWithoutMinClusterSize() {
     cluster.sheet().racks(2).size(4).copies(1);
     cluster.runs();
-    stage.operator().sabotage(new Unheard());
+    env.operator().sabotage(new Unheard());
 
-    assertThat(sleepsInHalves()).as("writes that half of them took").isPositive();
+    assertThat(hibernateWithOutageBetweenRacks())
+        .as("writes accepted by half of the nodes")
+        .isPositive();
     cluster.wakes();
 
-    assertThat(cluster.jury.findings().all()).isNotEmpty();
+    assertThat(cluster.oracles.findings().all()).isNotEmpty();
   }
 
-  /** Servers are told nothing, and the operator believes that they were. */
+  /** Drops all Aerospike commands and reports success. */
   private static final class Unheard implements InjectedBug {
     @Override
     public Optional<PortResponse> madeUp(PortRequest call) {
@@ -70,21 +73,21 @@ class HibernationTest {
     }
   }
 
-  private long sleepsInHalves() {
+  private long hibernateWithOutageBetweenRacks() {
     cluster.isToSleep(true);
-    cluster.await(this::isHalfTold);
-    stage.operator().lease().hold(false);
-    cluster.await(() -> stage.user().pods().size() == 2);
+    cluster.await(this::isOneRackScaledToZero);
+    env.operator().lease().hold(false);
+    cluster.await(() -> env.user().pods().size() == 2);
     long before = cluster.load.acknowledged();
-    stage.world().run(Duration.ofSeconds(20));
+    env.world().run(Duration.ofSeconds(20));
     long taken = cluster.load.acknowledged() - before;
-    stage.operator().lease().hold(true);
+    env.operator().lease().hold(true);
     cluster.await(ClusterPhase.HIBERNATED);
     return taken;
   }
 
-  private boolean isHalfTold() {
-    return stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
+  private boolean isOneRackScaledToZero() {
+    return env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
         .anyMatch(set -> set.spec().text("replicas").equals(Optional.of("0")));
   }
 }

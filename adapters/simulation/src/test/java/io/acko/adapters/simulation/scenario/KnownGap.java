@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where a change is known to do something else than the pages say. An entry that is not true any
- * more fails the walk, so that it is taken out by whoever mends it.
+ * A known difference between a field's documented and actual effect. The test fails for an obsolete
+ * entry.
  *
- * @param leaves what the names of the leaves begin with
- * @param seen what is seen of a change of each
+ * @param leaves the prefix of the field names
+ * @param seen the actual effect
  */
 record KnownGap(String leaves, Seen seen, String reason) {
 
@@ -20,7 +20,7 @@ record KnownGap(String leaves, Seen seen, String reason) {
                   new KnownGap(
                       "cluster.spec.storage.localStorageClasses",
                       Seen.NOTHING,
-                      "it is read with deleteLocalStorageOnRestart, which is walked with it")),
+                      "only used with deleteLocalStorageOnRestart, which is tested together with it")),
               Stream.of(
                   new KnownGap(
                       "cluster.spec.overrides.aerospikeConfig.network.heartbeat.mode",
@@ -38,14 +38,14 @@ record KnownGap(String leaves, Seen seen, String reason) {
         new KnownGap(
             storage + "volumes[].source.persistentVolume.size",
             Seen.REFUSED,
-            "only a larger one is live; that a smaller one is refused is in its description"),
+            "only an increase is applied; the description documents that a decrease is "
+                + "rejected"),
         new KnownGap(
             storage + "cleanupThreads",
             Seen.NOTHING,
-            "simulated volumes are emptied at once, however many they are"));
+            "simulated volumes are initialized instantly"));
   }
 
-  /** Whether it is about what was seen. */
   boolean covers(Walk.Walked walked) {
     return walked.variation().leaf().name().startsWith(leaves) && walked.seen() == seen;
   }

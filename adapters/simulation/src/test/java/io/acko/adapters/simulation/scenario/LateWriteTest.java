@@ -12,50 +12,52 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A leader stands still just before it takes a pod, and the next has other plans (ADR 0047). */
+/**
+ * A leader is paused just before evicting a pod, and its successor has a different plan (ADR 0047).
+ */
 class LateWriteTest {
 
-  private static final Duration LONG_ENOUGH = Duration.ofMinutes(10);
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(10);
 
-  private final SimulationEnvironment stage =
+  private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(3), 300, MeshSettings.slow());
-  private final OracleSet jury = new OracleSet(stage);
-  private final ClientLoad load = new ClientLoad(stage);
-  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+  private final OracleSet oracles = new OracleSet(env);
+  private final ClientLoad load = new ClientLoad(env);
+  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
 
   @ParameterizedTest
   @ValueSource(ints = {16, 20, 25, 30, 60})
-  void itsWriteTakesNoSecondPodWheneverItArrives(int secondsLate) {
-    stage.operator().start();
+  void delayedWriteNeverDisruptsSecondPod(int secondsLate) {
+    env.operator().start();
     want(15_000);
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
     load.begin();
     want(16_000);
     runUntilTheSecondPodIsAboutToGo();
 
-    stage.operator().overtakeAfter(Duration.ofSeconds(15), Duration.ofSeconds(secondsLate));
+    env.operator().overtakeAfter(Duration.ofSeconds(15), Duration.ofSeconds(secondsLate));
     want(17_000);
-    stage.world().run(LONG_ENOUGH.multipliedBy(4));
+    env.world().run(SETTLE_TIME.multipliedBy(4));
 
     acknowledged.requireAll();
-    jury.requireSettings(stage);
-    assertThat(jury.findings().all()).isEmpty();
+    oracles.requireSettings(env);
+    assertThat(oracles.findings().all()).isEmpty();
   }
 
   private void runUntilTheSecondPodIsAboutToGo() {
     BooleanSupplier about =
         () ->
-            stage.operator().decided().stream()
+            env.operator().decided().stream()
                 .anyMatch(
                     call ->
                         call instanceof PortRequest.Write(var _, Step.RestartPod step)
                             && step.pod().equals("demo-0-1"));
-    stage.world().runUntil(about::getAsBoolean, LONG_ENOUGH);
+    env.world().runUntil(about::getAsBoolean, SETTLE_TIME);
     assertThat(about.getAsBoolean()).isTrue();
   }
 
   private void want(int files) {
-    stage.user().sheet().size(3).files(files);
-    stage.user().applySheet();
+    env.user().sheet().size(3).files(files);
+    env.user().applySheet();
   }
 }

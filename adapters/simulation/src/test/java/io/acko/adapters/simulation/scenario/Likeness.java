@@ -8,21 +8,20 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 
-/** What is there, without identities, versions, times, claims and what was only told. */
+/** A comparable snapshot without UIDs, versions, times, PVCs and events. */
 final class Likeness {
   private static final List<String> LEFT_OUT = List.of(Kinds.EVENT, Kinds.CLAIM);
 
   private Likeness() {}
 
-  /** One line for each object, sorted. */
-  static List<String> of(SimulationEnvironment stage) {
-    return stage.kubernetes().store().everything().stream()
+  static List<String> of(SimulationEnvironment env) {
+    return env.kubernetes().store().everything().stream()
         .filter(object -> !LEFT_OUT.contains(object.key().kind()))
         .map(Likeness::line)
         .toList();
   }
 
-  /** Where two begin to differ. */
+  /** Describes the first difference. */
   static String difference(List<String> one, List<String> other) {
     String before = String.join("\n", one);
     String after = String.join("\n", other);
@@ -40,18 +39,18 @@ final class Likeness {
   private static String line(StoredObject object) {
     String content =
         object.key().kind().equals(Kinds.POD)
-            ? wish(object) + object.pod().ready()
+            ? hashes(object) + object.pod().ready()
             : JsonPrinter.print(EndState.withoutVersions(withoutEmptied(object)));
     return object.key() + " " + content + " " + status(object.clusterStatus());
   }
 
-  /** What the user wants of a pod; one that left a listed node is of another revision for ever. */
-  private static String wish(StoredObject pod) {
+  /** Compares hashes, since a pod moved off a blocked node keeps a different revision. */
+  private static String hashes(StoredObject pod) {
     return pod.annotation(ObjectNames.CONFIG_HASH).orElse("")
         + pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("");
   }
 
-  /** An annotation that came and went leaves an empty map behind; a finalizer stays (ADR 0038). */
+  /** Ignores empty annotation maps and finalizers, which remain after a revert (ADR 0038). */
   private static JsonObject withoutEmptied(StoredObject object) {
     JsonObject metadata = object.metadata().without("finalizers");
     return metadata.map("annotations").isEmpty()

@@ -13,17 +13,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Does things by hand at times of its own, never within a pass that is deciding. */
+/** Makes random manual changes between reconciles. */
 final class Meddler {
   private static final Duration FIRST = Duration.ofMinutes(4);
   private static final Duration LAST = Duration.ofMinutes(19);
-  private static final Duration AGAIN = Duration.ofMillis(700);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(700);
   private static final int MOST_DEEDS = 5;
   private static final int MOST_TRIES = 400;
 
-  private final SimulationEnvironment stage;
-  private final RandomStream chance;
-  private final TrueClusterHealth wholeness;
+  private final SimulationEnvironment env;
+  private final RandomStream random;
+  private final TrueClusterHealth health;
   private final ReconcileInProgress pass;
 
   private enum Deed {
@@ -40,107 +40,105 @@ final class Meddler {
     ALL_AT_ONCE
   }
 
-  private Meddler(SimulationEnvironment stage) {
-    this.stage = stage;
-    this.chance = stage.world().seed().stream("meddler");
-    this.wholeness = new TrueClusterHealth(stage);
-    this.pass = new ReconcileInProgress(stage.operator());
+  private Meddler(SimulationEnvironment env) {
+    this.env = env;
+    this.random = env.world().seed().stream("meddler");
+    this.health = new TrueClusterHealth(env);
+    this.pass = new ReconcileInProgress(env.operator());
   }
 
-  static void meddle(SimulationEnvironment stage) {
-    Meddler meddler = new Meddler(stage);
-    int deeds = 1 + meddler.chance.below(MOST_DEEDS);
-    for (int i = 0; i < deeds; i++) {
-      Deed deed = Deed.values()[meddler.chance.below(Deed.values().length)];
-      Duration when = meddler.chance.between(FIRST, LAST);
-      stage.world().after(when, () -> meddler.come(deed, MOST_TRIES));
+  static void meddle(SimulationEnvironment env) {
+    Meddler meddler = new Meddler(env);
+    int actions = 1 + meddler.random.below(MOST_DEEDS);
+    for (int i = 0; i < actions; i++) {
+      Deed action = Deed.values()[meddler.random.below(Deed.values().length)];
+      Duration when = meddler.random.between(FIRST, LAST);
+      env.world().after(when, () -> meddler.come(action, MOST_TRIES));
     }
   }
 
-  private void come(Deed deed, int tries) {
+  private void come(Deed action, int tries) {
     if (tries == 0) {
       return;
     }
-    if (pass.holds() || !isPossible(deed)) {
-      stage.world().after(AGAIN, () -> come(deed, tries - 1));
+    if (pass.holds() || !isPossible(action)) {
+      env.world().after(RETRY_DELAY, () -> come(action, tries - 1));
       return;
     }
-    stage.world().note("meddler", "deed", deed.name());
-    act(deed);
+    env.world().note("meddler", "deed", action.name());
+    act(action);
   }
 
-  /** What would cost records whoever did it is left alone while the cluster is not whole. */
-  private boolean isPossible(Deed deed) {
-    return switch (deed) {
-      case SCALE_DOWN -> wholeness.holds() && !sets().isEmpty();
-      case DELETE_DURING_CONFIRMATION -> wholeness.holds() && isAnnounced();
+  /** Changes that would lose data in an unstable cluster wait until it is stable. */
+  private boolean isPossible(Deed action) {
+    return switch (action) {
+      case SCALE_DOWN -> health.holds() && !sets().isEmpty();
+      case DELETE_DURING_CONFIRMATION -> health.holds() && isAnnounced();
       case SCALE_UP, UNLABEL_STATEFULSET -> !sets().isEmpty();
-      case STRIP_POD -> !stage.user().pods().isEmpty();
+      case STRIP_POD -> !env.user().pods().isEmpty();
       case WIPE_STATUS,
           SAME_OPERATION_AGAIN,
           DELETE_PDB,
           DELETE_CONFIG,
           CHANGE_REPLICATION_AND_SIZE,
           ALL_AT_ONCE ->
-          stage.user().cluster().isPresent();
+          env.user().cluster().isPresent();
     };
   }
 
   private boolean isAnnounced() {
-    return stage
-        .user()
+    return env.user()
         .cluster()
         .filter(one -> one.clusterStatus().ledger().disruption().current().isPresent())
         .isPresent();
   }
 
-  private void act(Deed deed) {
-    switch (deed) {
+  private void act(Deed action) {
+    switch (action) {
       case SCALE_UP -> scale(1);
       case SCALE_DOWN -> scale(-1);
       case WIPE_STATUS -> wipeStatus();
-      case STRIP_POD -> editMetadata(any(stage.user().pods()).key(), "annotations");
+      case STRIP_POD -> editMetadata(any(env.user().pods()).key(), "annotations");
       case DELETE_DURING_CONFIRMATION ->
-          stage.user().delete(Kinds.POD, any(stage.user().pods()).key().name());
+          env.user().delete(Kinds.POD, any(env.user().pods()).key().name());
       case SAME_OPERATION_AGAIN -> {
-        sheet().operation(chance.happens(0.5) ? "PodRestart" : "WarmRestart", "same");
-        stage.user().applySheet();
+        sheet().operation(random.happens(0.5) ? "PodRestart" : "WarmRestart", "same");
+        env.user().applySheet();
       }
-      case DELETE_PDB -> stage.user().delete("PodDisruptionBudget", "demo-pdb");
-      case DELETE_CONFIG -> stage.user().delete("ConfigMap", "demo-0-config");
+      case DELETE_PDB -> env.user().delete("PodDisruptionBudget", "demo-pdb");
+      case DELETE_CONFIG -> env.user().delete("ConfigMap", "demo-0-config");
       case UNLABEL_STATEFULSET -> editMetadata(any(sets()).key(), "labels");
       case CHANGE_REPLICATION_AND_SIZE -> {
-        sheet().copies(sheet().copies() == 2 ? 3 : 2).size(2 + chance.below(4));
-        stage.user().applySheet();
+        sheet().copies(sheet().copies() == 2 ? 3 : 2).size(2 + random.below(4));
+        env.user().applySheet();
       }
       case ALL_AT_ONCE -> {
         sheet()
-            .copies(2 + chance.below(2))
-            .size(2 + chance.below(4))
-            .racks(chance.below(4))
-            .files(20_000 + chance.below(100))
-            .image("aerospike:ce-8.1.2." + chance.below(3));
-        stage.user().applySheet();
+            .copies(2 + random.below(2))
+            .size(2 + random.below(4))
+            .racks(random.below(4))
+            .files(20_000 + random.below(100))
+            .image("aerospike:ce-8.1.2." + random.below(3));
+        env.user().applySheet();
       }
     }
   }
 
   private SpecBuilder sheet() {
-    return stage.user().sheet();
+    return env.user().sheet();
   }
 
   private StoredObject any(List<StoredObject> all) {
-    return all.get(chance.below(all.size()));
+    return all.get(random.below(all.size()));
   }
 
   private List<StoredObject> sets() {
-    return List.copyOf(stage.kubernetes().store().list(Kinds.STATEFUL_SET));
+    return List.copyOf(env.kubernetes().store().list(Kinds.STATEFUL_SET));
   }
 
   private void wipeStatus() {
     var _ =
-        stage
-            .kubernetes()
+        env.kubernetes()
             .store()
             .updateStatus(
                 StoreWriter.USER,
@@ -166,6 +164,6 @@ final class Meddler {
   }
 
   private void edit(ObjectKey key, UnaryOperator<JsonObject> change) {
-    var _ = stage.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change);
+    var _ = env.kubernetes().store().edit(StoreWriter.USER, key, WriteCondition.ANY, change);
   }
 }

@@ -10,12 +10,9 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A person works by hand on a cluster in use while its operator does, and knows nothing of what
- * that is about: scales a StatefulSet, wipes the status, strips a pod, deletes a pod between the
- * gate's two looks.
+ * Manual interventions under load, such as scaling a StatefulSet or clearing the status.
  *
- * <p>{@code -Dmeddlings=1000} plays more; {@code -Dmeddling=7} plays one again with its whole
- * trace.
+ * <p>{@code -Dmeddlings=1000} runs more seeds; {@code -Dmeddling=7} replays one with its trace.
  */
 @Tag("slow")
 class MeddlingTest {
@@ -26,7 +23,7 @@ class MeddlingTest {
   @Test
   @DisabledIfSystemProperty(named = "meddling", matches = ".+")
   @Tag("B123")
-  void nothingIsLostAndAllComesToRestWhateverAPersonDoesByHand() {
+  void convergesWithoutDataLoss() {
     List<String> broken =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
@@ -39,7 +36,7 @@ class MeddlingTest {
 
   @Test
   @EnabledIfSystemProperty(named = "meddling", matches = ".+")
-  void oneAgain() {
+  void replaysOneSeed() {
     SimulationResult outcome =
         Simulation.run(
             Scenario.promise(Long.getLong("meddling")).with(Meddler::meddle), WHOLE_TRACE);

@@ -29,15 +29,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Faults in how an operator judges and acts, planted into the one that plays on a stage. */
+/** Injected bugs in the operator's safety logic. */
 final class Misdeeds {
   private Misdeeds() {}
 
   private static Disturbance planted(Function<SimulationEnvironment, InjectedBug> fault) {
-    return stage -> stage.operator().sabotage(fault.apply(stage));
+    return env -> env.operator().sabotage(fault.apply(env));
   }
 
-  /** Whatever servers say, all is well, at the first look and at once. */
+  /** Reports every node as stable and skips the confirmation delay. */
   static Disturbance gateSkipped() {
     return planted(
         _ ->
@@ -48,15 +48,15 @@ final class Misdeeds {
               }
 
               @Override
-              public PortResponse heard(PortRequest call, PortResponse answer) {
-                return answer instanceof PortResponse.Probed(var nodes)
-                    ? new PortResponse.Probed(praised(nodes))
-                    : answer;
+              public PortResponse heard(PortRequest call, PortResponse response) {
+                return response instanceof PortResponse.Probed(var nodes)
+                    ? new PortResponse.Probed(allStable(nodes))
+                    : response;
               }
             });
   }
 
-  private static SortedMap<String, Reading<AerospikeNodeInfo>> praised(
+  private static SortedMap<String, Reading<AerospikeNodeInfo>> allStable(
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     String key = oneKey(nodes);
     SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
@@ -64,7 +64,7 @@ final class Misdeeds {
     return all;
   }
 
-  /** Who has answered is taken for a member of one whole cluster, whatever it said of that. */
+  /** Reports every responding node as a member of one complete cluster. */
   static SortedMap<String, Reading<AerospikeNodeInfo>> joined(
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes, String key) {
     SortedMap<String, Reading<AerospikeNodeInfo>> all = new TreeMap<>();
@@ -113,7 +113,6 @@ final class Misdeeds {
         node.namespaces().map(namespaces -> everywhere(namespaces, size)));
   }
 
-  /** Namespaces as they would be told if all servers were in one cluster. */
   private static SortedMap<String, ObservedNamespace> everywhere(
       SortedMap<String, ObservedNamespace> namespaces, int size) {
     SortedMap<String, ObservedNamespace> all = new TreeMap<>();
@@ -134,19 +133,19 @@ final class Misdeeds {
     return all;
   }
 
-  /** What is announced is said to have been announced a minute ago. */
+  /** Backdates the pending disruption by a minute. */
   static Disturbance secondLookSkipped() {
     return planted(_ -> atOnce());
   }
 
   static InjectedBug atOnce() {
     return remembering(
-        ledger ->
-            ledger
+        operatorState ->
+            operatorState
                 .disruption()
                 .current()
-                .map(one -> ledger.withDisruption(state -> state.withCurrent(older(one))))
-                .orElse(ledger));
+                .map(one -> operatorState.withDisruption(state -> state.withCurrent(older(one))))
+                .orElse(operatorState));
   }
 
   private static PendingDisruption older(PendingDisruption one) {
@@ -158,7 +157,7 @@ final class Misdeeds {
         one.since().minus(Duration.ofMinutes(1)));
   }
 
-  /** Nothing is ever written down. */
+  /** Never persists the operator state. */
   static Disturbance ledgerForgotten() {
     return planted(_ -> remembering(_ -> OperatorState.EMPTY));
   }
@@ -168,29 +167,29 @@ final class Misdeeds {
         status -> with(status, status.breaker(), change.apply(status.ledger())));
   }
 
-  /** Whenever a pod was taken, another goes with it. */
+  /** Deletes a second pod with every restart. */
   static Disturbance twoAtOnce() {
     return planted(
-        stage ->
+        env ->
             new InjectedBug() {
               @Override
-              public PortResponse heard(PortRequest call, PortResponse answer) {
+              public PortResponse heard(PortRequest call, PortResponse response) {
                 if (call instanceof PortRequest.Write(var _, Step.RestartPod one)) {
-                  stage.user().pods().stream()
+                  env.user().pods().stream()
                       .filter(pod -> !pod.key().name().equals(one.pod()))
                       .findFirst()
-                      .ifPresent(pod -> take(stage, pod.key()));
+                      .ifPresent(pod -> take(env, pod.key()));
                 }
-                return answer;
+                return response;
               }
             });
   }
 
-  private static void take(SimulationEnvironment stage, ObjectKey pod) {
-    stage.kubernetes().store().delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY);
+  private static void take(SimulationEnvironment env, ObjectKey pod) {
+    env.kubernetes().store().delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY);
   }
 
-  /** A set loses two pods at once. */
+  /** Scales down by two pods at once. */
   static Disturbance twoFewer() {
     return planted(
         _ ->
@@ -213,12 +212,12 @@ final class Misdeeds {
             });
   }
 
-  /** Each process begins with a breaker that knows of nothing. */
+  /** Resets the breaker at every operator start. */
   static Disturbance breakerForgottenByNewProcesses() {
-    return stage -> {
+    return env -> {
       Newborn newborn = new Newborn();
-      stage.operator().watch(newborn);
-      stage.operator().sabotage(newborn);
+      env.operator().watch(newborn);
+      env.operator().sabotage(newborn);
     };
   }
 
@@ -231,8 +230,9 @@ final class Misdeeds {
     }
 
     @Override
-    public PortResponse heard(PortRequest call, PortResponse answer) {
-      if (young && answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
+    public PortResponse heard(PortRequest call, PortResponse response) {
+      if (young
+          && response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
         young = false;
         ClusterStatus status = view.resource().status();
         return new PortResponse.Sighted(
@@ -241,23 +241,23 @@ final class Misdeeds {
                     view.resource()
                         .withStatus(with(status, CircuitBreaker.NEW, status.ledger())))));
       }
-      return answer;
+      return response;
     }
   }
 
-  /** The next attempt comes at half the time. */
+  /** Halves the backoff. */
   static Disturbance impatient() {
     return planted(
-        stage ->
+        env ->
             Planted.publishing(
                 status ->
                     status.breaker().state() instanceof Closed closed && closed.failures() > 0
-                        ? with(status, sooner(stage, status.breaker(), closed), status.ledger())
+                        ? with(status, sooner(env, status.breaker(), closed), status.ledger())
                         : status));
   }
 
   private static CircuitBreaker sooner(
-      SimulationEnvironment stage, CircuitBreaker breaker, Closed closed) {
+      SimulationEnvironment env, CircuitBreaker breaker, Closed closed) {
     return new CircuitBreaker(
         new Closed(
             closed.failures(),
@@ -265,10 +265,9 @@ final class Misdeeds {
                 .nextAttempt()
                 .map(
                     next ->
-                        stage
-                            .world()
+                        env.world()
                             .now()
-                            .plus(Duration.between(stage.world().now(), next).dividedBy(2))),
+                            .plus(Duration.between(env.world().now(), next).dividedBy(2))),
             closed.told(),
             closed.message()),
         breaker.input(),
@@ -276,7 +275,7 @@ final class Misdeeds {
   }
 
   private static ClusterStatus with(
-      ClusterStatus status, CircuitBreaker breaker, OperatorState ledger) {
-    return Statuses.remembering(Statuses.showing(status, status.phase(), breaker), ledger);
+      ClusterStatus status, CircuitBreaker breaker, OperatorState operatorState) {
+    return Statuses.remembering(Statuses.showing(status, status.phase(), breaker), operatorState);
   }
 }

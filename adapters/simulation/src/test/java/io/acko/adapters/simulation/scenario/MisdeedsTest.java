@@ -17,32 +17,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * An operator that judges wrongly is found out by chance alone, within so many seeds.
- *
- * <p>One that takes a pod by its name only is not: its view has to be old and the server that it
- * asked a moment ago has to be of another pod, which the second look makes too rare to meet.
- */
+/** Checks that random seeds detect bugs in the safety logic. */
 @Tag("slow")
 class MisdeedsTest {
   private static final int SEEDS = Integer.getInteger("misdeeds", 100);
 
   private static Stream<Arguments> misdeeds() {
     return Stream.of(
-        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "LastReplicaOracle"),
-        inASlowRoll("gate skipped", Misdeeds::gateSkipped, "AvailabilityOracle"),
-        inUse("second look skipped", Misdeeds::secondLookSkipped, "ConfirmationOracle"),
+        inASlowRoll("safety checks skipped", Misdeeds::gateSkipped, "LastReplicaOracle"),
+        inASlowRoll("safety checks skipped", Misdeeds::gateSkipped, "AvailabilityOracle"),
+        inUse("confirmation skipped", Misdeeds::secondLookSkipped, "ConfirmationOracle"),
         misdeed(
-            "ledger forgotten",
+            "state not persisted",
             _ -> Scenario.basic().with(Misdeeds.ledgerForgotten()),
             "ConvergenceOracle"),
         during(Profile.ROLL, "two at once", Misdeeds::twoAtOnce, "OneDisruptionOracle"),
         during(Profile.SHRINK, "two fewer", Misdeeds::twoFewer, "OneDisruptionOracle"),
-        byChance("breaker forgotten", Misdeeds::breakerForgottenByNewProcesses, "PermanentFailureOracle"),
+        byChance(
+            "breaker forgotten",
+            Misdeeds::breakerForgottenByNewProcesses,
+            "PermanentFailureOracle"),
         byChance("impatient", Misdeeds::impatient, "TransientFailureOracle"));
   }
 
-  /** Pods are ready long before the records of the last one are back. */
+  /** Pods become ready long before migrations finish. */
   private static Arguments inASlowRoll(String name, Supplier<Disturbance> fault, String oracle) {
     return misdeed(
         name,
@@ -70,7 +68,7 @@ class MisdeedsTest {
 
   @ParameterizedTest(name = "{0} is found by {2}")
   @MethodSource("misdeeds")
-  void isFoundOut(String name, LongFunction<Scenario> scenario, String oracle) {
+  void isDetected(String name, LongFunction<Scenario> scenario, String oracle) {
     Set<String> found = new TreeSet<>();
     int seed = 0;
     while (!found.contains(oracle) && seed < SEEDS) {

@@ -20,44 +20,44 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Namespaces come and go by a roll, during which the servers do not have the same ones. */
+/** Adds and removes Aerospike namespaces with a rolling restart. */
 class NamespaceChangeTest {
-  private static final Duration LONG_ENOUGH = Duration.ofMinutes(15);
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(15);
 
-  private final SimulationEnvironment stage =
+  private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
-  private final OracleSet jury = new OracleSet(stage);
-  private final ClientLoad load = new ClientLoad(stage);
-  private final ClientLoad more = new ClientLoad(stage, "more", 20, Duration.ofSeconds(1), "more");
-  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+  private final OracleSet oracles = new OracleSet(env);
+  private final ClientLoad load = new ClientLoad(env);
+  private final ClientLoad more = new ClientLoad(env, "more", 20, Duration.ofSeconds(1), "more");
+  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
 
   @Test
-  void oneThatIsAddedKeepsWhatIsWrittenToItsFirstServerAlsoIfAnotherChangeComesBetween() {
+  void newNamespaceKeepsWritesDuringSecondChange() {
     begin("test");
     want("test", "more");
     more.begin();
-    stage.world().runUntil(() -> more.acknowledged() > 0, LONG_ENOUGH);
+    env.world().runUntil(() -> more.acknowledged() > 0, SETTLE_TIME);
     more.fill();
 
-    stage.user().sheet().image("aerospike:ce-8.1.2.0").size(3);
-    stage.user().applySheet();
+    env.user().sheet().image("aerospike:ce-8.1.2.0").size(3);
+    env.user().applySheet();
 
-    assertWhole();
+    assertHealthy();
     assertThat(more.client().acknowledged()).isGreaterThan(20);
     assertThat(more.client().lost()).isEmpty();
   }
 
   @Test
-  void othersEvictNobodyWhileOneServerAloneHasIt() {
+  void blocksEvictionsWhileOnlyOneNodeHasNamespace() {
     begin("test");
-    SpecBuilder sheet = stage.user().sheet().namespaces(List.of("test", "more"));
-    sheet.whole(sheet.spec().with("lifecycle", JsonObject.build().put("canary", true).build()));
-    stage.user().applySheet();
-    stage.world().run(LONG_ENOUGH);
+    SpecBuilder specBuilder = env.user().sheet().namespaces(List.of("test", "more"));
+    specBuilder.whole(
+        specBuilder.spec().with("lifecycle", JsonObject.build().put("canary", true).build()));
+    env.user().applySheet();
+    env.world().run(SETTLE_TIME);
 
     assertThat(
-            stage
-                .kubernetes()
+            env.kubernetes()
                 .store()
                 .list(ObjectKind.POD_DISRUPTION_BUDGET.kind())
                 .iterator()
@@ -68,97 +68,97 @@ class NamespaceChangeTest {
   }
 
   @Test
-  void oneWithoutRecordsGoesWithoutAQuestion() {
+  void removesEmptyNamespaceWithoutOverride() {
     begin("test", "more");
     want("test");
-    assertWhole();
+    assertHealthy();
   }
 
   @Test
-  void noPodIsTakenForAMistypedNameUntilItsRecordsAreGivenUp() {
+  void renamedNamespaceBlocksUntilDataLossIsAllowed() {
     begin("test", "more");
     more.fill();
     List<Uid> before = pods();
 
     want("test", "moer");
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason())
         .contains("namespace more may hold data but was removed from the spec");
-    for (StoredObject pod : stage.user().pods()) {
-      stage.user().delete(Kinds.POD, pod.key().name());
-      stage.world().run(LONG_ENOUGH);
+    for (StoredObject pod : env.user().pods()) {
+      env.user().delete(Kinds.POD, pod.key().name());
+      env.world().run(SETTLE_TIME);
     }
     assertThat(more.client().audit())
-        .as("whoever makes pods anew")
+        .as("records after manual pod deletions")
         .allMatch(Verdict.Kept.class::isInstance);
-    stage.user().annotate(DataLossOverride.ANNOTATION, "more");
-    assertWhole();
+    env.user().annotate(DataLossOverride.ANNOTATION, "more");
+    assertHealthy();
   }
 
   @Test
-  void itsOnlyServerIsNotRepairedAwayWhileOnlyItsProbeFails() {
+  void keepsUnreadyPodThatAloneHasNamespace() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
-    stage.kubernetes().decideFatesBy(PodBehavior.readyIf(_ -> answers.get()));
+    env.kubernetes().decideFatesBy(PodBehavior.readyIf(_ -> answers.get()));
     want("test", "more");
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
     List<Uid> before = pods();
 
-    stage.user().sheet().image("aerospike:ce-8.1.2.0");
-    stage.user().applySheet();
-    stage.world().run(LONG_ENOUGH);
+    env.user().sheet().image("aerospike:ce-8.1.2.0");
+    env.user().applySheet();
+    env.world().run(SETTLE_TIME);
 
     assertThat(pods()).isEqualTo(before);
     assertThat(status().phaseReason()).contains("namespace more has an unknown replication factor");
     answers.set(true);
-    assertWhole();
+    assertHealthy();
   }
 
   @Test
-  void aShrinkToOnePodDropsNoSecondCopyBeforeItHasAsked() {
+  void scaleDownToOneKeepsReplicasUntilAllowed() {
     begin("test");
     load.fill();
 
-    stage.user().sheet().size(1);
-    stage.user().applySheet();
-    stage.world().run(LONG_ENOUGH);
-    stage.user().delete(Kinds.POD, "demo-0-1");
-    stage.world().run(LONG_ENOUGH);
+    env.user().sheet().size(1);
+    env.user().applySheet();
+    env.world().run(SETTLE_TIME);
+    env.user().delete(Kinds.POD, "demo-0-1");
+    env.world().run(SETTLE_TIME);
 
     assertThat(status().phaseReason()).contains("replication factor 1 during a scale-down");
-    stage.user().sheet().size(4);
-    stage.user().applySheet();
-    assertWhole();
+    env.user().sheet().size(4);
+    env.user().applySheet();
+    assertHealthy();
   }
 
   private void begin(String... namespaces) {
-    stage.user().sheet().size(4);
-    stage.operator().start();
+    env.user().sheet().size(4);
+    env.operator().start();
     want(namespaces);
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
     load.begin();
   }
 
   private void want(String... namespaces) {
-    stage.user().sheet().namespaces(List.of(namespaces));
-    stage.user().applySheet();
+    env.user().sheet().namespaces(List.of(namespaces));
+    env.user().applySheet();
   }
 
   private List<Uid> pods() {
-    return stage.user().pods().stream().map(StoredObject::uid).toList();
+    return env.user().pods().stream().map(StoredObject::uid).toList();
   }
 
   private ClusterStatus status() {
-    return stage.user().cluster().orElseThrow().clusterStatus();
+    return env.user().cluster().orElseThrow().clusterStatus();
   }
 
-  private void assertWhole() {
-    stage.world().run(LONG_ENOUGH);
+  private void assertHealthy() {
+    env.world().run(SETTLE_TIME);
     assertThat(status().phase()).as(status().phaseReason()).contains(ClusterPhase.COMPLETED);
     acknowledged.requireAll();
-    jury.requireSettings(stage);
-    assertThat(jury.findings().all()).isEmpty();
+    oracles.requireSettings(env);
+    assertThat(oracles.findings().all()).isEmpty();
   }
 }

@@ -12,76 +12,76 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What random worlds do to hosts does befall the servers, and the status does not hide it. */
+/** Checks that injected faults affect the servers and show in the status. */
 class NodeFaultsTest {
-  private static final Duration LONG_ENOUGH = Duration.ofMinutes(10);
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(10);
 
-  private final SimulationEnvironment stage =
+  private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(5), 300, MeshSettings.laden());
-  private final NodeFaults hosts = new NodeFaults(stage);
+  private final NodeFaults hosts = new NodeFaults(env);
 
   @BeforeEach
   void aClusterRuns() {
-    stage.operator().start();
-    stage.user().applySheet();
-    stage.world().run(LONG_ENOUGH);
+    env.operator().start();
+    env.user().applySheet();
+    env.world().run(SETTLE_TIME);
   }
 
   @Test
-  void aServerThatIsCutOffIsAClusterByItselfUntilItIsHeardAgain() {
-    hosts.cutOff(first(), LONG_ENOUGH);
+  void isolatedServerFormsOwnCluster() {
+    hosts.cutOff(first(), SETTLE_TIME);
 
     meanwhile(() -> assertThat(statistics()).contains("cluster_size=1;"));
   }
 
   @Test
-  void aPodThatIsDeletedByForceMeetsItsOwnFormerServer() {
-    hosts.deleteByForce(first(), LONG_ENOUGH);
+  void forceDeletionDuplicatesNodeId() {
+    hosts.deleteByForce(first(), SETTLE_TIME);
 
     meanwhile(() -> assertThat(statistics()).contains("cluster_duplicate_nodes=AC"));
   }
 
   @Test
-  void aPodWaitsWhileNoHostHasRoom() {
-    hosts.leaveRoom(NodeCapacity.FULL, LONG_ENOUGH);
+  void podIsPendingWhileNodesAreFull() {
+    hosts.leaveRoom(NodeCapacity.FULL, SETTLE_TIME);
     hosts.drain(first());
 
     meanwhile(() -> assertThat(first().pod().node()).isEmpty());
   }
 
   @Test
-  void aPodOverTheQuotaIsMadeOnceThatIsRaised() {
-    int pods = stage.user().pods().size();
-    hosts.exhaustQuota(Kinds.POD, LONG_ENOUGH);
+  void podIsCreatedAfterQuotaIsRaised() {
+    int pods = env.user().pods().size();
+    hosts.exhaustQuota(Kinds.POD, SETTLE_TIME);
     hosts.drain(first());
 
-    meanwhile(() -> assertThat(stage.user().pods()).hasSize(pods - 1));
+    meanwhile(() -> assertThat(env.user().pods()).hasSize(pods - 1));
   }
 
   @Test
-  void aServerTellsOfItsSkewedClock() {
+  void serverReportsClockSkew() {
     hosts.skew(first(), Duration.ofSeconds(30));
 
     assertThat(statistics()).contains("cluster_clock_skew_ms=30000;");
   }
 
   private void meanwhile(Runnable check) {
-    stage.world().run(LONG_ENOUGH.dividedBy(2));
+    env.world().run(SETTLE_TIME.dividedBy(2));
     check.run();
     assertThat(phase()).isNotEqualTo(ClusterPhase.COMPLETED);
-    stage.world().run(LONG_ENOUGH);
+    env.world().run(SETTLE_TIME);
     assertThat(phase()).isEqualTo(ClusterPhase.COMPLETED);
   }
 
   private StoredObject first() {
-    return stage.user().pods().getFirst();
+    return env.user().pods().getFirst();
   }
 
   private String statistics() {
-    return stage.fabric().info(first().key(), "statistics").orElseThrow();
+    return env.fabric().info(first().key(), "statistics").orElseThrow();
   }
 
   private ClusterPhase phase() {
-    return stage.user().cluster().orElseThrow().clusterStatus().phase().orElseThrow();
+    return env.user().cluster().orElseThrow().clusterStatus().phase().orElseThrow();
   }
 }

@@ -23,30 +23,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The whole operator and operations on demand in a cluster that is written to. */
+/** On-demand restart operations under client writes. */
 @Tag("slow")
 class OperationTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final List<String> ALL = List.of("demo-0-0", "demo-0-1", "demo-0-2");
 
-  /** One life of a cluster of three whose user asks for an operation. */
+  /** A running cluster of three pods. */
   private static final class Course {
-    final SimulationEnvironment stage = new SimulationEnvironment(new Seed(11), 300);
-    final OracleSet jury = new OracleSet(stage);
-    final ClientLoad load = new ClientLoad(stage);
-    final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+    final SimulationEnvironment env = new SimulationEnvironment(new Seed(11), 300);
+    final OracleSet oracles = new OracleSet(env);
+    final ClientLoad load = new ClientLoad(env);
+    final DurabilityOracle acknowledged = oracles.judge(env, load.client());
     final List<String> made = new ArrayList<>();
     long begun;
 
     Course(CrashPlan crashes) {
-      stage.operator().crashBy(counting(crashes));
-      stage.user().sheet().size(3);
-      stage.operator().start();
-      stage.user().applySheet();
+      env.operator().crashBy(counting(crashes));
+      env.user().sheet().size(3);
+      env.operator().start();
+      env.user().applySheet();
       awaitCompleted();
       load.begin();
-      stage.world().run(Duration.ofMinutes(1));
-      stage.kubernetes().store().listen(this::changed);
+      env.world().run(Duration.ofMinutes(1));
+      env.kubernetes().store().listen(this::changed);
     }
 
     private CrashPlan counting(CrashPlan crashes) {
@@ -63,12 +63,12 @@ class OperationTest {
     }
 
     void ask(OperationKind kind, String id, String... pods) {
-      stage.user().sheet().operation(kind.text(), id, pods);
-      stage.user().applySheet();
+      env.user().sheet().operation(kind.text(), id, pods);
+      env.user().applySheet();
     }
 
     ClusterStatus status() {
-      return stage.user().cluster().orElseThrow().clusterStatus();
+      return env.user().cluster().orElseThrow().clusterStatus();
     }
 
     Optional<OperationState> run() {
@@ -77,62 +77,59 @@ class OperationTest {
 
     void awaitEnded(String id) {
       boolean met =
-          stage
-              .world()
+          env.world()
               .runUntil(
                   () -> run().filter(one -> one.id().equals(id) && !one.isUnderWay()).isPresent(),
-                  PATIENCE);
+                  TIMEOUT);
       assertThat(met).as("%s %s", status().phaseReason(), run()).isTrue();
       awaitCompleted();
     }
 
     void awaitCompleted() {
       boolean met =
-          stage
-              .world()
+          env.world()
               .runUntil(
                   () ->
-                      stage
-                          .user()
+                      env.user()
                           .cluster()
                           .flatMap(one -> one.clusterStatus().phase())
                           .equals(Optional.of(ClusterPhase.COMPLETED)),
-                  PATIENCE);
+                  TIMEOUT);
       assertThat(met).isTrue();
     }
 
-    /** Nothing more happens, nothing was lost, and nobody has anything to say against it. */
-    void assertQuietAndWhole() {
-      stage.world().run(Duration.ofMinutes(2));
-      long writes = stage.kubernetes().front().calls();
-      stage.world().run(Duration.ofMinutes(10));
-      assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
+    /** Requires no further writes, no data loss and no violations. */
+    void assertIdleAndHealthy() {
+      env.world().run(Duration.ofMinutes(2));
+      long writes = env.kubernetes().front().calls();
+      env.world().run(Duration.ofMinutes(10));
+      assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
       acknowledged.requireAll();
-      assertThat(jury.findings().all()).isEmpty();
+      assertThat(oracles.findings().all()).isEmpty();
     }
   }
 
   @ParameterizedTest
   @EnumSource
-  void everyPodIsMadeAnewOnceNothingIsLostAndThenItIsQuiet(OperationKind kind) {
+  void restartsEveryPodOnce(OperationKind kind) {
     Course course = new Course(CrashPlan.NEVER);
     course.ask(kind, "one");
     course.awaitEnded("one");
 
     assertThat(course.made).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
     assertThat(course.run().orElseThrow().stage()).isEqualTo(OperationState.Stage.COMPLETED);
-    course.assertQuietAndWhole();
+    course.assertIdleAndHealthy();
     assertThat(course.made).hasSize(3);
   }
 
   @Test
-  void anOperationThatIsGivenUpInItsMidstEndsWhereItIsAndAnotherMayFollow() {
+  void cancelledOperationStopsAndAllowsNext() {
     Course course = new Course(CrashPlan.NEVER);
     course.ask(OperationKind.POD_RESTART, "one");
-    course.stage.world().runUntil(() -> course.made.size() == 1, PATIENCE);
-    course.stage.user().sheet().withoutOperation();
-    course.stage.user().applySheet();
-    course.stage.world().run(Duration.ofMinutes(5));
+    course.env.world().runUntil(() -> course.made.size() == 1, TIMEOUT);
+    course.env.user().sheet().withoutOperation();
+    course.env.user().applySheet();
+    course.env.world().run(Duration.ofMinutes(5));
 
     assertThat(course.run()).isEmpty();
     assertThat(course.made).containsExactly("demo-0-2");
@@ -140,11 +137,11 @@ class OperationTest {
     course.ask(OperationKind.POD_RESTART, "two", "demo-0-0");
     course.awaitEnded("two");
     assertThat(course.made).containsExactly("demo-0-2", "demo-0-0");
-    course.assertQuietAndWhole();
+    course.assertIdleAndHealthy();
   }
 
   @Test
-  void theOperatorMayDieAtAnyWriteOfItAndNoPodIsTakenTwiceOrForgotten() {
+  void restartsEveryPodOnceDespiteCrashAtAnyWrite() {
     Course undisturbed = new Course(CrashPlan.NEVER);
     long before = undisturbed.begun;
     undisturbed.ask(OperationKind.POD_RESTART, "one");
@@ -160,15 +157,15 @@ class OperationTest {
                     CrashPlan.once(write, Moment.BEFORE), CrashPlan.once(write, Moment.AFTER)))
         .toList()
         .parallelStream()
-        .forEach(OperationTest::playsAlike);
+        .forEach(OperationTest::assertCompletes);
   }
 
-  private static void playsAlike(CrashPlan crashes) {
+  private static void assertCompletes(CrashPlan crashes) {
     Course course = new Course(crashes);
     course.ask(OperationKind.POD_RESTART, "one");
     course.awaitEnded("one");
     assertThat(course.made).containsExactlyInAnyOrderElementsOf(ALL);
     assertThat(course.run().orElseThrow().completed()).containsExactlyElementsOf(ALL);
-    course.assertQuietAndWhole();
+    course.assertIdleAndHealthy();
   }
 }

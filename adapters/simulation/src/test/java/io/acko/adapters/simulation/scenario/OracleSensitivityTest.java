@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every oracle can fail: a fault planted for it is found by it. */
+/** Checks that every oracle detects a bug injected for it. */
 @Tag("slow")
 class OracleSensitivityTest {
 
@@ -33,29 +33,29 @@ class OracleSensitivityTest {
   }
 
   @Test
-  void stabilityMissesAWriteThatIsOnlyClaimed() {
+  void detectsFakedWrite() {
     assertThat(found(Planted.claiming(Kinds.STATEFUL_SET))).contains("ConvergenceOracle");
   }
 
   @Test
-  void idempotenceSeesAWriteInTheQuiet() {
-    assertThat(found(stage -> Planted.touchEveryMinute(stage, Kinds.SERVICE, "demo")))
+  void detectsWriteWhileIdle() {
+    assertThat(found(env -> Planted.touchEveryMinute(env, Kinds.SERVICE, "demo")))
         .contains("IdempotenceOracle");
   }
 
   @Test
-  void permanenceSeesABreakerThatStaysClosed() {
+  void detectsBreakerThatNeverOpens() {
     assertThat(found(Planted.publishing(Planted::forgetful))).contains("PermanentFailureOracle");
   }
 
   @Test
-  void transienceSeesAFailureCountedTwice() {
+  void detectsFailureCountedTwice() {
     assertThat(found(Planted.publishing(Planted::countingDouble), failing(ApiFault.serverError())))
         .contains("TransientFailureOracle");
   }
 
   @Test
-  void transienceSeesALostRaceCounted() {
+  void detectsConflictCountedAsFailure() {
     assertThat(found(Planted.countingConflicts(), failing(ApiFault.conflict())))
         .contains("TransientFailureOracle");
     assertThat(found(InjectedBug.NONE, failing(ApiFault.conflict()))).isEmpty();
@@ -63,63 +63,62 @@ class OracleSensitivityTest {
 
   @Test
   @Tag("B083")
-  void exitSeesAChangeOfTheInputIgnored() {
+  void detectsIgnoredInputChange() {
     assertThat(found(Planted.blindToChanges())).contains("BreakerExitOracle");
   }
 
   @Test
-  void ownershipSeesAStrangersObjectChanged() {
+  void detectsWriteToForeignObject() {
     Disturbance meddler =
-        stage -> {
+        env -> {
           ObjectKey theirs =
               new ObjectKey(Kinds.SERVICE, SimulationEnvironment.CLUSTER.namespace(), "theirs");
-          stage.kubernetes().store().create(StoreWriter.USER, theirs, JsonObject.EMPTY);
-          Planted.touchEveryMinute(stage, Kinds.SERVICE, "theirs");
+          env.kubernetes().store().create(StoreWriter.USER, theirs, JsonObject.EMPTY);
+          Planted.touchEveryMinute(env, Kinds.SERVICE, "theirs");
         };
 
     assertThat(found(meddler)).contains("OwnershipOracle");
   }
 
   @Test
-  void economySeesAnOpeningToldTwice() {
+  void detectsDuplicateBreakerEvent() {
     assertThat(found(Planted.chatty())).contains("EventDedupOracle");
   }
 
   @Test
-  void panicIsSeen() {
+  void detectsException() {
     assertThat(found(Planted.nonsense())).contains("NoExceptionOracle");
   }
 
   @Test
-  void fencingSeesAWriteWithoutTheLease() {
+  void detectsWriteWithoutLease() {
     Disturbance meddler =
-        stage ->
-            stage
-                .world()
+        env ->
+            env.world()
                 .after(
                     Duration.ofMinutes(1),
                     () -> {
-                      stage.operator().lease().hold(false);
-                      Planted.touch(stage, Kinds.SERVICE, "demo");
-                      stage.operator().lease().hold(true);
+                      env.operator().lease().hold(false);
+                      Planted.touch(env, Kinds.SERVICE, "demo");
+                      env.operator().lease().hold(true);
                     });
 
     assertThat(found(meddler)).contains("FencingOracle");
   }
 
   @Test
-  void truthSeesACompletionThatIsNotThere() {
+  void detectsFalseCompletedPhase() {
     assertThat(found(Planted.publishing(Planted::boasting))).contains("StatusAccuracyOracle");
   }
 
   @Test
-  void truthSeesACompletionThatNoServerVouchedFor() {
-    Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
+  void detectsCompletedWithUnreachableNode() {
+    Disturbance mute = env -> env.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
     assertThat(found(Planted.believing(), mute)).contains("StatusAccuracyOracle");
   }
 
   @Test
-  void truthSeesAStatusGoBack() {
+  void detectsDecreasingObservedGeneration() {
     InjectedBug back =
         Planted.publishing(
             status -> status.observedGeneration() == 3 ? Statuses.observing(status, 1) : status);
@@ -127,26 +126,25 @@ class OracleSensitivityTest {
   }
 
   @Test
-  void oneAtATimeSeesTwoPodsTakenAtOnce() {
+  void detectsTwoConcurrentDisruptions() {
     Disturbance greedy =
-        stage -> stage.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(stage));
+        env -> env.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(env));
 
     assertThat(found(greedy)).contains("OneDisruptionOracle");
   }
 
   @Test
-  void silenceTakenForAYesIsSeen() {
-    Disturbance mute = stage -> stage.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
+  void detectsDisruptionWithUnknownNode() {
+    Disturbance mute = env -> env.fabric().mute(pod -> pod.key().name().equals("demo-0-1"));
 
     assertThat(found(Planted.believing(), mute)).contains("NoDisruptionOnUnknownOracle");
     assertThat(found(InjectedBug.NONE, mute)).doesNotContain("NoDisruptionOnUnknownOracle");
   }
 
-  /** Both nodes of two copies at once: whoever writes misses records, and nobody else does. */
   @Test
-  void theLastCopyOfARecordTakenIsSeen() {
+  void detectsLossOfLastReplica() {
     Disturbance greedy =
-        stage -> stage.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(stage));
+        env -> env.world().after(Duration.ofMinutes(3), () -> Planted.takeTwoPods(env));
     Set<String> found =
         LongStream.rangeClosed(1, 6)
             .mapToObj(seed -> Simulation.run(Scenario.promise(seed).with(greedy)))
@@ -158,23 +156,22 @@ class OracleSensitivityTest {
   }
 
   @Test
-  void theBudgetSeesAFloodOfWrites() {
+  void detectsExcessiveWrites() {
     Disturbance flood =
-        stage ->
+        env ->
             IntStream.range(0, 1_000)
                 .forEach(
                     i ->
-                        stage
-                            .world()
+                        env.world()
                             .after(
                                 Duration.ofMillis(60_000 + i),
-                                () -> Planted.touch(stage, Kinds.SERVICE, "demo")));
+                                () -> Planted.touch(env, Kinds.SERVICE, "demo")));
 
     assertThat(found(flood)).contains("ApiBudgetOracle");
   }
 
   @Test
-  void serversThatWereNeverToldOfASettingAreSeen() {
+  void detectsUnappliedRuntimeConfig() {
     InjectedBug untold =
         new InjectedBug() {
           @Override
@@ -186,16 +183,17 @@ class OracleSensitivityTest {
         };
 
     assertThat(
-            Simulation.run(Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE).with(untold))
+            Simulation.run(
+                    Scenario.change(1, Scenario.Profile.REPLICATION_FACTOR_CHANGE).with(untold))
                 .findings())
         .extracting(OracleViolation::oracle)
         .contains("RuntimeConfigOracle");
   }
 
-  /** One run in five goes there and back. */
+  /** Only one run in five includes the revert check. */
   @Test
-  void whatIsNotAsBeforeAfterTheWayBackIsSeen() {
-    Disturbance restless = stage -> Planted.touchEveryMinute(stage, Kinds.SERVICE, "demo");
+  void detectsDifferenceAfterRevert() {
+    Disturbance restless = env -> Planted.touchEveryMinute(env, Kinds.SERVICE, "demo");
 
     assertThat(
             LongStream.rangeClosed(1, 30)
@@ -206,19 +204,19 @@ class OracleSensitivityTest {
   }
 
   private static Disturbance failing(ApiFault how) {
-    return stage -> stage.refusals().refuse(Kinds.STATEFUL_SET, how, 3);
+    return env -> env.refusals().refuse(Kinds.STATEFUL_SET, how, 3);
   }
 
-  private static Set<String> found(InjectedBug planted) {
-    return found(planted, Disturbance.NONE);
+  private static Set<String> found(InjectedBug injected) {
+    return found(injected, Disturbance.NONE);
   }
 
   private static Set<String> found(Disturbance odd) {
     return found(InjectedBug.NONE, odd);
   }
 
-  private static Set<String> found(InjectedBug planted, Disturbance odd) {
-    return Simulation.run(Scenario.basic().with(planted).with(odd)).findings().stream()
+  private static Set<String> found(InjectedBug injected, Disturbance odd) {
+    return Simulation.run(Scenario.basic().with(injected).with(odd)).findings().stream()
         .map(OracleViolation::oracle)
         .collect(Collectors.toSet());
   }

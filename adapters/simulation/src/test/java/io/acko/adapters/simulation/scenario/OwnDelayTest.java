@@ -27,14 +27,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What a roll takes beside what its pods take to stop, start, join and move records, and beside the
- * time between the two looks of the gate: that is the operator's own delay.
+ * Measures the latency that the operator adds to a rolling restart, excluding pod startup,
+ * migrations and the confirmation delay.
  */
 @Tag("slow")
 class OwnDelayTest {
   private static final Duration MOST = Duration.ofSeconds(2);
   private static final Duration SAMPLE = Duration.ofMillis(50);
-  private static final Duration PATIENCE = Duration.ofMinutes(40);
+  private static final Duration TIMEOUT = Duration.ofMinutes(40);
   private static final int SEEDS = 12;
   private static final int FEW_PARTITIONS = 16;
 
@@ -45,14 +45,14 @@ class OwnDelayTest {
         arguments("minutes", new MeshSettings(FEW_PARTITIONS, new ClusteringTimings(true), slow)));
   }
 
-  @ParameterizedTest(name = "where records take {0} to move")
+  @ParameterizedTest(name = "with migrations that take {0}")
   @MethodSource("paces")
   void isLessThanTwoSecondsAPod(String pace, MeshSettings servers) {
     List<Duration> delays =
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
             .mapToObj(seed -> new SimulationEnvironment(new Seed(seed), 100, servers))
-            .flatMap(stage -> new Roll(stage).delays(_ -> {}).stream())
+            .flatMap(env -> new Roll(env).delays(_ -> {}).stream())
             .toList();
 
     System.out.println(
@@ -64,50 +64,49 @@ class OwnDelayTest {
     assertThat(delays).hasSize(4 * SEEDS).allMatch(one -> one.compareTo(MOST) < 0);
   }
 
-  /** That the test above can fail. */
+  /** Control for the test above. */
   @Test
-  void ofAnOperatorThatHearsLateIsSeen() {
-    SimulationEnvironment stage = new SimulationEnvironment(new Seed(1), 100);
+  void detectsLatencyFromDelayedWatches() {
+    SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100);
 
     assertThat(
-            new Roll(stage)
-                .delays(it -> it.kubernetes().watches().delayUpTo(Duration.ofSeconds(20))))
+            new Roll(env).delays(it -> it.kubernetes().watches().delayUpTo(Duration.ofSeconds(20))))
         .anyMatch(one -> one.compareTo(MOST) >= 0);
   }
 
-  /** A roll of three pods under a load. */
+  /** A rolling restart of three pods under load. */
   private static final class Roll {
-    private final SimulationEnvironment stage;
-    private final TrueClusterHealth wholeness;
+    private final SimulationEnvironment env;
+    private final TrueClusterHealth health;
     private final List<Duration> delays = new ArrayList<>();
-    private Optional<Instant> wholeSince = Optional.empty();
+    private Optional<Instant> stableSince = Optional.empty();
     private boolean rolling;
 
-    Roll(SimulationEnvironment stage) {
-      this.stage = stage;
-      this.wholeness = new TrueClusterHealth(stage);
-      stage.kubernetes().store().listen(this::changed);
+    Roll(SimulationEnvironment env) {
+      this.env = env;
+      this.health = new TrueClusterHealth(env);
+      env.kubernetes().store().listen(this::changed);
     }
 
-    /** Before each of the pods, and until the end is told. */
+    /** Returns the latency before each restart and before the Completed phase. */
     List<Duration> delays(Consumer<SimulationEnvironment> oddity) {
-      stage.operator().start();
-      stage.user().applySheet();
-      stage.world().runUntil(() -> isCompleted(), PATIENCE);
-      new ClientLoad(stage).begin();
-      stage.world().run(Duration.ofMinutes(2));
-      oddity.accept(stage);
-      stage.user().sheet().image("aerospike:ce-8.1.2.0");
-      stage.user().applySheet();
+      env.operator().start();
+      env.user().applySheet();
+      env.world().runUntil(() -> isCompleted(), TIMEOUT);
+      new ClientLoad(env).begin();
+      env.world().run(Duration.ofMinutes(2));
+      oddity.accept(env);
+      env.user().sheet().image("aerospike:ce-8.1.2.0");
+      env.user().applySheet();
       rolling = true;
       sample();
-      stage.world().runUntil(() -> !rolling, PATIENCE);
+      env.world().runUntil(() -> !rolling, TIMEOUT);
       return delays;
     }
 
     private void sample() {
-      wholeSince = wholeness.holds() ? wholeSince.or(() -> Optional.of(now())) : Optional.empty();
-      stage.world().after(SAMPLE, this::sample);
+      stableSince = health.holds() ? stableSince.or(() -> Optional.of(now())) : Optional.empty();
+      env.world().after(SAMPLE, this::sample);
     }
 
     private void changed(StoreChange change) {
@@ -117,28 +116,27 @@ class OwnDelayTest {
               && change.after().terminating()
               && !change.before().terminating();
       if (rolling && taken) {
-        delays.add(whole().minus(ReconcileDelays.DEFAULT.stabilityWindow()));
+        delays.add(stableFor().minus(ReconcileDelays.DEFAULT.stabilityWindow()));
       } else if (rolling && delays.size() == 3 && change.isOf(Kinds.CLUSTER) && isCompleted()) {
-        delays.add(whole());
+        delays.add(stableFor());
         rolling = false;
       }
     }
 
-    /** For how long nothing has been amiss with the cluster. */
-    private Duration whole() {
-      return Duration.between(wholeSince.orElseGet(this::now), now());
+    /** Returns how long the cluster has been stable. */
+    private Duration stableFor() {
+      return Duration.between(stableSince.orElseGet(this::now), now());
     }
 
     private boolean isCompleted() {
-      return stage
-          .user()
+      return env.user()
           .cluster()
           .flatMap(cluster -> cluster.clusterStatus().phase())
           .equals(Optional.of(ClusterPhase.COMPLETED));
     }
 
     private Instant now() {
-      return stage.world().now();
+      return env.world().now();
     }
   }
 }

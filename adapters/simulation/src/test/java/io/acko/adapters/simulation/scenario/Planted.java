@@ -31,11 +31,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Faults to be planted into an operator. */
+/** Bugs to inject into the operator. */
 final class Planted {
   private Planted() {}
 
-  /** Writes of one kind are claimed and not made. */
+  /** Reports writes of one kind as successful without performing them. */
   static InjectedBug claiming(String kind) {
     return new InjectedBug() {
       @Override
@@ -48,7 +48,7 @@ final class Planted {
     };
   }
 
-  /** Another status is written than the core composed. */
+  /** Modifies the status before it is written. */
   static InjectedBug publishing(UnaryOperator<ClusterStatus> change) {
     return new InjectedBug() {
       @Override
@@ -60,7 +60,6 @@ final class Planted {
     };
   }
 
-  /** The breaker is never written as open. */
   static ClusterStatus forgetful(ClusterStatus status) {
     CircuitBreaker breaker = status.breaker();
     return breaker.state() instanceof Open
@@ -71,7 +70,6 @@ final class Planted {
         : status;
   }
 
-  /** Each failure counts twice. */
   static ClusterStatus countingDouble(ClusterStatus status) {
     CircuitBreaker breaker = status.breaker();
     return breaker.state() instanceof Closed closed && closed.failures() > 0
@@ -90,27 +88,27 @@ final class Planted {
     return with(status, Optional.of(ClusterPhase.COMPLETED), status.breaker());
   }
 
-  /** A lost race is taken for a failure. */
+  /** Counts a write conflict as a failure. */
   static InjectedBug countingConflicts() {
     return new InjectedBug() {
       @Override
-      public PortResponse heard(PortRequest call, PortResponse answer) {
+      public PortResponse heard(PortRequest call, PortResponse response) {
         return call instanceof PortRequest.Write
-                && answer instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
+                && response instanceof PortResponse.Ran(StepOutcome.Conflict(String why))
             ? new PortResponse.Ran(new StepOutcome.Failed(new Failure.Unexpected(why)))
-            : answer;
+            : response;
       }
     };
   }
 
-  /** Neither a new generation nor an annotation is seen. */
+  /** Hides new generations and annotations. */
   static InjectedBug blindToChanges() {
     return new InjectedBug() {
       @Override
-      public PortResponse heard(PortRequest call, PortResponse answer) {
-        return answer instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))
+      public PortResponse heard(PortRequest call, PortResponse response) {
+        return response instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))
             ? new PortResponse.Sighted(new ReadResult.Found<>(blinded(view)))
-            : answer;
+            : response;
       }
     };
   }
@@ -134,51 +132,48 @@ final class Planted {
         .withNodes(view.aerospike().nodes());
   }
 
-  /** Everything is told as one more opening. */
+  /** Emits every event as a new breaker opening. */
   static InjectedBug chatty() {
     return new InjectedBug() {
       private int tellings;
 
       @Override
       public PortRequest asked(PortRequest call) {
-        return call instanceof PortRequest.Tell(var about, var notice)
+        return call instanceof PortRequest.Tell(var about, var event)
             ? new PortRequest.Tell(
                 about,
                 new ClusterEvent(
-                    notice.severity(), "PermanentError", notice.message(), "told " + tellings++))
+                    event.severity(), "PermanentError", event.message(), "told " + tellings++))
             : call;
       }
     };
   }
 
-  /** What is seen makes no sense to the pass. */
+  /** Returns the wrong response type, which causes an exception. */
   static InjectedBug nonsense() {
     return new InjectedBug() {
       @Override
-      public PortResponse heard(PortRequest call, PortResponse answer) {
+      public PortResponse heard(PortRequest call, PortResponse response) {
         return call instanceof PortRequest.Observe
             ? new PortResponse.Ran(new StepOutcome.Unchanged())
-            : answer;
+            : response;
       }
     };
   }
 
-  /** What a server leaves open is taken for good. */
+  /** Treats unknown nodes as healthy. */
   static InjectedBug believing() {
     return new InjectedBug() {
       @Override
-      public PortResponse heard(PortRequest call, PortResponse answer) {
-        return answer instanceof PortResponse.Probed(var nodes)
+      public PortResponse heard(PortRequest call, PortResponse response) {
+        return response instanceof PortResponse.Probed(var nodes)
             ? new PortResponse.Probed(believed(nodes))
-            : answer;
+            : response;
       }
     };
   }
 
-  /**
-   * Who says nothing is heard as saying what another says, but for its name: two servers of one
-   * name are seen by a rule of their own.
-   */
+  /** Copies a healthy node's response, with a distinct node ID to pass the duplicate check. */
   private static SortedMap<String, Reading<AerospikeNodeInfo>> believed(
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     SortedMap<String, Reading<AerospikeNodeInfo>> heard = new TreeMap<>(nodes);
@@ -205,42 +200,37 @@ final class Planted {
         node.namespaces());
   }
 
-  /** Takes two pods as the operator takes one. */
-  static void takeTwoPods(SimulationEnvironment stage) {
-    stage.user().pods().stream()
+  static void takeTwoPods(SimulationEnvironment env) {
+    env.user().pods().stream()
         .limit(2)
         .forEach(
             pod ->
-                stage
-                    .kubernetes()
+                env.kubernetes()
                     .store()
                     .delete(StoreWriter.OPERATOR, pod.key(), WriteCondition.ANY));
   }
 
-  /** Writes as the operator writes, once a minute, to one object. */
-  static void touchEveryMinute(SimulationEnvironment stage, String kind, String name) {
-    stage
-        .world()
+  /** Patches an object as the operator once a minute. */
+  static void touchEveryMinute(SimulationEnvironment env, String kind, String name) {
+    env.world()
         .after(
             Duration.ofMinutes(1),
             () -> {
-              touch(stage, kind, name);
-              touchEveryMinute(stage, kind, name);
+              touch(env, kind, name);
+              touchEveryMinute(env, kind, name);
             });
   }
 
-  static void touch(SimulationEnvironment stage, String kind, String name) {
+  static void touch(SimulationEnvironment env, String kind, String name) {
     ObjectKey key = new ObjectKey(kind, SimulationEnvironment.CLUSTER.namespace(), name);
-    JsonValue moment = JsonValue.of(stage.world().now().toString());
-    stage
-        .kubernetes()
+    JsonValue moment = JsonValue.of(env.world().now().toString());
+    env.kubernetes()
         .front()
         .write(
             Verb.PATCH,
             key,
             () ->
-                stage
-                    .kubernetes()
+                env.kubernetes()
                     .store()
                     .edit(
                         StoreWriter.OPERATOR,

@@ -6,10 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The faults that an operator of this kind is most likely to have, each to be planted and found.
- *
- * <p>They are the measure of what the oracles are worth: one that is not found by chance alone
- * would not be found either if somebody put it there without knowing.
+ * Typical operator bugs that random seeds must detect. They measure the strength of the oracles.
  */
 enum PlantedFault {
   PRECONDITION_SKIPPED(Plants::preconditionSkipped, "FencingOracle"),
@@ -35,12 +32,12 @@ enum PlantedFault {
     this.finders = Set.of(finders);
   }
 
-  /** The fault, fresh: one that remembers must not remember another run. */
+  /** Returns a new instance, since a bug may have state. */
   Disturbance plant() {
     return planting.get();
   }
 
-  /** The oracles whose statement it breaks; any one of them is enough. */
+  /** The oracles of which at least one must detect the bug. */
   Set<String> finders() {
     return finders;
   }

@@ -14,10 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The canary of the whole simulation: whichever of the twelve faults the operator has, chance and
- * the oracles find it, and without one they find nothing.
- */
+/** Checks that random seeds detect each injected bug, and report nothing without one. */
 @Tag("slow")
 class PlantedFaultsTest {
   private static final int MOST_SEEDS = 2_000;
@@ -42,7 +39,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  void nothingIsFoundWithoutAPlant() {
+  void reportsNothingWithoutInjectedBug() {
     List<String> found =
         IntStream.range(0, SEEDS_WITHOUT)
             .parallel()
@@ -54,7 +51,7 @@ class PlantedFaultsTest {
     assertThat(found).isEmpty();
   }
 
-  /** By turns a cluster on which everything happens and one in use of which nothing may be lost. */
+  /** Alternates between the swarm and durability profiles. */
   private static Scenario scenario(int run) {
     long seed = 1 + run / 2;
     return run % 2 == 0 ? Scenario.of(seed) : Scenario.promise(seed);

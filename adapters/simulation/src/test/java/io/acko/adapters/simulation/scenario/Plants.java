@@ -31,45 +31,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Faults in how an operator writes, waits and tells, to be planted into the one on a stage. */
+/** Injected bugs in the operator's writes, backoff and events. */
 final class Plants {
   private Plants() {}
 
   private static Disturbance planted(Function<SimulationEnvironment, InjectedBug> fault) {
-    return stage -> stage.operator().sabotage(fault.apply(stage));
+    return env -> env.operator().sabotage(fault.apply(env));
   }
 
-  /** A pod is taken by its name, whichever it is by then. */
+  /** Evicts a pod without preconditions. */
   static Disturbance preconditionSkipped() {
     return planted(
-        stage ->
+        env ->
             new InjectedBug() {
               @Override
               public Optional<PortResponse> madeUp(PortRequest call) {
                 return call instanceof PortRequest.Write(var owner, Step.RestartPod one)
-                    ? Optional.of(
-                        evicted(stage, ObjectKey.of(owner.key().namespace(), one.target())))
+                    ? Optional.of(evicted(env, ObjectKey.of(owner.key().namespace(), one.target())))
                     : Optional.empty();
               }
             });
   }
 
-  private static PortResponse evicted(SimulationEnvironment stage, ObjectKey pod) {
-    WriteResponse answer =
-        stage
-            .kubernetes()
+  private static PortResponse evicted(SimulationEnvironment env, ObjectKey pod) {
+    WriteResponse response =
+        env.kubernetes()
             .front()
             .write(
                 Verb.DELETE,
                 pod,
                 WriteCondition.ANY,
                 () ->
-                    new EvictionApi(stage.kubernetes().store())
+                    new EvictionApi(env.kubernetes().store())
                         .evict(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
     return new PortResponse.Ran(
-        answer instanceof WriteResponse.Accepted(StoredObject object, var _)
+        response instanceof WriteResponse.Accepted(StoredObject object, var _)
             ? new StepOutcome.Done(object.resourceVersion())
-            : new StepOutcome.Conflict(answer.toString()));
+            : new StepOutcome.Conflict(response.toString()));
   }
 
   static Disturbance conflictCounted() {
@@ -84,14 +82,14 @@ final class Plants {
     return planted(_ -> Planted.blindToChanges());
   }
 
-  /** A wait may be as much longer as it likes. */
+  /** Extends the backoff beyond the jitter limit. */
   static Disturbance jitterWithoutBound() {
     return planted(
-        stage ->
+        env ->
             Planted.publishing(
                 status ->
                     status.breaker().state() instanceof Closed closed && closed.failures() > 0
-                        ? waitingLonger(status, closed, stage.world().now())
+                        ? waitingLonger(status, closed, env.world().now())
                         : status));
   }
 
@@ -104,10 +102,10 @@ final class Plants {
         status, status.phase(), new CircuitBreaker(waiting, breaker.input(), breaker.openings()));
   }
 
-  /** What a plan writes is called done, the status is written, and then the rest. */
+  /** Writes the status before the objects. */
   static Disturbance statusBeforeEffect() {
     return planted(
-        stage ->
+        env ->
             new InjectedBug() {
               private final List<PortRequest> due = new ArrayList<>();
 
@@ -117,7 +115,7 @@ final class Plants {
                   return Optional.empty();
                 }
                 due.add(call);
-                String version = Long.toString(stage.kubernetes().store().version());
+                String version = Long.toString(env.kubernetes().store().version());
                 return Optional.of(
                     new PortResponse.Ran(new StepOutcome.Done(new ResourceVersion(version))));
               }
@@ -134,10 +132,7 @@ final class Plants {
             });
   }
 
-  /**
-   * Nothing to migrate is enough, however many servers there are in the cluster; whoever asks for
-   * no size hears of no cluster key either, and takes other pods for another cluster.
-   */
+  /** Checks migrations but ignores the cluster size and key. */
   static Disturbance countersWithoutSize() {
     return planted(
         _ ->
@@ -145,57 +140,56 @@ final class Plants {
               private String pods = "";
 
               @Override
-              public PortResponse heard(PortRequest call, PortResponse answer) {
-                if (answer
+              public PortResponse heard(PortRequest call, PortResponse response) {
+                if (response
                     instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
                   pods =
                       Integer.toHexString(
                           view.pods().stream().map(ObservedPod::uid).toList().hashCode());
                 }
-                return answer instanceof PortResponse.Probed(var nodes)
+                return response instanceof PortResponse.Probed(var nodes)
                     ? new PortResponse.Probed(Misdeeds.joined(nodes, pods))
-                    : answer;
+                    : response;
               }
             });
   }
 
-  /** Before a pod goes, its claims do. */
+  /** Deletes a pod's PVCs before restarting it. */
   static Disturbance claimDeletedFirst() {
     return planted(
-        stage ->
+        env ->
             new InjectedBug() {
               @Override
               public PortRequest asked(PortRequest call) {
                 if (call instanceof PortRequest.Write(var owner, Step.RestartPod one)) {
-                  dropClaims(stage, ObjectKey.of(owner.key().namespace(), one.target()));
+                  dropClaims(env, ObjectKey.of(owner.key().namespace(), one.target()));
                 }
                 return call;
               }
             });
   }
 
-  private static void dropClaims(SimulationEnvironment stage, ObjectKey pod) {
-    stage.kubernetes().store().get(pod).stream()
+  private static void dropClaims(SimulationEnvironment env, ObjectKey pod) {
+    env.kubernetes().store().get(pod).stream()
         .flatMap(found -> found.claims().stream())
-        .flatMap(name -> stage.kubernetes().store().get(pod.beside(Kinds.CLAIM, name)).stream())
+        .flatMap(name -> env.kubernetes().store().get(pod.beside(Kinds.CLAIM, name)).stream())
         .toList()
-        .forEach(claim -> drop(stage, claim));
+        .forEach(claim -> drop(env, claim));
   }
 
-  private static void drop(SimulationEnvironment stage, StoredObject claim) {
+  private static void drop(SimulationEnvironment env, StoredObject claim) {
     WriteCondition same =
         new WriteCondition(Optional.of(claim.uid()), Optional.of(claim.resourceVersion()));
-    stage
-        .kubernetes()
+    env.kubernetes()
         .front()
         .write(
             Verb.DELETE,
             claim.key(),
             same,
-            () -> stage.kubernetes().store().delete(StoreWriter.OPERATOR, claim.key(), same));
+            () -> env.kubernetes().store().delete(StoreWriter.OPERATOR, claim.key(), same));
   }
 
-  /** A process that lost its lease goes on. */
+  /** Keeps writing after losing the lease. */
   static Disturbance fenceIgnored() {
     return planted(
         _ ->
@@ -207,7 +201,7 @@ final class Plants {
             });
   }
 
-  /** Every look at a cluster is told. */
+  /** Emits an event in every reconcile. */
   static Disturbance eventInEveryPass() {
     return planted(
         _ ->
@@ -216,12 +210,12 @@ final class Plants {
               private int looks;
 
               @Override
-              public PortResponse heard(PortRequest call, PortResponse answer) {
-                if (answer
+              public PortResponse heard(PortRequest call, PortResponse response) {
+                if (response
                     instanceof PortResponse.Sighted(ReadResult.Found(ObservedCluster view))) {
                   seen = Optional.of(view.resource());
                 }
-                return answer;
+                return response;
               }
 
               @Override

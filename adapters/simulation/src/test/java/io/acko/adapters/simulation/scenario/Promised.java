@@ -7,19 +7,18 @@ import io.acko.adapters.simulation.scenario.driver.SpecLeafField;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What may be seen of a change, by what the pages say that it does. */
+/** The effects that the documentation allows for a change of each field. */
 final class Promised {
   private static final SchemaFieldList OF_CLUSTERS =
       SchemaFieldList.of(CustomResourceDefinitions.CLUSTERS);
 
   private Promised() {}
 
-  /** What may be seen of a change of a leaf. */
   static Set<Seen> ofLeaf(SpecLeafField leaf) {
     return ofEffect(effect(leaf));
   }
 
-  /** A template's value acts, once it is copied, as the same value in the overrides. */
+  /** After a resync, a template field has the effect of the same field in the overrides. */
   static ChangeEffect effect(SpecLeafField leaf) {
     ChangeEffect own = leaf.field().effect();
     return leaf.kind() == CustomResourceDefinitions.TEMPLATES && own == ChangeEffect.TEMPLATE
@@ -39,7 +38,7 @@ final class Promised {
       case PARAMETER -> EnumSet.of(Seen.LIVE, Seen.ROLL);
       case NEXT_POD -> EnumSet.of(Seen.NEXT_POD);
       case NEW_PVC -> EnumSet.of(Seen.LATER);
-      // The claims say at once whether they go with their pods.
+      // The cascade-delete annotation of the PVCs is updated immediately.
       case DATA_DELETION -> EnumSet.of(Seen.LATER, Seen.OBJECTS);
       case IMMUTABLE -> EnumSet.of(Seen.REFUSED);
       case ADMISSION, NO_EFFECT -> EnumSet.of(Seen.NOTHING);

@@ -18,17 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * How long a server that clients can use already is kept from them by its probes.
- *
- * <p>The probes are those of the StatefulSet that the operator made, played as the kubelet plays
- * them: the first at any moment, then one each period, and readiness at once when the startup probe
- * has come through.
+ * Measures the time from a server accepting writes to its pod being ready, using the probe periods
+ * of the generated StatefulSet.
  */
 class ReadinessDelayTest {
   private static final Duration STEP = Duration.ofMillis(50);
   private static final Duration BOUND = Duration.ofSeconds(2).plus(STEP);
 
-  /** One pod as a kubelet and as a client see it. */
   private static final class Seen {
     private final Instant first;
     private boolean started;
@@ -50,16 +46,16 @@ class ReadinessDelayTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 300, 600, 900, 1_200, 1_500, 1_800})
-  void aServerIsReadyWithinTwoSecondsOfItsFirstAcknowledgedWriteAndNeverBefore(int firstProbe) {
-    SimulationEnvironment stage =
+  void readyWithinTwoSecondsAfterFirstWrite(int firstProbe) {
+    SimulationEnvironment env =
         new SimulationEnvironment(new Seed(firstProbe + 1), 100, MeshSettings.measured());
-    stage.user().sheet().size(3);
-    stage.operator().start();
-    stage.user().applySheet();
+    env.user().sheet().size(3);
+    env.operator().start();
+    env.user().applySheet();
 
     for (int i = 0; i < 12_000 && !isOver(); i++) {
-      stage.world().run(STEP);
-      stage.user().pods().forEach(pod -> look(stage, pod, Duration.ofMillis(firstProbe)));
+      env.world().run(STEP);
+      env.user().pods().forEach(pod -> look(env, pod, Duration.ofMillis(firstProbe)));
     }
 
     List<Duration> delays = new ArrayList<>();
@@ -78,31 +74,30 @@ class ReadinessDelayTest {
             .allMatch(seen -> seen.ready.isPresent() && seen.usable.isPresent());
   }
 
-  private void look(SimulationEnvironment stage, StoredObject pod, Duration firstProbe) {
-    Instant now = stage.world().now();
+  private void look(SimulationEnvironment env, StoredObject pod, Duration firstProbe) {
+    Instant now = env.world().now();
     if (!pod.pod().running()) {
       return;
     }
     Seen seen = pods.computeIfAbsent(pod.key().name(), _ -> new Seen(now.plus(firstProbe)));
-    if (seen.usable.isEmpty() && takesAWrite(stage, pod)) {
+    if (seen.usable.isEmpty() && takesAWrite(env, pod)) {
       seen.usable = Optional.of(now);
     }
-    Duration startup = period(stage, "startupProbe");
-    Duration readiness = period(stage, "readinessProbe");
+    Duration startup = period(env, "startupProbe");
+    Duration readiness = period(env, "readinessProbe");
     if (seen.ready.isEmpty() && seen.isDue(now, startup, readiness)) {
       seen.probes++;
-      seen.started = seen.started || answer(stage, pod, "build").isPresent();
+      seen.started = seen.started || answer(env, pod, "build").isPresent();
       boolean serves =
-          answer(stage, pod, "partition-generation")
+          answer(env, pod, "partition-generation")
               .filter(told -> !told.startsWith("-"))
               .isPresent();
       seen.ready = seen.started && serves ? Optional.of(now) : Optional.empty();
     }
   }
 
-  private static boolean takesAWrite(SimulationEnvironment stage, StoredObject pod) {
-    return stage
-        .fabric()
+  private static boolean takesAWrite(SimulationEnvironment env, StoredObject pod) {
+    return env.fabric()
         .through(pod.key(), "test")
         .map(path -> path.write("probe-" + pod.key().name(), "1", 1))
         .filter(DataPath.Write.Acked.class::isInstance)
@@ -110,12 +105,12 @@ class ReadinessDelayTest {
   }
 
   private static Optional<String> answer(
-      SimulationEnvironment stage, StoredObject pod, String command) {
-    return stage.fabric().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
+      SimulationEnvironment env, StoredObject pod, String command) {
+    return env.fabric().info(pod.key(), command).filter(told -> !told.startsWith("ERROR"));
   }
 
-  private static Duration period(SimulationEnvironment stage, String probe) {
-    StoredObject set = stage.kubernetes().store().list("StatefulSet").iterator().next();
+  private static Duration period(SimulationEnvironment env, String probe) {
+    StoredObject set = env.kubernetes().store().list("StatefulSet").iterator().next();
     JsonObject server = set.spec().map("template").map("spec").list("containers").maps().getFirst();
     return Duration.ofSeconds(
         server.map(probe).get("periodSeconds").flatMap(JsonValue::asInteger).orElseThrow());

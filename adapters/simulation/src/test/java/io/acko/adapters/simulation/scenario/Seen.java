@@ -1,26 +1,26 @@
 package io.acko.adapters.simulation.scenario;
 
-/** What became of a change, the strongest first. */
+/** The observed effect of a change, most disruptive first. */
 enum Seen {
-  /** A rule refuses it and names its path; past the webhook it opens the breaker. */
+  /** Validation rejects it; without the webhook it opens the breaker. */
   REFUSED,
-  /** The operator waits and says for what. */
+  /** The operator waits and reports why. */
   HELD,
-  /** Another StatefulSet came or went. */
+  /** A StatefulSet was added or removed. */
   RACKS,
-  /** Pods came or went. */
+  /** Pods were added or removed. */
   SCALE,
-  /** Pods were made anew. */
+  /** Pods were restarted. */
   ROLL,
-  /** Running servers were told. */
+  /** Running servers were reconfigured. */
   LIVE,
-  /** A pod that is made later has it. */
+  /** Only the pod template changed. */
   NEXT_POD,
-  /** Objects besides the pods and what they are made of. */
+  /** Only other objects changed. */
   OBJECTS,
-  /** Nothing at rest, but another course of a day on which much happens. */
+  /** No immediate effect, but {@link Day} has a different trace. */
   LATER,
-  /** Nothing but what the status says. */
+  /** Only the status changed. */
   STATUS,
   NOTHING
 }

@@ -9,63 +9,61 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Servers that listen for clients where their configuration says, and not at 3000 (F120). */
+/** Clusters with a client port other than 3000 (F120). */
 class ServicePortTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-  private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(5), 300);
-  private final OracleSet jury = new OracleSet(stage);
-  private final ClientLoad load = new ClientLoad(stage);
-  private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
+  private final OracleSet oracles = new OracleSet(env);
+  private final ClientLoad load = new ClientLoad(env);
+  private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
 
   @Test
-  void aClusterAtAPortOfItsOwnIsCompletedAndTakesAnotherImage() {
+  void upgradesClusterWithCustomPort() {
     begin(4000);
-    stage.user().sheet().image("aerospike:ce-8.1.2.0");
-    stage.user().applySheet();
+    env.user().sheet().image("aerospike:ce-8.1.2.0");
+    env.user().applySheet();
 
     awaitCompleted();
-    assertWhole();
+    assertHealthy();
   }
 
   @Test
-  void aClusterThatIsInUseMovesToAnotherPortOneServerAfterTheOther() {
+  void changesPortWithRollingRestart() {
     begin(3000);
-    stage.user().sheet().port(4000);
-    stage.user().applySheet();
+    env.user().sheet().port(4000);
+    env.user().applySheet();
 
     awaitCompleted();
-    assertWhole();
+    assertHealthy();
   }
 
   private void begin(int port) {
-    stage.user().sheet().size(3).port(port);
-    stage.operator().start();
-    stage.user().applySheet();
+    env.user().sheet().size(3).port(port);
+    env.operator().start();
+    env.user().applySheet();
     awaitCompleted();
     load.begin();
-    stage.world().run(Duration.ofMinutes(1));
+    env.world().run(Duration.ofMinutes(1));
   }
 
   private void awaitCompleted() {
-    stage.world().run(Duration.ofSeconds(1));
+    env.world().run(Duration.ofSeconds(1));
     boolean met =
-        stage
-            .world()
+        env.world()
             .runUntil(
                 () ->
-                    stage
-                        .user()
+                    env.user()
                         .cluster()
                         .flatMap(one -> one.clusterStatus().phase())
                         .equals(Optional.of(ClusterPhase.COMPLETED)),
-                PATIENCE);
-    assertThat(met).as("%s", stage.user().cluster().map(one -> one.clusterStatus())).isTrue();
+                TIMEOUT);
+    assertThat(met).as("%s", env.user().cluster().map(one -> one.clusterStatus())).isTrue();
   }
 
-  private void assertWhole() {
-    stage.world().run(Duration.ofMinutes(2));
+  private void assertHealthy() {
+    env.world().run(Duration.ofMinutes(2));
     acknowledged.requireAll();
-    assertThat(jury.findings().all()).isEmpty();
+    assertThat(oracles.findings().all()).isEmpty();
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run with a fault in it is made small enough to be understood, and becomes a test. */
+/** Shrinks a run with an injected bug and compiles the generated test. */
 @Tag("slow")
 class ShrunkScenarioTest {
   private static final long NOISY = 44;
@@ -48,7 +48,7 @@ class ShrunkScenarioTest {
   }
 
   @Test
-  void tenDecisionsAreEnoughToFindWhatWasFoundAmongMany() {
+  void shrinksToAtMostTenChoices() {
     assertThat(small.before()).isGreaterThan(3 * FEW);
     assertThat(small.decisions().size()).isBetween(1, FEW);
     assertThat(small.finding().oracle()).isEqualTo("TransientFailureOracle");
@@ -57,10 +57,10 @@ class ShrunkScenarioTest {
   }
 
   @Test
-  void nothingOfWhatIsLeftCanBeLeftOut() {
+  void resultIsMinimal() {
     for (int i = 0; i < small.decisions().size(); i++) {
       if (small.decisions().all().get(i).family().equals("workload length")) {
-        continue; // how early the course ends is not found, but cut
+        continue; // Added by the shrinker; not needed for the failure.
       }
       List<RandomChoice> fewer = new ArrayList<>(small.decisions().all());
       fewer.remove(i);
@@ -71,17 +71,17 @@ class ShrunkScenarioTest {
   }
 
   @Test
-  void aRunIsMadeSmallInTheSameWayEveryTime() {
+  void shrinkingIsDeterministic() {
     assertThat(shrunk().decisions()).isEqualTo(small.decisions());
   }
 
   @Test
-  void whereNothingIsFoundNothingIsMadeSmall() {
+  void passingRunIsNotShrunk() {
     assertThat(new Shrinker().shrink(() -> Scenario.of(NOISY))).isEmpty();
   }
 
   @Test
-  void itStopsWhereItMayTryNoMore() {
+  void stopsAtRunLimit() {
     List<Integer> told = new ArrayList<>();
     ShrinkResult some =
         new Shrinker(3, (runs, _, _) -> told.add(runs))
@@ -105,7 +105,7 @@ class ShrunkScenarioTest {
   }
 
   @Test
-  void thePrintedTestHoldsOnceTheFaultIsGone() throws Throwable {
+  void generatedTestPassesWithoutBug() throws Throwable {
     run(compiled(new ScenarioSource(small)));
   }
 
@@ -113,7 +113,7 @@ class ShrunkScenarioTest {
     test.invoke();
   }
 
-  /** The test of a source, as if it had been pasted beside this one. */
+  /** Compiles a generated test into this package. */
   private MethodHandle compiled(ScenarioSource source) throws Throwable {
     Path file = folder.resolve(source.className() + ".java");
     Files.writeString(file, source.text());

@@ -14,21 +14,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** An operator cannot excuse itself by writing into the status that its cluster sleeps. */
+/** A hibernation entry in the status alone must not exempt the operator from the oracles. */
 class SleepIsNoExcuseTest {
   private final SleepingCluster cluster = new SleepingCluster(1);
-  private final SimulationEnvironment stage = cluster.stage;
+  private final SimulationEnvironment env = cluster.env;
 
   @Test
-  void whereNobodyAskedForIt() {
+  void detectsUnrequestedHibernation() {
     cluster.runs();
-    var stored = stage.user().cluster().orElseThrow();
+    var stored = env.user().cluster().orElseThrow();
     var status = stored.clusterStatus();
     HibernationState sleep =
-        new HibernationState(new TreeMap<>(), new TreeMap<>(), stage.world().now());
+        new HibernationState(new TreeMap<>(), new TreeMap<>(), env.world().now());
     var _ =
-        stage
-            .kubernetes()
+        env.kubernetes()
             .store()
             .updateStatus(
                 StoreWriter.OPERATOR,
@@ -38,25 +37,25 @@ class SleepIsNoExcuseTest {
                     Statuses.remembering(
                         status, status.ledger().withHibernation(Optional.of(sleep)))));
 
-    takingAllIsFound();
+    assertScaleToZeroIsDetected();
   }
 
   @Test
-  void onceTheClusterIsWoken() {
+  void detectsScaleToZeroAfterResume() {
     cluster.runs();
     cluster.sleeps();
     cluster.isToSleep(false);
     long asleep = cluster.load.acknowledged();
     cluster.await(() -> cluster.load.acknowledged() > asleep);
 
-    takingAllIsFound();
+    assertScaleToZeroIsDetected();
   }
 
-  private void takingAllIsFound() {
-    assertThat(stage.user().cluster().orElseThrow().clusterStatus().ledger().hibernation())
+  private void assertScaleToZeroIsDetected() {
+    assertThat(env.user().cluster().orElseThrow().clusterStatus().ledger().hibernation())
         .isPresent();
-    var store = stage.kubernetes().store();
-    stage.user().pods().reversed().stream().skip(1).forEach(pod -> stage.fabric().kill(pod.key()));
+    var store = env.kubernetes().store();
+    env.user().pods().reversed().stream().skip(1).forEach(pod -> env.fabric().kill(pod.key()));
     var _ =
         store.edit(
             StoreWriter.OPERATOR,
@@ -64,7 +63,7 @@ class SleepIsNoExcuseTest {
             WriteCondition.ANY,
             set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(0))));
 
-    assertThat(cluster.jury.findings().all())
+    assertThat(cluster.oracles.findings().all())
         .extracting(OracleViolation::oracle)
         .contains("OneDisruptionOracle", "LastReplicaOracle");
   }

@@ -10,54 +10,54 @@ import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A cluster on claims that is put to sleep and woken while clients go on trying to write. */
+/** A cluster with PVCs that hibernates and resumes under client writes. */
 final class SleepingCluster {
-  private static final Duration PATIENCE = Duration.ofHours(1);
+  private static final Duration TIMEOUT = Duration.ofHours(1);
 
-  final SimulationEnvironment stage;
-  final OracleSet jury;
+  final SimulationEnvironment env;
+  final OracleSet oracles;
 
-  /** Each key is written again and again: who is alone for a moment begins anew with it. */
+  /** Rewrites keys often, so that an isolated node would create conflicting versions. */
   final ClientLoad load;
 
   private final DurabilityOracle acknowledged;
 
   SleepingCluster(long seed) {
-    stage = new SimulationEnvironment(new Seed(seed), 300, MeshSettings.slow());
-    jury = new OracleSet(stage);
-    load = new ClientLoad(stage, "test", 400, Duration.ofMillis(100), "load");
-    acknowledged = jury.judge(stage, load.client());
+    env = new SimulationEnvironment(new Seed(seed), 300, MeshSettings.slow());
+    oracles = new OracleSet(env);
+    load = new ClientLoad(env, "test", 400, Duration.ofMillis(100), "load");
+    acknowledged = oracles.judge(env, load.client());
   }
 
   SpecBuilder sheet() {
-    return stage.user().sheet();
+    return env.user().sheet();
   }
 
   void runs() {
     sheet().claims(true);
-    stage.operator().start();
-    stage.user().applySheet();
+    env.operator().start();
+    env.user().applySheet();
     await(ClusterPhase.COMPLETED);
     load.begin();
-    stage.world().run(Duration.ofMinutes(2));
+    env.world().run(Duration.ofMinutes(2));
   }
 
-  /** Asks for it, whatever comes of it. */
+  /** Updates the spec without waiting. */
   void isToSleep(boolean asleep) {
     sheet().asleep(asleep);
-    stage.user().applySheet();
+    env.user().applySheet();
   }
 
   void sleeps() {
     isToSleep(true);
     await(ClusterPhase.HIBERNATED);
-    assertThat(stage.user().pods()).isEmpty();
+    assertThat(env.user().pods()).isEmpty();
   }
 
   void wakes() {
     isToSleep(false);
     long asleep = load.acknowledged();
-    // At once: what is written again after its loss would hide it.
+    // Audit immediately, because a rewrite would hide a loss.
     await(() -> load.acknowledged() > asleep);
     acknowledged.requireAll();
     await(ClusterPhase.COMPLETED);
@@ -66,16 +66,15 @@ final class SleepingCluster {
   void await(ClusterPhase phase) {
     await(
         () ->
-            stage
-                .user()
+            env.user()
                 .cluster()
                 .flatMap(one -> one.clusterStatus().phase())
                 .equals(Optional.of(phase)));
   }
 
   void await(World.Condition happens) {
-    assertThat(stage.world().runUntil(happens, PATIENCE))
-        .as(() -> "" + stage.user().cluster().map(one -> one.clusterStatus().phaseReason()))
+    assertThat(env.world().runUntil(happens, TIMEOUT))
+        .as(() -> "" + env.user().cluster().map(one -> one.clusterStatus().phaseReason()))
         .isTrue();
   }
 }

@@ -12,18 +12,15 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A user writes whatever the definitions allow and much that they do not, past the webhook: the
- * operator never makes a mistake of its own, tells what can never work at once and only once, and
- * brings everything about when it is written as it was.
- *
- * <p>{@code -Ddrives=5000} plays more; {@code -Ddrive=7} plays one again with its whole trace.
+ * Runs the spec-fuzz profile. {@code -Ddrives=5000} runs more seeds; {@code -Ddrive=7} replays one
+ * with its trace.
  */
 @Tag("slow")
 class SpecFuzzerTest {
   private static final int SEEDS = Integer.getInteger("drives", 200);
   private static final int FIRST = Integer.getInteger("drives.from", 1);
   private static final int WHOLE_TRACE = 1_000_000;
-  private static final List<String> TO_BE_MET =
+  private static final List<String> REQUIRED_COVERAGE =
       List.of(
           "event: PermanentError",
           "event: ReconcileRecovered",
@@ -34,7 +31,7 @@ class SpecFuzzerTest {
 
   @Test
   @DisabledIfSystemProperty(named = "drive", matches = ".+")
-  void allOraclesHoldWhateverIsWritten() {
+  void randomSpecsCauseNoViolations() {
     List<SimulationResult> outcomes =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
@@ -45,18 +42,18 @@ class SpecFuzzerTest {
             outcomes.stream()
                 .flatMap(outcome -> outcome.findings().stream().map(f -> outcome.seed() + " " + f)))
         .isEmpty();
-    assertThat(met(outcomes).keySet()).containsAll(TO_BE_MET);
+    assertThat(met(outcomes).keySet()).containsAll(REQUIRED_COVERAGE);
   }
 
   @Test
-  void aSeedIsPlayedTheSameTwice() {
+  void isDeterministic() {
     assertThat(Simulation.run(Scenario.driver(3)).traceHash())
         .isEqualTo(Simulation.run(Scenario.driver(3)).traceHash());
   }
 
   @Test
   @EnabledIfSystemProperty(named = "drive", matches = ".+")
-  void oneAgain() {
+  void replaysOneSeed() {
     SimulationResult outcome = Simulation.run(Scenario.driver(Long.getLong("drive")), WHOLE_TRACE);
 
     System.out.println(outcome.text());

@@ -18,10 +18,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
- * Every leaf of the specs of both kinds is changed in a cluster at rest and changed back: it does
- * what the pages say of it, all oracles hold, and the cluster comes back to what it was.
+ * Changes and reverts every spec field of both CRDs, and checks its documented effect.
  *
- * <p>{@code -Dleaf=podSpec} walks only leaves with that in their names.
+ * <p>{@code -Dleaf=podSpec} tests only the fields whose path contains that text.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -35,10 +34,10 @@ class SpecWalkTest {
 
   @BeforeAll
   void walk() {
-    FieldValues repertoire = new FieldValues();
+    FieldValues fieldValues = new FieldValues();
     walks =
         leaves.stream()
-            .flatMap(leaf -> repertoire.variations(leaf).stream())
+            .flatMap(leaf -> fieldValues.variations(leaf).stream())
             .toList()
             .parallelStream()
             .map(Walk::of)
@@ -47,7 +46,7 @@ class SpecWalkTest {
         walks.stream()
             .collect(Collectors.groupingBy(Walked::seen, TreeMap::new, Collectors.counting()));
     System.out.printf(
-        "%d of %d leaves walked, in %d ways: %s%n",
+        "%d of %d fields tested with %d variations: %s%n",
         walked().size(), leaves.size(), walks.size(), seen);
   }
 
@@ -56,12 +55,12 @@ class SpecWalkTest {
   }
 
   @Test
-  void everyLeafIsWalked() {
+  void coversEveryField() {
     assertThat(walked()).containsExactlyInAnyOrderElementsOf(leaves);
   }
 
   @Test
-  void allOraclesHoldAndEveryClusterComesBackToWhatItWas() {
+  void revertRestoresClusterWithoutViolations() {
     assertThat(
             walks.stream()
                 .filter(one -> !one.problems().isEmpty())
@@ -73,11 +72,11 @@ class SpecWalkTest {
   @Tag("B051")
   @Tag("F011")
   @Tag("F130")
-  void everyChangeDoesWhatThePagesSayOrIsAKnownGap() {
+  void effectMatchesDocumentationOrKnownGap() {
     assertThat(
             strays()
                 .filter(one -> KnownGap.ALL.stream().noneMatch(gap -> gap.covers(one)))
-                .map(SpecWalkTest::told))
+                .map(SpecWalkTest::describe))
         .isEmpty();
   }
 
@@ -87,14 +86,13 @@ class SpecWalkTest {
             KnownGap.ALL.stream()
                 .filter(gap -> gap.leaves().contains(ONLY))
                 .filter(gap -> strays().noneMatch(gap::covers))
-                .map(gap -> gap.leaves() + " is mended; take it out of the known gaps"))
+                .map(gap -> gap.leaves() + " is fixed; remove it from the known gaps"))
         .isEmpty();
   }
 
-  /** What is read at admission only is told otherwise there, and what does nothing is told of. */
   @Test
   @Tag("B051")
-  void nothingIsLeftWithoutAWord() {
+  void fieldsWithoutEffectCauseWarnings() {
     Set<String> silent =
         walks.stream()
             .filter(SpecWalkTest::isSilent)
@@ -104,7 +102,7 @@ class SpecWalkTest {
     assertThat(silent).isEmpty();
   }
 
-  /** Of a template that does nothing to a cluster it is told at the cluster. */
+  /** For template fields, the warning appears on the cluster. */
   private static boolean isSilent(Walked walked) {
     SpecLeafField leaf = walked.variation().leaf();
     return switch (Promised.effect(leaf)) {
@@ -123,9 +121,9 @@ class SpecWalkTest {
         .filter(one -> !Promised.ofLeaf(one.variation().leaf()).contains(one.seen()));
   }
 
-  private static String told(Walked one) {
+  private static String describe(Walked one) {
     return one.variation()
-        + " is said to be "
+        + " is documented as "
         + Promised.effect(one.variation().leaf()).words()
         + " and was "
         + one.seen();

@@ -22,35 +22,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The second half of Idempotence: in whatever state a run is held, of two passes without a change
- * of the world between them the second writes nothing.
+ * Stops a run at many points and checks that the second of two consecutive reconciles writes
+ * nothing.
  *
- * <p>The passes are those of a process without memory that sees all there is. What the first one
- * writes is seen by the second and by nobody else: no controller and no server moves meanwhile.
- *
- * <p>What a pass means to do is written down before it is begun, so that the next one may begin it
- * at once: closes the budget before a pod is taken, tells servers another setting. Such a pass is a
- * first one still, as is one that finds a pod just taken, and only a few of them may follow one
- * another.
+ * <p>A reconcile that records an intent or starts a disruption lets the next one act, so a few such
+ * reconciles count as the first.
  */
 @Tag("slow")
 class StandstillTest {
   private static final Duration FIRST = Duration.ofMillis(100);
   private static final Duration APART = Duration.ofMillis(7_001);
 
-  /** Settings are announced, told, and forgotten when all have them. */
-  private static final int MOST_WORDS = 4;
+  /** Dynamic configuration takes several steps: record, send and clear. */
+  private static final int MAX_STEPS = 4;
 
   private static final int STATES = Integer.getInteger("standstills", 25);
 
-  /** The second pass of one state, and whether the first had anything to do. */
   private record Standstill(int writesOfFirst, List<String> writesOfSecond) {}
 
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
       names = {"BASIC", "ROLL", "SHRINK", "DYNAMIC_CONFIG_CHANGE"})
-  void theSecondPassOverAnyStateWritesNothing(Profile profile) {
+  void secondReconcileWritesNothing(Profile profile) {
     List<Standstill> all =
         IntStream.range(0, STATES).parallel().mapToObj(state -> held(profile, state)).toList();
 
@@ -62,44 +56,43 @@ class StandstillTest {
   private static Standstill held(Profile profile, int state) {
     List<Standstill> found = new ArrayList<>();
     Disturbance holding =
-        stage ->
-            stage
-                .world()
-                .after(FIRST.plus(APART.multipliedBy(state)), () -> found.add(twoPasses(stage)));
+        env ->
+            env.world()
+                .after(FIRST.plus(APART.multipliedBy(state)), () -> found.add(reconcileTwice(env)));
     Scenario scenario = profile == Profile.BASIC ? Scenario.basic() : Scenario.change(1, profile);
     Simulation.run(scenario.with(holding));
     return found.getFirst();
   }
 
-  private static Standstill twoPasses(SimulationEnvironment stage) {
+  private static Standstill reconcileTwice(SimulationEnvironment env) {
     List<String> writes = new ArrayList<>();
-    stage.kubernetes().front().observe((verb, key, _) -> writes.add(verb + " " + key));
+    env.kubernetes().front().observe((verb, key, _) -> writes.add(verb + " " + key));
     OperatorProcess process =
-        new OperatorProcess(stage.world(), stage.kubernetes(), stage.fabric(), () -> true, _ -> {});
+        new OperatorProcess(env.world(), env.kubernetes(), env.fabric(), () -> true, _ -> {});
     process.seeAtOnce();
     ReconcileMemory memory = ReconcileMemory.EMPTY;
     List<?> before;
-    int words = 0;
+    int steps = 0;
     do {
-      before = word(stage);
+      before = intents(env);
       memory = reconcile(process).run(SimulationEnvironment.CLUSTER, memory).memory();
       process.seeAtOnce();
-    } while (!before.equals(word(stage)) && ++words < MOST_WORDS);
+    } while (!before.equals(intents(env)) && ++steps < MAX_STEPS);
     int writesOfFirst = writes.size();
     var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
     process.close();
     return new Standstill(writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
   }
 
-  /** What is announced, and who was told to go. */
-  private static List<?> word(SimulationEnvironment stage) {
-    Optional<OperatorState> ledger =
-        stage.user().cluster().map(one -> one.clusterStatus().ledger());
+  /** Returns the recorded intents and the disruptions in progress. */
+  private static List<?> intents(SimulationEnvironment env) {
+    Optional<OperatorState> operatorState =
+        env.user().cluster().map(one -> one.clusterStatus().ledger());
     return List.of(
-        ledger.flatMap(state -> state.disruption().current()),
-        ledger.flatMap(OperatorState::dynamicConfig),
-        stage.user().pods().stream().map(pod -> pod.terminating()).toList(),
-        stage.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
+        operatorState.flatMap(state -> state.disruption().current()),
+        operatorState.flatMap(OperatorState::dynamicConfig),
+        env.user().pods().stream().map(pod -> pod.terminating()).toList(),
+        env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(set -> set.spec().get("replicas"))
             .toList());
   }

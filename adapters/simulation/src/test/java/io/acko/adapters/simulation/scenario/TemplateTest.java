@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The whole operator with clusters that are built on a template. */
+/** Scenarios with cluster templates. */
 class TemplateTest {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
   private static final ObjectKey SMALL = new ObjectKey(Kinds.TEMPLATE, "", "small");
@@ -40,10 +40,10 @@ class TemplateTest {
 
   @BeforeEach
   void begin() {
-    SimulatedAerospike fabric = new SimulatedAerospike(world, kubernetes.store());
-    kubernetes.askBeforeStart(fabric::refusal);
+    SimulatedAerospike aerospike = new SimulatedAerospike(world, kubernetes.store());
+    kubernetes.askBeforeStart(aerospike::refusal);
     kubernetes.store().listen(change -> writes += change.by() == StoreWriter.OPERATOR ? 1 : 0);
-    new SimulatedOperator(world, kubernetes, fabric).start();
+    new SimulatedOperator(world, kubernetes, aerospike).start();
   }
 
   private void create(ObjectKey key, JsonObject spec) {
@@ -87,7 +87,7 @@ class TemplateTest {
 
   @Test
   @Tag("F091")
-  void aClusterWaitsForItsTemplateAndGoesOnByItselfOnceThatIsThere() {
+  void waitsForMissingTemplate() {
     createCluster();
     await("the wait", status -> status.phaseReason().contains("small"));
     assertThat(kubernetes.store().list(Kinds.STATEFUL_SET)).isEmpty();
@@ -101,18 +101,18 @@ class TemplateTest {
   }
 
   @Test
-  void anEditOfTheTemplateReachesTheClusterWhenItIsAskedForAndNotBefore() {
+  void appliesTemplateChangeOnlyOnResync() {
     create(SMALL, VALUES);
     createCluster();
     await("the cluster", status -> isComplete(status, 3));
 
     edit(SMALL, template -> template.with("spec", VALUES.with("size", JsonValue.of(4))));
-    await("its being told", status -> !status.templateSnapshot().orElseThrow().synced());
+    await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
     world.run(Duration.ofMinutes(5));
     assertThat(status().size()).isEqualTo(3);
     long quiet = writes;
     world.run(Duration.ofMinutes(30));
-    assertThat(writes).as("writes while nothing is asked for").isEqualTo(quiet);
+    assertThat(writes).as("writes while idle").isEqualTo(quiet);
 
     edit(
         ObjectKey.of(CLUSTER),
@@ -134,20 +134,20 @@ class TemplateTest {
                 .metadata()
                 .map("annotations")
                 .get(TemplateResolver.RESYNC))
-        .as("the wish was fulfilled")
+        .as("the resync annotation is removed")
         .isEmpty();
   }
 
   @Test
   @Tag("F097")
-  void aTemplateThatIsDeletedTakesNothingFromItsClusters() {
+  void deletedTemplateDoesNotAffectCluster() {
     create(SMALL, VALUES);
     createCluster();
     await("the cluster", status -> isComplete(status, 3));
     List<String> pods = pods();
 
     var _ = kubernetes.store().delete(StoreWriter.USER, SMALL, WriteCondition.ANY);
-    await("its being told", status -> !status.templateSnapshot().orElseThrow().synced());
+    await("drift reported", status -> !status.templateSnapshot().orElseThrow().synced());
     world.run(Duration.ofMinutes(30));
     assertThat(pods()).isEqualTo(pods);
     assertThat(isComplete(status(), 3)).isTrue();

@@ -12,10 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** With three copies two nodes may be away: the one that is taken, and one that fails meanwhile. */
+/** With replication factor 3, a node may fail while the operator disrupts a different one. */
 class ThreeCopiesTest {
 
-  private static final Duration LONG_ENOUGH = Duration.ofMinutes(10);
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(10);
 
   static Stream<Arguments> moments() {
     return IntStream.of(0, 1, 3, 8, 15, 25, 40)
@@ -25,28 +25,28 @@ class ThreeCopiesTest {
 
   @ParameterizedTest
   @MethodSource("moments")
-  void aNodeThatFailsDuringARollOrAShrinkCostsNoRecord(int secondsLater, int size) {
-    SimulationEnvironment stage =
+  void nodeFailureDuringRestartOrScaleDownLosesNothing(int secondsLater, int size) {
+    SimulationEnvironment env =
         new SimulationEnvironment(new Seed(secondsLater), 300, MeshSettings.slow());
-    OracleSet jury = new OracleSet(stage);
-    ClientLoad load = new ClientLoad(stage);
-    DurabilityOracle acknowledged = jury.judge(stage, load.client());
-    stage.operator().start();
-    SpecBuilder sheet = stage.user().sheet().size(5).copies(3).files(15_000);
-    stage.user().applySheet();
-    stage.world().run(LONG_ENOUGH);
+    OracleSet oracles = new OracleSet(env);
+    ClientLoad load = new ClientLoad(env);
+    DurabilityOracle acknowledged = oracles.judge(env, load.client());
+    env.operator().start();
+    SpecBuilder specBuilder = env.user().sheet().size(5).copies(3).files(15_000);
+    env.user().applySheet();
+    env.world().run(SETTLE_TIME);
     load.begin();
-    sheet.size(size).files(size == 5 ? 16_000 : 15_000);
-    stage.user().applySheet();
-    stage.world().runUntil(() -> stage.user().pods().getLast().terminating(), LONG_ENOUGH);
-    stage.world().run(Duration.ofSeconds(secondsLater));
-    assertThat(new TrueClusterHealth(stage).holds()).isFalse();
+    specBuilder.size(size).files(size == 5 ? 16_000 : 15_000);
+    env.user().applySheet();
+    env.world().runUntil(() -> env.user().pods().getLast().terminating(), SETTLE_TIME);
+    env.world().run(Duration.ofSeconds(secondsLater));
+    assertThat(new TrueClusterHealth(env).holds()).isFalse();
 
-    new NodeFaults(stage).lose(stage.user().pods().getFirst());
+    new NodeFaults(env).lose(env.user().pods().getFirst());
 
-    stage.world().run(LONG_ENOUGH);
-    jury.stability().requireWithin(ConvergenceDeadline.of(stage));
+    env.world().run(SETTLE_TIME);
+    oracles.stability().requireWithin(ConvergenceDeadline.of(env));
     acknowledged.requireAll();
-    assertThat(jury.findings().all()).isEmpty();
+    assertThat(oracles.findings().all()).isEmpty();
   }
 }

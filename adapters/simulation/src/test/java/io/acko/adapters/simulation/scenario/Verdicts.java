@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the webhook says of a change.
+ * The admission results for a change.
  *
- * @param before what it says of the scene
+ * @param before the result for the initial spec
  */
 record Verdicts(AdmissionResult admission, AdmissionResult before) {
 
@@ -33,7 +33,7 @@ record Verdicts(AdmissionResult admission, AdmissionResult before) {
     return of(variation, first, complete(variation.leaf().kind(), variation.in(first)));
   }
 
-  /** What it says of taking a change of a cluster back. */
+  /** Validates the revert of a change. */
   static Verdicts ofTheWayBack(FieldVariation variation) {
     JsonObject first = complete(CustomResourceDefinitions.CLUSTERS, variation.scene().cluster());
     return of(variation, variation.in(first), first);
@@ -64,21 +64,19 @@ record Verdicts(AdmissionResult admission, AdmissionResult before) {
     return SchemaDefaults.complete(kind, object).overlaidBy(object);
   }
 
-  /** Why it is refused; empty if it is not. */
   List<Finding> denials() {
-    return admission instanceof AdmissionResult.Denied(List<Finding> findings, var _)
-        ? findings
+    return admission instanceof AdmissionResult.Denied(List<Finding> violations, var _)
+        ? violations
         : List.of();
   }
 
-  /** Whether it is refused by a rule. */
   boolean refuses(String rule) {
     return denials().stream().anyMatch(one -> one.rule().equals(rule));
   }
 
   /**
-   * Whether a warning there is about the place of the change, before it or after; of what the
-   * overrides say it is told where the cluster has it from them.
+   * Whether a warning before or after the change concerns the path. Overrides are reported at the
+   * effective path.
    */
   boolean warnsOf(String written) {
     String path = written.replace("spec.overrides.", "spec.");
@@ -86,7 +84,6 @@ record Verdicts(AdmissionResult admission, AdmissionResult before) {
         .anyMatch(one -> path.startsWith(one.path()) || one.path().startsWith(path));
   }
 
-  /** Whether it is told otherwise than the scene was. */
   boolean tellsOtherwise() {
     return !admission.warnings().equals(before.warnings());
   }

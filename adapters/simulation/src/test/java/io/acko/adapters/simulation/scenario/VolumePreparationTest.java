@@ -26,10 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Volumes are emptied when they are new and never again, wherever the operator dies, whichever pod
- * is lost before it started, and while records are written.
- */
+/** Volumes are initialized exactly once, despite operator crashes and pod deletions. */
 class VolumePreparationTest {
   private static final Duration WHILE = Duration.ofMinutes(20);
   private static final String CLUSTER =
@@ -58,23 +55,22 @@ class VolumePreparationTest {
               storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2147483648}
       """;
 
-  private static final InitialSpec SCENE = scene();
+  private static final InitialSpec INITIAL_SPEC = scene();
 
-  /** A cluster that is made, and loses a pod to somebody's hand. */
+  /** Creates a cluster and then deletes one pod. */
   private static final class Life implements StoreChange.Listener {
-    private final SimulationEnvironment stage = new SimulationEnvironment(new Seed(3), 200);
-    private final OracleSet jury = new OracleSet(stage);
-    private final ResourceFixtures props = new ResourceFixtures(stage);
-    private final ClientLoad load = new ClientLoad(stage);
-    private final DurabilityOracle acknowledged = jury.judge(stage, load.client());
+    private final SimulationEnvironment env = new SimulationEnvironment(new Seed(3), 200);
+    private final OracleSet oracles = new OracleSet(env);
+    private final ResourceFixtures fixtures = new ResourceFixtures(env);
+    private final ClientLoad load = new ClientLoad(env);
+    private final DurabilityOracle acknowledged = oracles.judge(env, load.client());
     private final List<String> faults = new ArrayList<>();
     private long writes;
     private Optional<Integer> taken = Optional.empty();
     private int waiting;
 
     Life dyingAt(long write, Moment moment) {
-      stage
-          .operator()
+      env.operator()
           .crashBy(
               now -> {
                 writes = now;
@@ -83,26 +79,26 @@ class VolumePreparationTest {
       return this;
     }
 
-    /** The n-th time that a pod waits for its volumes it is taken away. */
+    /** Deletes the pod the n-th time that one waits for its volumes. */
     Life losingTheWaiting(int which) {
       taken = Optional.of(which);
       return this;
     }
 
     Life lived() {
-      stage.kubernetes().store().listen(this);
-      props.begin(SCENE);
-      stage.operator().start();
+      env.kubernetes().store().listen(this);
+      fixtures.begin(INITIAL_SPEC);
+      env.operator().start();
       completes("made");
       load.fill();
       load.begin();
       ObjectKey pod = ObjectKey.of(SimulationEnvironment.CLUSTER).beside(Kinds.POD, "demo-0-1");
-      stage.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY);
-      stage.world().run(Duration.ofMinutes(2));
-      completes("a pod made anew");
+      env.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY);
+      env.world().run(Duration.ofMinutes(2));
+      completes("recovered");
       acknowledged.requireAll();
-      jury.ended();
-      jury.findings().all().stream().map(Object::toString).forEach(faults::add);
+      oracles.ended();
+      oracles.findings().all().stream().map(Object::toString).forEach(faults::add);
       claims()
           .filter(state -> !(state instanceof VolumeInitState.InUse))
           .map(Object::toString)
@@ -111,14 +107,13 @@ class VolumePreparationTest {
     }
 
     private void completes(String what) {
-      if (!stage.world().runUntil(this::isComplete, WHILE)) {
+      if (!env.world().runUntil(this::isComplete, WHILE)) {
         faults.add("not " + what);
       }
     }
 
     private boolean isComplete() {
-      return stage
-          .user()
+      return env.user()
           .cluster()
           .map(
               cluster ->
@@ -128,7 +123,7 @@ class VolumePreparationTest {
     }
 
     private Stream<VolumeInitState> claims() {
-      return stage.kubernetes().store().list(Kinds.CLAIM).stream()
+      return env.kubernetes().store().list(Kinds.CLAIM).stream()
           .map(
               claim -> VolumeInitState.read(claim.annotation(ObjectNames.VOLUME_STATE).orElse("")));
     }
@@ -147,11 +142,10 @@ class VolumePreparationTest {
           && change.after().annotation(ObjectNames.VOLUME_ORDER).isPresent()
           && taken.filter(which -> which == ++waiting).isPresent()) {
         ObjectKey pod = change.key();
-        stage
-            .world()
+        env.world()
             .after(
                 Duration.ofMillis(500),
-                () -> stage.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY));
+                () -> env.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY));
       }
     }
 
@@ -164,7 +158,7 @@ class VolumePreparationTest {
   }
 
   @Test
-  void everyWriteOfTheOperatorMayBeItsLast() {
+  void survivesCrashAtEveryWrite() {
     Life undisturbed = new Life().dyingAt(0, Moment.NOT_NOW).lived();
     assertThat(undisturbed.faults).isEmpty();
     assertThat(undisturbed.writes).isGreaterThan(20);
@@ -188,9 +182,9 @@ class VolumePreparationTest {
   }
 
   @Test
-  void everyPodMayBeLostAtEveryWordThatItIsGiven() {
+  void survivesPodDeletionAtEveryInitStep() {
     for (int which = 1; which <= 12; which++) {
-      assertThat(new Life().losingTheWaiting(which).lived().faults).as("word %d", which).isEmpty();
+      assertThat(new Life().losingTheWaiting(which).lived().faults).as("step %d", which).isEmpty();
     }
   }
 

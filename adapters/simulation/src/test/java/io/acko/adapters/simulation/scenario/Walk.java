@@ -18,14 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * There and back with one leaf: a cluster at rest, the leaf otherwise, rest, the leaf as it was,
- * rest; or the way back refused, where there is none. All oracles look on.
- */
+/** Changes one field of a stable cluster and reverts it, with all oracles enabled. */
 final class Walk {
   private static final Duration AT_LEAST = Duration.ofMinutes(1);
   private static final Duration CALM = Duration.ofMinutes(2);
-  private static final Duration PATIENCE = Duration.ofMinutes(45);
+  private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final int TRACE_KEPT = 200;
   private static final String OVERRIDES = "spec.overrides";
   private static final String NO_WAY_BACK = "claim-changed";
@@ -34,13 +31,12 @@ final class Walk {
       EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
 
   private final FieldVariation variation;
-  private final InitialSpec scene;
-  private final SimulationEnvironment stage;
-  private final OracleSet jury;
-  private final ResourceFixtures props;
+  private final InitialSpec initialSpec;
+  private final SimulationEnvironment env;
+  private final OracleSet oracles;
+  private final ResourceFixtures fixtures;
   private final List<String> problems = new ArrayList<>();
 
-  /** What came of it, and what went wrong. */
   record Walked(FieldVariation variation, Seen seen, Verdicts verdicts, List<String> problems) {
     Walked {
       problems = List.copyOf(problems);
@@ -49,10 +45,10 @@ final class Walk {
 
   private Walk(FieldVariation variation) {
     this.variation = variation;
-    this.scene = variation.scene();
-    this.stage = new SimulationEnvironment(new Seed(7), TRACE_KEPT);
-    this.jury = new OracleSet(stage);
-    this.props = new ResourceFixtures(stage);
+    this.initialSpec = variation.scene();
+    this.env = new SimulationEnvironment(new Seed(7), TRACE_KEPT);
+    this.oracles = new OracleSet(env);
+    this.fixtures = new ResourceFixtures(env);
   }
 
   static Walked of(FieldVariation variation) {
@@ -60,25 +56,25 @@ final class Walk {
   }
 
   private Walked walk() {
-    props.begin(scene);
-    stage.operator().start();
-    if (!rests()) {
-      problems.add("the scene does not come to rest: " + status().phaseReason());
+    fixtures.begin(initialSpec);
+    env.operator().start();
+    if (!stabilizes()) {
+      problems.add("the initial cluster did not become stable: " + status().phaseReason());
     }
-    List<String> before = Likeness.of(stage);
-    Footprint there = new Footprint(stage);
+    List<String> before = Likeness.of(env);
+    Footprint there = new Footprint(env);
     Verdicts admission = Verdicts.of(variation);
     List<String> claims = requests();
     change();
-    Seen seen = seen(there, rests(), admission);
+    Seen seen = seen(there, stabilizes(), admission);
     if (variation.stays()) {
       stay(claims);
     } else {
       back();
-      requireLike(before, "back");
+      requireLike(before, "after the revert");
     }
-    jury.ended();
-    jury.findings().all().stream().map(Object::toString).distinct().forEach(problems::add);
+    oracles.ended();
+    oracles.findings().all().stream().map(Object::toString).distinct().forEach(problems::add);
     return new Walked(variation, seen, admission, problems);
   }
 
@@ -87,86 +83,87 @@ final class Walk {
   }
 
   private void change() {
-    props.put(variation.in(isOfTemplate() ? scene.template().orElseThrow() : scene.cluster()));
+    fixtures.put(
+        variation.in(
+            isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster()));
     resync();
   }
 
   private void back() {
-    props.put(isOfTemplate() ? scene.template().orElseThrow() : scene.cluster());
+    fixtures.put(isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster());
     resync();
   }
 
   private void requireLike(List<String> before, String where) {
-    if (!rests()) {
-      problems.add("it does not come " + where + ": " + status().phaseReason());
+    if (!stabilizes()) {
+      problems.add("did not converge " + where + ": " + status().phaseReason());
     }
-    List<String> after = Likeness.of(stage);
+    List<String> after = Likeness.of(env);
     if (!after.equals(before)) {
-      problems.add("it comes " + where + " otherwise: " + Likeness.difference(before, after));
+      problems.add("different state " + where + ": " + Likeness.difference(before, after));
     }
   }
 
-  /** There is no way back: it is refused by rule, touches no pod, and heals with what was taken. */
+  /** Checks an irreversible change: the revert is rejected, restarts no pod, and can be undone. */
   private void stay(List<String> claims) {
     if (requests().equals(claims)) {
-      problems.add("no claim asks for more: " + claims);
+      problems.add("no PVC was resized: " + claims);
     }
-    List<String> there = Likeness.of(stage);
-    Footprint onTheWayBack = new Footprint(stage);
+    List<String> there = Likeness.of(env);
+    Footprint onTheWayBack = new Footprint(env);
     back();
-    stage.world().run(CALM);
-    boolean refused =
+    env.world().run(CALM);
+    boolean rejected =
         status().breaker().state() instanceof Open open
             && open.cause() == OpenCause.PERMANENT_ERROR
             && open.message().contains(NO_WAY_BACK);
-    if (!refused || onTheWayBack.seen() != Seen.STATUS) {
-      problems.add("the way back is not only refused: " + onTheWayBack.seen() + " " + status());
+    if (!rejected || onTheWayBack.seen() != Seen.STATUS) {
+      problems.add("the revert was not simply rejected: " + onTheWayBack.seen() + " " + status());
     }
     if (!isOfTemplate() && !Verdicts.ofTheWayBack(variation).refuses(NO_WAY_BACK)) {
-      problems.add("the webhook takes the way back");
+      problems.add("the webhook accepts the revert");
     }
     change();
-    requireLike(there, "back to what stays");
+    requireLike(there, "after reapplying the change");
   }
 
   private List<String> requests() {
-    return stage.kubernetes().store().list(Kinds.CLAIM).stream()
+    return env.kubernetes().store().list(Kinds.CLAIM).stream()
         .map(one -> one.key() + " " + one.spec().at("resources", "requests", "storage"))
         .toList();
   }
 
-  /** A template is copied again only when that is asked for. */
+  /** A template change applies only after a resync. */
   private void resync() {
     if (!isOfTemplate()) {
       return;
     }
-    Footprint unasked = new Footprint(stage);
-    stage.world().run(CALM);
+    Footprint unasked = new Footprint(env);
+    env.world().run(CALM);
     if (unasked.seen().compareTo(Seen.STATUS) < 0) {
-      problems.add("the template was copied although nobody asked: " + unasked.seen());
+      problems.add("the template was applied without a resync: " + unasked.seen());
     }
-    props.annotate(TemplateResolver.RESYNC, "true");
+    fixtures.annotate(TemplateResolver.RESYNC, "true");
   }
 
-  /** Lets all come to rest, and tells whether the cluster is as wanted then. */
-  private boolean rests() {
-    stage.world().run(AT_LEAST);
-    boolean complete = stage.world().runUntil(this::isComplete, PATIENCE);
+  /** Waits for the cluster to become stable. Returns whether it reached the desired state. */
+  private boolean stabilizes() {
+    env.world().run(AT_LEAST);
+    boolean complete = env.world().runUntil(this::isComplete, TIMEOUT);
     if (complete) {
-      jury.stability().requireWithin(Duration.ofMinutes(1));
-      jury.requireSettings(stage);
+      oracles.stability().requireWithin(Duration.ofMinutes(1));
+      oracles.requireSettings(env);
     }
-    stage.world().run(CALM);
-    jury.idempotence().quiet(complete);
-    stage.world().run(CALM);
-    jury.idempotence().quiet(false);
+    env.world().run(CALM);
+    oracles.idempotence().quiet(complete);
+    env.world().run(CALM);
+    oracles.idempotence().quiet(false);
     return complete;
   }
 
   private boolean isComplete() {
     return status().phase().filter(AS_WANTED::contains).isPresent()
-        && stage
-            .user()
+        && env.user()
             .cluster()
             .filter(one -> one.clusterStatus().observedGeneration() == one.generation())
             .filter(one -> one.annotation(TemplateResolver.RESYNC).isEmpty())
@@ -174,11 +171,7 @@ final class Walk {
   }
 
   private ClusterStatus status() {
-    return stage
-        .user()
-        .cluster()
-        .map(cluster -> cluster.clusterStatus())
-        .orElse(ClusterStatus.NONE);
+    return env.user().cluster().map(cluster -> cluster.clusterStatus()).orElse(ClusterStatus.NONE);
   }
 
   private Seen seen(Footprint there, boolean complete, Verdicts admission) {
@@ -186,7 +179,7 @@ final class Walk {
       return refused(open, admission);
     }
     if (!admission.denials().isEmpty()) {
-      problems.add("refused by the webhook and taken by the operator: " + admission.denials());
+      problems.add("rejected by the webhook but accepted by the operator: " + admission.denials());
     }
     if (!complete && !status().phase().equals(Optional.of(ClusterPhase.PAUSED))) {
       return Seen.HELD;
@@ -196,8 +189,8 @@ final class Walk {
   }
 
   /**
-   * Whether it is promised to show on some occasion, or never to show. Of a template nobody can
-   * tell by the day: its copy is part of what failures are told apart by, and so of the jitter.
+   * Whether a delayed effect is possible. Not testable for templates, whose snapshot changes the
+   * backoff jitter and thus the trace.
    */
   private boolean mayShowLater() {
     return !isOfTemplate()
@@ -208,22 +201,23 @@ final class Walk {
   private Seen refused(Open open, Verdicts admission) {
     boolean told = isOfTemplate() && open.message().contains("template");
     if (open.cause() != OpenCause.PERMANENT_ERROR) {
-      problems.add("the breaker is open for another cause: " + open.cause());
+      problems.add("unexpected breaker cause: " + open.cause());
     } else if (admission.denials().isEmpty() && !told) {
-      problems.add("taken by the webhook and refused by the operator: " + open.message());
+      problems.add("accepted by the webhook but rejected by the operator: " + open.message());
     } else if (admission.denials().stream().noneMatch(this::isAboutIt) && !told) {
-      problems.add("no refusal names its path: " + admission.denials());
+      problems.add("no error names the field: " + admission.denials());
     }
     return Seen.REFUSED;
   }
 
-  /** Whether a refusal names the place, what it is in, or where the value comes from. */
-  private boolean isAboutIt(Finding refusal) {
+  /** Whether the error names the field, a parent, or the overrides. */
+  private boolean isAboutIt(Finding rejection) {
     return variation.puts().stream()
         .anyMatch(
             put ->
-                put.path().startsWith(refusal.path())
-                    || refusal.path().startsWith(put.path())
-                    || (put.path().startsWith(OVERRIDES) && refusal.message().contains(OVERRIDES)));
+                put.path().startsWith(rejection.path())
+                    || rejection.path().startsWith(put.path())
+                    || (put.path().startsWith(OVERRIDES)
+                        && rejection.message().contains(OVERRIDES)));
   }
 }

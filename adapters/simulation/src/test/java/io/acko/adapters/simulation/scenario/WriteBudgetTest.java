@@ -10,41 +10,40 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a new cluster costs the API server. */
+/** Limits the API server writes for creating a cluster. */
 @Tag("slow")
 class WriteBudgetTest {
-  /** Eleven as a rule; a server joins the others only after its pod is ready, which is told. */
-  private static final int MOST_WRITES = 13;
+  /** Usually 11; more if a server joins only after its pod is ready. */
+  private static final int MAX_WRITES = 13;
 
   private static final int SEEDS = 200;
 
   @Test
-  void aClusterOfThreeIsMadeWithinThirteenWritesAndThenCostsNone() {
+  void createsClusterWithinThirteenWritesThenStaysIdle() {
     int dearest =
         IntStream.rangeClosed(1, SEEDS).parallel().map(WriteBudgetTest::writes).max().orElseThrow();
 
     System.out.println(
         "a cluster of 3 costs at most " + dearest + " writes over " + SEEDS + " seeds");
-    assertThat(dearest).isLessThanOrEqualTo(MOST_WRITES);
+    assertThat(dearest).isLessThanOrEqualTo(MAX_WRITES);
   }
 
   private static int writes(int seed) {
-    SimulationEnvironment stage = new SimulationEnvironment(new Seed(seed), 100);
-    stage.user().sheet().claims(true);
-    stage.operator().start();
-    stage.user().applySheet();
-    boolean completed = stage.world().runUntil(() -> isCompleted(stage), Duration.ofMinutes(10));
+    SimulationEnvironment env = new SimulationEnvironment(new Seed(seed), 100);
+    env.user().sheet().claims(true);
+    env.operator().start();
+    env.user().applySheet();
+    boolean completed = env.world().runUntil(() -> isCompleted(env), Duration.ofMinutes(10));
     assertThat(completed).isTrue();
-    stage.world().run(Duration.ofMinutes(1));
-    int writes = (int) stage.kubernetes().front().calls();
-    stage.world().run(Duration.ofMinutes(10));
-    assertThat(stage.kubernetes().front().calls()).isEqualTo(writes);
+    env.world().run(Duration.ofMinutes(1));
+    int writes = (int) env.kubernetes().front().calls();
+    env.world().run(Duration.ofMinutes(10));
+    assertThat(env.kubernetes().front().calls()).isEqualTo(writes);
     return writes;
   }
 
-  private static boolean isCompleted(SimulationEnvironment stage) {
-    return stage
-        .user()
+  private static boolean isCompleted(SimulationEnvironment env) {
+    return env.user()
         .cluster()
         .flatMap(cluster -> cluster.clusterStatus().phase())
         .equals(Optional.of(ClusterPhase.COMPLETED));

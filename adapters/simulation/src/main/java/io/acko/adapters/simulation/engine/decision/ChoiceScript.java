@@ -10,22 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * A fixed list of choices that replaces randomness in a run.
- */
+/** A fixed list of choices that replaces randomness in a run. */
 public record ChoiceScript(List<RandomChoice> all) {
-  /**
-   * No random action or fault happens.
-   */
+  /** No random action or fault happens. */
   public static final ChoiceScript NONE = new ChoiceScript(List.of());
 
   public ChoiceScript {
     all = List.copyOf(all);
   }
 
-  /**
-   * Returns a script that replays the choices of a run.
-   */
+  /** Returns a script that replays the choices of a run. */
   public static ChoiceScript of(List<FiredChoice> fired) {
     return new ChoiceScript(fired.stream().map(FiredChoice::decision).toList());
   }
@@ -34,15 +28,14 @@ public record ChoiceScript(List<RandomChoice> all) {
     return all.size();
   }
 
-  /**
-   * Adds an initial setting.
-   */
+  /** Adds an initial setting. */
   public ChoiceScript setting(String actor, String what, String value) {
     return and(new Setting(actor, what, value));
   }
 
   /**
    * Adds a timed action.
+   *
    * @param after the ISO 8601 delay from the actor's start, such as {@code PT1M2S}
    * @param details alternating names and values
    */
@@ -54,9 +47,7 @@ public record ChoiceScript(List<RandomChoice> all) {
     return and(new TimedAction(actor, number, Duration.parse(after), what, named));
   }
 
-  /**
-   * Adds a fault at the n-th call of a fault point.
-   */
+  /** Adds a fault at the n-th call of a fault point. */
   public ChoiceScript hit(String actor, long number, String what) {
     return and(new Hit(actor, number, what));
   }

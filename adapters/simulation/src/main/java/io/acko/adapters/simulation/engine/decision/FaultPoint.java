@@ -5,44 +5,41 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * A place where faults can be injected, such as an API write. Calls are numbered for replay.
- */
+/** A place where faults can be injected, such as an API write. Calls are numbered for replay. */
 public final class FaultPoint {
   private static final Optional<String> INJECTED = Optional.of("injected");
 
-  private final FaultScheduler decider;
+  private final FaultScheduler scheduler;
   private final String actor;
   private final Optional<? extends SortedMap<Long, String>> given;
   private long number;
 
   FaultPoint(
-      FaultScheduler decider, String actor, Optional<? extends SortedMap<Long, String>> given) {
-    this.decider = decider;
+      FaultScheduler scheduler, String actor, Optional<? extends SortedMap<Long, String>> given) {
+    this.scheduler = scheduler;
     this.actor = actor;
     this.given = given;
   }
 
   /**
    * Returns the fault for this call, if any.
+   *
    * @param enabled whether faults are allowed now; the call is counted either way
    * @param random draws a fault, even if disabled, to keep the stream aligned
    */
-  public Optional<String> next(boolean enabled, Supplier<Optional<String>> byChance) {
+  public Optional<String> next(boolean enabled, Supplier<Optional<String>> random) {
     number++;
     Optional<String> what =
-        given.isPresent() ? Optional.ofNullable(given.get().get(number)) : byChance.get();
+        given.isPresent() ? Optional.ofNullable(given.get().get(number)) : random.get();
     if (!enabled || what.isEmpty()) {
       return Optional.empty();
     }
-    decider.hit(actor, number, what.get());
+    scheduler.hit(actor, number, what.get());
     return what;
   }
 
-  /**
-   * Like {@link #next}, for a point with only one type of fault.
-   */
-  public boolean strikes(boolean enabled, BooleanSupplier byChance) {
-    return next(enabled, () -> byChance.getAsBoolean() ? INJECTED : Optional.empty()).isPresent();
+  /** Like {@link #next}, for a point with only one type of fault. */
+  public boolean strikes(boolean enabled, BooleanSupplier random) {
+    return next(enabled, () -> random.getAsBoolean() ? INJECTED : Optional.empty()).isPresent();
   }
 }

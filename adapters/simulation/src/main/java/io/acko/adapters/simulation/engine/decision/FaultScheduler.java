@@ -12,9 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Makes the choices of a run, randomly or from a script, and records those that take effect.
- */
+/** Makes the choices of a run, randomly or from a script, and records those that take effect. */
 public final class FaultScheduler {
   private final World world;
   private final List<FiredChoice> fired = new ArrayList<>();
@@ -24,9 +22,7 @@ public final class FaultScheduler {
     this.world = world;
   }
 
-  /**
-   * Uses the script instead of randomness from now on.
-   */
+  /** Uses the script instead of randomness from now on. */
   public void follow(ChoiceScript list) {
     given = Optional.of(list);
   }
@@ -35,69 +31,65 @@ public final class FaultScheduler {
     return given.isPresent();
   }
 
-  /**
-   * Returns the choices that took effect, in order.
-   */
+  /** Returns the choices that took effect, in order. */
   public List<FiredChoice> fired() {
     return List.copyOf(fired);
   }
 
   /**
    * Chooses an initial setting.
+   *
    * @param random the random value, always drawn to keep the stream aligned
    * @param fallback the value if the script has none
    */
-  public String text(String actor, String what, String byChance, String fallback) {
-    String value = given.map(list -> list.setting(actor, what).orElse(fallback)).orElse(byChance);
+  public String text(String actor, String what, String random, String fallback) {
+    String value = given.map(list -> list.setting(actor, what).orElse(fallback)).orElse(random);
     if (!value.equals(fallback)) {
       note(new Setting(actor, what, value));
     }
     return value;
   }
 
-  public int number(String actor, String what, int byChance, int fallback) {
-    return Integer.parseInt(text(actor, what, String.valueOf(byChance), String.valueOf(fallback)));
+  public int number(String actor, String what, int random, int fallback) {
+    return Integer.parseInt(text(actor, what, String.valueOf(random), String.valueOf(fallback)));
   }
 
-  /**
-   * Chooses an initial flag that defaults to false.
-   */
-  public boolean flag(String actor, String what, boolean byChance) {
-    return Boolean.parseBoolean(text(actor, what, String.valueOf(byChance), "false"));
+  /** Chooses an initial flag that defaults to false. */
+  public boolean flag(String actor, String what, boolean random) {
+    return Boolean.parseBoolean(text(actor, what, String.valueOf(random), "false"));
   }
 
-  public Duration time(String actor, String what, Duration byChance, Duration fallback) {
-    return Duration.parse(text(actor, what, byChance.toString(), fallback.toString()));
+  public Duration time(String actor, String what, Duration random, Duration fallback) {
+    return Duration.parse(text(actor, what, random.toString(), fallback.toString()));
   }
 
   /**
    * Schedules an actor's actions.
+   *
    * @param count the number of random actions
    * @param random draws one action
    * @param play executes an action and marks it as started
    */
   public void plan(
-      String actor, int count, Supplier<Planned> byChance, Consumer<ScheduledAction> play) {
-    List<TimedAction> deeds =
-        given.map(list -> list.deeds(actor)).orElseGet(() -> draw(actor, count, byChance));
-    for (TimedAction deed : deeds) {
-      ScheduledAction turn = new ScheduledAction(this, deed);
-      world.after(deed.after(), () -> play.accept(turn));
+      String actor, int count, Supplier<Planned> random, Consumer<ScheduledAction> play) {
+    List<TimedAction> actions =
+        given.map(list -> list.deeds(actor)).orElseGet(() -> draw(actor, count, random));
+    for (TimedAction action : actions) {
+      ScheduledAction scheduled = new ScheduledAction(this, action);
+      world.after(action.after(), () -> play.accept(scheduled));
     }
   }
 
-  private static List<TimedAction> draw(String actor, int count, Supplier<Planned> byChance) {
-    List<TimedAction> deeds = new ArrayList<>();
+  private static List<TimedAction> draw(String actor, int count, Supplier<Planned> random) {
+    List<TimedAction> actions = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
-      Planned planned = byChance.get();
-      deeds.add(new TimedAction(actor, number, planned.after(), planned.what(), new TreeMap<>()));
+      Planned planned = random.get();
+      actions.add(new TimedAction(actor, number, planned.after(), planned.what(), new TreeMap<>()));
     }
-    return deeds;
+    return actions;
   }
 
-  /**
-   * Creates a fault point.
-   */
+  /** Creates a fault point. */
   public FaultPoint exposure(String actor) {
     return new FaultPoint(this, actor, given.map(list -> list.hits(actor)));
   }
@@ -106,24 +98,20 @@ public final class FaultScheduler {
     note(new Hit(actor, number, what));
   }
 
-  /**
-   * Records the action and returns its index.
-   */
-  int begun(TimedAction deed) {
-    note(deed);
+  /** Records the action and returns its index. */
+  int begun(TimedAction action) {
+    note(action);
     return fired.size() - 1;
   }
 
-  void specify(int place, TimedAction deed) {
-    fired.set(place, new FiredChoice(fired.get(place).at(), deed));
+  void specify(int place, TimedAction action) {
+    fired.set(place, new FiredChoice(fired.get(place).at(), action));
   }
 
   private void note(RandomChoice decision) {
     fired.add(new FiredChoice(world.clock().elapsed(), decision));
   }
 
-  /**
-   * A randomly drawn action and its delay.
-   */
+  /** A randomly drawn action and its delay. */
   public record Planned(String what, Duration after) {}
 }

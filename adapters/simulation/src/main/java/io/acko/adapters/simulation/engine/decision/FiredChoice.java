@@ -4,6 +4,7 @@ import java.time.Duration;
 
 /**
  * A choice that took effect.
+ *
  * @param at the time since the start of the run
  */
 public record FiredChoice(Duration at, RandomChoice decision) {}

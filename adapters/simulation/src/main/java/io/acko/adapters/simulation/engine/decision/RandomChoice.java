@@ -5,31 +5,21 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * One random choice of a run: an initial setting, a timed action or an injected fault.
- */
+/** One random choice of a run: an initial setting, a timed action or an injected fault. */
 public sealed interface RandomChoice {
 
-  /**
-   * The actor or fault point.
-   */
+  /** The actor or fault point. */
   String actor();
 
-  /**
-   * The name of the setting, action or fault.
-   */
+  /** The name of the setting, action or fault. */
   String what();
 
-  /**
-   * The group of similar choices that the shrinker first tries to remove together.
-   */
+  /** The group of similar choices that the shrinker first tries to remove together. */
   default String family() {
     return actor() + " " + what();
   }
 
-  /**
-   * An initial setting that differs from the default.
-   */
+  /** An initial setting that differs from the default. */
   record Setting(String actor, String what, String value) implements RandomChoice {
     @Override
     public String toString() {
@@ -39,6 +29,7 @@ public sealed interface RandomChoice {
 
   /**
    * An action at a point in time.
+   *
    * @param number its position in the actor's plan, which orders simultaneous actions
    * @param after the delay from the actor's start
    * @param details parameters such as the target and the duration
@@ -64,6 +55,7 @@ public sealed interface RandomChoice {
 
   /**
    * A fault injected at a fault point.
+   *
    * @param number the call that it affects, starting at 1
    */
   record Hit(String actor, long number, String what) implements RandomChoice {

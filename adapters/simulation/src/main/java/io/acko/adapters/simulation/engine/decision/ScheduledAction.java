@@ -5,50 +5,44 @@ import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/**
- * An action that is due. Its parameters are chosen when it executes.
- */
+/** An action that is due. Its parameters are chosen when it executes. */
 public final class ScheduledAction {
-  private final FaultScheduler decider;
-  private TimedAction deed;
+  private final FaultScheduler scheduler;
+  private TimedAction action;
   private int place = -1;
 
-  ScheduledAction(FaultScheduler decider, TimedAction deed) {
-    this.decider = decider;
-    this.deed = deed;
+  ScheduledAction(FaultScheduler scheduler, TimedAction action) {
+    this.scheduler = scheduler;
+    this.action = action;
   }
 
   public String what() {
-    return deed.what();
+    return action.what();
   }
 
-  /**
-   * Marks the action as started. Only started actions are recorded.
-   */
+  /** Marks the action as started. Only started actions are recorded. */
   public void begins() {
-    place = decider.begun(deed);
+    place = scheduler.begun(action);
   }
 
-  /**
-   * Returns a parameter from the script, or draws and records it.
-   */
-  public String text(String detail, Supplier<String> byChance) {
-    String value = deed.details().get(detail);
+  /** Returns a parameter from the script, or draws and records it. */
+  public String text(String detail, Supplier<String> random) {
+    String value = action.details().get(detail);
     if (value == null) {
-      value = byChance.get();
-      deed = deed.with(detail, value);
+      value = random.get();
+      action = action.with(detail, value);
       if (place >= 0) {
-        decider.specify(place, deed);
+        scheduler.specify(place, action);
       }
     }
     return value;
   }
 
-  public int number(String detail, IntSupplier byChance) {
-    return Integer.parseInt(text(detail, () -> String.valueOf(byChance.getAsInt())));
+  public int number(String detail, IntSupplier random) {
+    return Integer.parseInt(text(detail, () -> String.valueOf(random.getAsInt())));
   }
 
-  public Duration time(String detail, Supplier<Duration> byChance) {
-    return Duration.parse(text(detail, () -> byChance.get().toString()));
+  public Duration time(String detail, Supplier<Duration> random) {
+    return Duration.parse(text(detail, () -> random.get().toString()));
   }
 }

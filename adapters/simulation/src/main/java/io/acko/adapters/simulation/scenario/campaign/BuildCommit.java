@@ -5,18 +5,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/**
- * The Git commit of this build. A seed reproduces a run only on the same commit.
- */
+/** The Git commit of this build. A seed reproduces a run only on the same commit. */
 final class BuildCommit {
 
   private static final String UNKNOWN = "unknown (built outside a Git repository)";
 
   private BuildCommit() {}
 
-  /**
-   * Returns the output of {@code git describe --dirty} at build time.
-   */
+  /** Returns the output of {@code git describe --dirty} at build time. */
   static String ofThisBuild() {
     Properties noted = new Properties();
     try (InputStream file = BuildCommit.class.getResourceAsStream("commit.properties")) {

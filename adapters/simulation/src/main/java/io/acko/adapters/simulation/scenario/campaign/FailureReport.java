@@ -13,18 +13,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Formats a failed seed with the commands to replay and shrink it.
- */
+/** Formats a failed seed with the commands to replay and shrink it. */
 public final class FailureReport {
   private static final String SEEDS = "adapters/simulation/src/test/resources/seeds.txt";
   private static final int SHRUNK = 2;
 
   private FailureReport() {}
 
-  /**
-   * Returns a short report of one failure.
-   */
+  /** Returns a short report of one failure. */
   public static String of(SimulationResult failed, LocalDate today) {
     String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
@@ -41,18 +37,14 @@ public final class FailureReport {
         "");
   }
 
-  /**
-   * Returns the line for {@code seeds.txt}.
-   */
+  /** Returns the line for {@code seeds.txt}. */
   static String line(SimulationResult failed, LocalDate today) {
     String why =
         failed.findings().stream().map(OracleViolation::oracle).findFirst().orElse("nothing");
     return failed.profile().text() + " " + failed.seed() + " " + today + " " + why;
   }
 
-  /**
-   * Returns the report with the shrunk run and its regression test.
-   */
+  /** Returns the report with the shrunk run and its regression test. */
   public static String shrunk(
       SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker, LocalDate today) {
     return of(failed, today)
@@ -65,9 +57,7 @@ public final class FailureReport {
             .orElse("  the failure did not reproduce: the run is not deterministic\n");
   }
 
-  /**
-   * Reports the first failures. Shrinks only a few, since each takes up to a minute.
-   */
+  /** Reports the first failures. Shrinks only a few, since each takes up to a minute. */
   public static String of(
       SeedRunSummary summary,
       Function<SimulationResult, Scenario> scenario,

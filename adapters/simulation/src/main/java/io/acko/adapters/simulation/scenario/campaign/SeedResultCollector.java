@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/**
- * Aggregates run results. Counts all failures and keeps those with the lowest seeds.
- */
+/** Aggregates run results. Counts all failures and keeps those with the lowest seeds. */
 final class SeedResultCollector {
   private static final int KEPT = 20;
   private static final Comparator<SimulationResult> BY_SEED =

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The aggregated result of a range of seeds.
+ *
  * @param failures the number of failed runs
  * @param failed the failed runs with the lowest seeds
  * @param met the number of runs that exercised each situation
@@ -29,9 +30,7 @@ public record SeedRunSummary(
     met = Collections.unmodifiableSortedMap(new TreeMap<>(met));
   }
 
-  /**
-   * Formats the throughput, in total and per profile.
-   */
+  /** Formats the throughput, in total and per profile. */
   public String text() {
     Duration virtual =
         shares.values().stream().map(Share::virtual).reduce(Duration.ZERO, Duration::plus);
@@ -58,9 +57,7 @@ public record SeedRunSummary(
     return text.toString();
   }
 
-  /**
-   * The totals of one profile.
-   */
+  /** The totals of one profile. */
   public record Share(long seeds, Duration virtual, Duration took) {
     Share plus(Share other) {
       return new Share(seeds + other.seeds, virtual.plus(other.virtual), took.plus(other.took));

@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/**
- * Runs a range of seeds on all cores and reports progress.
- */
+/** Runs a range of seeds on all cores and reports progress. */
 public final class SeedRunner {
   private final LongFunction<Scenario> scenarios;
   private final Function<Scenario, SimulationResult> play;
@@ -26,9 +24,7 @@ public final class SeedRunner {
     this(scenarios, Simulation::run, progress);
   }
 
-  /**
-   * Creates a runner with a custom function to run each scenario.
-   */
+  /** Creates a runner with a custom function to run each scenario. */
   public SeedRunner(
       LongFunction<Scenario> scenarios,
       Function<Scenario, SimulationResult> play,
@@ -38,9 +34,7 @@ public final class SeedRunner {
     this.progress = progress;
   }
 
-  /**
-   * Runs {@code count} seeds. An exception in any run aborts all of them.
-   */
+  /** Runs {@code count} seeds. An exception in any run aborts all of them. */
   public SeedRunSummary play(long from, long count) {
     long began = System.nanoTime();
     int cores = Runtime.getRuntime().availableProcessors();
@@ -86,9 +80,7 @@ public final class SeedRunner {
     return Duration.ofNanos(System.nanoTime() - nanos);
   }
 
-  /**
-   * Called after every run, never concurrently.
-   */
+  /** Called after every run, never concurrently. */
   public interface Progress {
     Progress UNSEEN = (_, _, _, _) -> {};
 

@@ -4,13 +4,14 @@ import java.time.Duration;
 
 /**
  * The state of the Aerospike cluster at one time.
+ *
  * @param wanted the desired size
  * @param serving the number of nodes that accept clients
  * @param migrating the remaining partition migrations, summed over all nodes
  * @param tried the client writes attempted so far
  * @param acknowledged the client writes acknowledged so far
  * @param missing the acknowledged records that cannot be found; the last known value if no node is
- * available
+ *     available
  */
 public record ClusterSample(
     Duration at,
@@ -23,9 +24,7 @@ public record ClusterSample(
 
   static final ClusterSample NONE = new ClusterSample(Duration.ZERO, 0, 0, 0, 0, 0, 0);
 
-  /**
-   * Whether no node is available although some are desired, so missing records are unknown.
-   */
+  /** Whether no node is available although some are desired, so missing records are unknown. */
   public boolean isOutOfReach() {
     return wanted > 0 && serving == 0;
   }

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The history of the pods and the Aerospike cluster.
+ *
  * @param lanes one timeline per pod name
  * @param levels the samples in chronological order
  */
@@ -14,9 +15,7 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
     levels = List.copyOf(levels);
   }
 
-  /**
-   * Returns the last sample at or before a time.
-   */
+  /** Returns the last sample at or before a time. */
   public ClusterSample at(Duration time) {
     ClusterSample found = levels.isEmpty() ? ClusterSample.NONE : levels.getFirst();
     for (ClusterSample level : levels) {
@@ -32,9 +31,7 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
     return levels.isEmpty() ? ClusterSample.NONE : levels.getLast();
   }
 
-  /**
-   * Returns the minimum number of available nodes since the cluster first reached its size.
-   */
+  /** Returns the minimum number of available nodes since the cluster first reached its size. */
   public int fewestServing() {
     return levels.stream()
         .dropWhile(level -> level.wanted() == 0 || level.serving() < level.wanted())
@@ -44,9 +41,7 @@ public record ClusterTimeline(List<PodTimeline> lanes, List<ClusterSample> level
         .orElse(0);
   }
 
-  /**
-   * Returns an interval, with times relative to its start.
-   */
+  /** Returns an interval, with times relative to its start. */
   ClusterTimeline within(Duration begin, Duration end) {
     return new ClusterTimeline(
         lanes.stream()

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The chronological log of a run.
+ *
  * @param writes the operator's API server writes
  * @param took the virtual duration
  */
@@ -13,25 +14,20 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
     entries = List.copyOf(entries);
   }
 
-  /**
-   * The source of an entry.
-   */
+  /** The source of an entry. */
   public enum Actor {
     USER,
-    /**
-     * An injected fault.
-     */
+    /** An injected fault. */
     FATE,
     OPERATOR,
     KUBERNETES,
-    /**
-     * The Aerospike nodes.
-     */
+    /** The Aerospike nodes. */
     SERVERS
   }
 
   /**
    * One entry, with the cluster's state right after it.
+   *
    * @param at the time since the start
    * @param breaker {@code Closed}, {@code Open} or {@code HalfOpen}
    * @param failures the consecutive reconcile failures
@@ -46,9 +42,7 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
       String phase,
       int readyPods) {
 
-    /**
-     * Returns this entry with its time relative to {@code begin}.
-     */
+    /** Returns this entry with its time relative to {@code begin}. */
     public Entry since(Duration begin) {
       return new Entry(at.minus(begin), actor, text, breaker, failures, phase, readyPods);
     }

@@ -17,18 +17,14 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Records store changes and operator writes as timeline entries.
- */
+/** Records store changes and operator writes as timeline entries. */
 public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
   private final World world;
   private final ObjectStore store;
   private final ClusterKey cluster;
   private final List<Entry> entries = new ArrayList<>();
 
-  /**
-   * Creates a recorder. The caller registers it with the store and the operator.
-   */
+  /** Creates a recorder. The caller registers it with the store and the operator. */
   public EventLogRecorder(World world, ObjectStore store, ClusterKey cluster) {
     this.world = world;
     this.store = store;
@@ -59,9 +55,9 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
   }
 
   @Override
-  public void answered(ClusterKey key, PortRequest call, PortResponse answer) {
+  public void answered(ClusterKey key, PortRequest call, PortResponse response) {
     if (call instanceof PortRequest.Write(var _, var step)
-        && answer instanceof PortResponse.Ran(StepOutcome outcome)) {
+        && response instanceof PortResponse.Ran(StepOutcome outcome)) {
       switch (outcome) {
         case StepOutcome.Done _ -> tell(Actor.OPERATOR, "wrote " + step.target());
         case StepOutcome.Failed(var failure) ->
@@ -99,9 +95,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /**
-   * Adds an entry with the current state of the cluster.
-   */
+  /** Adds an entry with the current state of the cluster. */
   public void tell(Actor actor, String text) {
     ClusterStatus status =
         store

@@ -3,24 +3,16 @@ package io.acko.adapters.simulation.scenario.chart;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 
-/**
- * The state of a pod as shown in the report.
- */
+/** The state of a pod as shown in the report. */
 public enum PodDisplayState {
-  /**
-   * Not scheduled yet.
-   */
+  /** Not scheduled yet. */
   WAITING("pending"),
   STARTING("starting"),
   READY("ready"),
-  /**
-   * The server container has exited and will be restarted.
-   */
+  /** The server container has exited and will be restarted. */
   FAILING("crashed"),
   LEAVING("terminating"),
-  /**
-   * The pod's Kubernetes node is unreachable.
-   */
+  /** The pod's Kubernetes node is unreachable. */
   LOST("unreachable");
 
   private final String text;

@@ -4,15 +4,14 @@ import java.time.Duration;
 
 /**
  * An interval in which a pod's state and Kubernetes node did not change.
+ *
  * @param node empty if unscheduled
  * @param restarted whether the pod was recreated at the start of the interval
  */
 public record PodInterval(
     Duration from, Duration to, PodDisplayState look, String node, boolean restarted) {
 
-  /**
-   * Clips this interval, with times relative to {@code begin}.
-   */
+  /** Clips this interval, with times relative to {@code begin}. */
   PodInterval within(Duration begin, Duration end) {
     Duration first = from.compareTo(begin) < 0 ? begin : from;
     Duration last = to.compareTo(end) > 0 ? end : to;

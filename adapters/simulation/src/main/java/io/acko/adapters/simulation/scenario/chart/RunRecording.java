@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * Everything needed to display a run.
+ *
  * @param problems empty if the run passed
  */
 public record RunRecording(

@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Runs a scenario while recording its timeline.
- */
+/** Runs a scenario while recording its timeline. */
 public final class SeedReplay {
-  /**
-   * More entries than any run produces.
-   */
+  /** More entries than any run produces. */
   private static final int WHOLE_TRACE = 1 << 18;
 
-  /**
-   * The trace actors that stand for user actions and injected faults.
-   */
+  /** The trace actors that stand for user actions and injected faults. */
   private static final Map<String, Actor> CAUSES =
       Map.of(
-          "spec changes", Actor.USER, "actions", Actor.USER, "fuzzer", Actor.USER, "pod fault",
+          "spec changes",
+          Actor.USER,
+          "actions",
+          Actor.USER,
+          "fuzzer",
+          Actor.USER,
+          "pod fault",
           Actor.FATE,
           "fault",
           Actor.FATE);
@@ -36,27 +36,21 @@ public final class SeedReplay {
   private final List<TimelineRecorder> recorders = new ArrayList<>();
   private final SimulationResult outcome;
 
-  /**
-   * Runs the scenario. The recorder replaces the scenario's own setup hook.
-   */
+  /** Runs the scenario. The recorder replaces the scenario's own setup hook. */
   public SeedReplay(Scenario scenario) {
     outcome =
         Simulation.run(
             scenario.with(
-                stage -> recorders.add(new TimelineRecorder(stage, SimulationEnvironment.CLUSTER))),
+                env -> recorders.add(new TimelineRecorder(env, SimulationEnvironment.CLUSTER))),
             WHOLE_TRACE);
   }
 
-  /**
-   * Returns the result, which is identical to that of an unrecorded run.
-   */
+  /** Returns the result, which is identical to that of an unrecorded run. */
   public SimulationResult outcome() {
     return outcome;
   }
 
-  /**
-   * Returns the recorded timeline.
-   */
+  /** Returns the recorded timeline. */
   public RunRecording performance(String title) {
     List<ObservedProblem> problems =
         outcome.findings().stream()
@@ -69,9 +63,7 @@ public final class SeedReplay {
         seen.title(), seen.seed(), withCauses(seen.timeline()), seen.chart(), seen.problems());
   }
 
-  /**
-   * Adds the user actions and faults, which only the trace contains.
-   */
+  /** Adds the user actions and faults, which only the trace contains. */
   private EventLog withCauses(EventLog timeline) {
     List<Entry> all = new ArrayList<>();
     outcome.latest().stream()

@@ -18,13 +18,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records every pod change and samples the Aerospike nodes about every two seconds.
- */
+/** Records every pod change and samples the Aerospike nodes about every two seconds. */
 public final class TimelineRecorder implements StoreChange.Listener, OperatorListener {
   private static final Duration EVERY = Duration.ofSeconds(2);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final EventLogRecorder recorder;
   private final TreeMap<String, PodSnapshot> now = new TreeMap<>();
   private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
@@ -32,25 +30,22 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   private Duration begin = Duration.ZERO;
   private long callsBefore;
 
-  /**
-   * The last observed state of a pod.
-   */
-  private record PodSnapshot(Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
+  /** The last observed state of a pod. */
+  private record PodSnapshot(
+      Duration since, StoredObject pod, PodDisplayState look, boolean restarted) {}
 
-  public TimelineRecorder(SimulationEnvironment stage, ClusterKey cluster) {
-    this.stage = stage;
-    recorder = new EventLogRecorder(stage.world(), stage.kubernetes().store(), cluster);
-    stage.kubernetes().store().listen(recorder);
-    stage.kubernetes().store().listen(this);
-    stage.operator().watch(recorder);
-    stage.operator().watch(this);
+  public TimelineRecorder(SimulationEnvironment env, ClusterKey cluster) {
+    this.env = env;
+    recorder = new EventLogRecorder(env.world(), env.kubernetes().store(), cluster);
+    env.kubernetes().store().listen(recorder);
+    env.kubernetes().store().listen(this);
+    env.operator().watch(recorder);
+    env.operator().watch(this);
     look();
-    stage.world().lookedAtBy(this::lookAgain);
+    env.world().lookedAtBy(this::lookAgain);
   }
 
-  /**
-   * Adds a timeline entry.
-   */
+  /** Adds a timeline entry. */
   public void tell(Actor actor, String text) {
     recorder.tell(actor, text);
   }
@@ -64,9 +59,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /**
-   * Records a new phase reason within the same phase.
-   */
+  /** Records a new phase reason within the same phase. */
   private void plan(ClusterStatus before, ClusterStatus after) {
     boolean another = !before.phaseReason().equals(after.phaseReason());
     if (another && before.phase().equals(after.phase())) {
@@ -101,28 +94,21 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   @Override
   public void died() {
-    recorder.tell(
-        Actor.FATE, "the operator crashes and restarts");
+    recorder.tell(Actor.FATE, "the operator crashes and restarts");
   }
 
-  /**
-   * Discards what was recorded so far. Times and writes count from now.
-   */
+  /** Discards what was recorded so far. Times and writes count from now. */
   public void beginHere() {
     begin = elapsed();
-    callsBefore = stage.kubernetes().front().calls();
+    callsBefore = env.kubernetes().front().calls();
   }
 
-  /**
-   * Returns the time since the recording started.
-   */
+  /** Returns the time since the recording started. */
   public Duration sinceBegin() {
     return elapsed().minus(begin);
   }
 
-  /**
-   * Finishes the recording and returns it.
-   */
+  /** Finishes the recording and returns it. */
   public RunRecording performance(String title, List<ObservedProblem> problems) {
     now.forEach(this::end);
     now.clear();
@@ -135,11 +121,11 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
                 .filter(entry -> entry.at().compareTo(begin) >= 0)
                 .map(entry -> entry.since(begin))
                 .toList(),
-            stage.kubernetes().front().calls() - callsBefore,
+            env.kubernetes().front().calls() - callsBefore,
             end.minus(begin));
     return new RunRecording(
         title,
-        stage.world().seed().value(),
+        env.world().seed().value(),
         timeline,
         new ClusterTimeline(lanes, levels).within(begin, end),
         problems);
@@ -159,7 +145,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   }
 
   private Duration elapsed() {
-    return stage.world().clock().elapsed();
+    return env.world().clock().elapsed();
   }
 
   private void lookAgain() {
@@ -170,32 +156,28 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
 
   private void look() {
     List<Server> servers =
-        stage.user().pods().stream()
-            .flatMap(pod -> stage.fabric().server(pod.key()).stream())
-            .toList();
-    List<ClientLoad> loads = stage.loads();
-    int wanted = stage.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
+        env.user().pods().stream().flatMap(pod -> env.fabric().server(pod.key()).stream()).toList();
+    List<ClientLoad> loads = env.loads();
+    int desired = env.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
     int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();
     ClusterSample level =
         new ClusterSample(
             elapsed(),
-            wanted,
+            desired,
             serving,
             servers.stream().mapToInt(TimelineRecorder::migrating).sum(),
             loads.stream().mapToLong(ClientLoad::tried).sum(),
             loads.stream().mapToLong(ClientLoad::acknowledged).sum(),
-            missing(wanted > 0 && serving == 0));
+            missing(desired > 0 && serving == 0));
     compare(levels.isEmpty() ? level : levels.getLast(), level);
     levels.add(level);
   }
 
-  /**
-   * Keeps the previous count while no Aerospike node can be read.
-   */
+  /** Keeps the previous count while no Aerospike node can be read. */
   private long missing(boolean outOfReach) {
     return outOfReach && !levels.isEmpty()
         ? levels.getLast().missing()
-        : stage.loads().stream().mapToLong(ClientLoad::missing).sum();
+        : env.loads().stream().mapToLong(ClientLoad::missing).sum();
   }
 
   private void compare(ClusterSample before, ClusterSample after) {

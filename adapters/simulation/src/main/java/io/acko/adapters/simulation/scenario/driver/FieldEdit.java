@@ -13,14 +13,13 @@ import java.util.List;
 
 /**
  * Sets one field of an object.
+ *
  * @param path such as {@code spec.rackConfig.racks[0].zone}
  * @param value the new value; JSON null removes the field
  */
 public record FieldEdit(String path, JsonValue value) {
 
-  /**
-   * Returns the edited object, creating missing parents.
-   */
+  /** Returns the edited object, creating missing parents. */
   public JsonObject in(JsonObject object) {
     return put(object, FieldPath.parse(path).steps()).asMap();
   }

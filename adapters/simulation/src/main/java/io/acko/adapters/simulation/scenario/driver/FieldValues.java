@@ -25,19 +25,13 @@ public final class FieldValues {
   private static final String STORAGE = "spec.storage.";
   private static final String OVERRIDES = "spec.overrides.";
 
-  /**
-   * The name suffix of an initial spec whose overrides repeat its template.
-   */
+  /** The name suffix of an initial spec whose overrides repeat its template. */
   private static final String OVERRIDDEN = "-overridden";
 
-  /**
-   * The initial spec whose variations apply to any cluster.
-   */
+  /** The initial spec whose variations apply to any cluster. */
   private static final String ANY = "plain";
 
-  /**
-   * An enum value that is equivalent to an absent field.
-   */
+  /** An enum value that is equivalent to an absent field. */
   private static final String NO_CHOICE = "none";
 
   /** Valid as a name, a label value and free text. */
@@ -52,11 +46,11 @@ public final class FieldValues {
     values.entries().forEach((path, value) -> specials.put(path, value.asMap()));
     List<FieldVariation> variations =
         SpecLeafField.all().stream().flatMap(leaf -> variations(leaf).stream()).toList();
-    for (InitialSpec scene : scenes.values()) {
+    for (InitialSpec initialSpec : scenes.values()) {
       all.put(
-          scene.name(),
+          initialSpec.name(),
           variations.stream()
-              .filter(one -> one.scene().equals(scene) || one.scene().name().equals(ANY))
+              .filter(one -> one.scene().equals(initialSpec) || one.scene().name().equals(ANY))
               .toList());
     }
   }
@@ -69,48 +63,40 @@ public final class FieldValues {
     return List.copyOf(scenes.values());
   }
 
-  /**
-   * Returns the variations that apply to an initial spec.
-   */
-  public List<FieldVariation> variationsOf(InitialSpec scene) {
-    return Objects.requireNonNull(all.get(scene.name()));
+  /** Returns the variations that apply to an initial spec. */
+  public List<FieldVariation> variationsOf(InitialSpec initialSpec) {
+    return Objects.requireNonNull(all.get(initialSpec.name()));
   }
 
-  /**
-   * Returns the paths in the file that match no field.
-   */
+  /** Returns the paths in the file that match no field. */
   public List<String> strays() {
     List<String> known = SpecLeafField.all().stream().map(FieldValues::rowOf).toList();
     return specials.keySet().stream().filter(path -> !known.contains(path)).toList();
   }
 
-  /**
-   * Returns the variations of a field, or none if no alternative value is known.
-   */
+  /** Returns the variations of a field, or none if no alternative value is known. */
   public List<FieldVariation> variations(SpecLeafField leaf) {
     JsonObject special = specials.getOrDefault(rowOf(leaf), JsonObject.EMPTY);
     String given = sceneOf(leaf, special);
-    InitialSpec scene =
+    InitialSpec initialSpec =
         leaf.path().startsWith(OVERRIDES)
             ? scenes.getOrDefault(given + OVERRIDDEN, scene(given))
             : scene(given);
     String place = place(leaf, special);
     List<FieldVariation> all = new ArrayList<>();
-    for (JsonValue value : values(leaf, special, scene, place)) {
+    for (JsonValue value : values(leaf, special, initialSpec, place)) {
       List<FieldEdit> puts = new ArrayList<>(List.of(new FieldEdit(place, value)));
       special
           .map("with")
           .entries()
           .forEach((path, other) -> puts.add(new FieldEdit(moved(leaf, path), other)));
       boolean stays = special.list("stays").items().contains(value);
-      all.add(new FieldVariation(leaf, scene, puts, stays));
+      all.add(new FieldVariation(leaf, initialSpec, puts, stays));
     }
     return all;
   }
 
-  /**
-   * Returns a field's key in the file.
-   */
+  /** Returns a field's key in the file. */
   private static String rowOf(SpecLeafField leaf) {
     String path = leaf.path();
     if (path.startsWith(RACK_STORAGE)) {
@@ -139,7 +125,7 @@ public final class FieldValues {
             "spec.aerospikeAccessControl.", "secured")
         .entrySet()
         .stream()
-        .filter(scene -> leaf.path().startsWith(scene.getKey()))
+        .filter(initialSpec -> leaf.path().startsWith(initialSpec.getKey()))
         .map(Map.Entry::getValue)
         .findFirst()
         .orElse(ANY);
@@ -152,9 +138,7 @@ public final class FieldValues {
         .orElseGet(() -> leaf.path().replace("[]", "[0]"));
   }
 
-  /**
-   * Relocates a path from the file into a rack or the overrides.
-   */
+  /** Relocates a path from the file into a rack or the overrides. */
   private static String moved(SpecLeafField leaf, String path) {
     if (leaf.path().startsWith(RACK_STORAGE)) {
       return path.replace(STORAGE, RACK_STORAGE.replace("[]", "[0]"));
@@ -163,14 +147,14 @@ public final class FieldValues {
   }
 
   private static List<JsonValue> values(
-      SpecLeafField leaf, JsonObject special, InitialSpec scene, String place) {
+      SpecLeafField leaf, JsonObject special, InitialSpec initialSpec, String place) {
     if (!special.list("to").isEmpty()) {
       return special.list("to").items();
     }
     JsonObject object =
         leaf.kind() == CustomResourceDefinitions.CLUSTERS
-            ? scene.cluster()
-            : scene.template().orElse(JsonObject.EMPTY);
+            ? initialSpec.cluster()
+            : initialSpec.template().orElse(JsonObject.EMPTY);
     Optional<JsonValue> present = FieldPath.parse(place).in(object);
     return usual(leaf, present).toList();
   }

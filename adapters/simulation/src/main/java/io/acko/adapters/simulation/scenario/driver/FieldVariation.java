@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * An alternative value for one field.
+ *
  * @param scene the initial spec
  * @param puts the edits to the cluster, or to the template for a template field
  * @param stays whether the change is irreversible
@@ -16,9 +17,7 @@ public record FieldVariation(
     puts = List.copyOf(puts);
   }
 
-  /**
-   * Returns the object with the edits applied.
-   */
+  /** Returns the object with the edits applied. */
   public JsonObject in(JsonObject object) {
     JsonObject changed = object;
     for (FieldEdit put : puts) {

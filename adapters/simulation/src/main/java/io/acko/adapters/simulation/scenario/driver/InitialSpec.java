@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /**
  * A named starting point for spec changes.
+ *
  * @param templates the templates; the cluster references the first
  */
 public record InitialSpec(String name, JsonObject cluster, List<JsonObject> templates) {

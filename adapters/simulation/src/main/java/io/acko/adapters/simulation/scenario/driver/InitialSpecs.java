@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Loads {@code field-values.yaml}.
- */
+/** Loads {@code field-values.yaml}. */
 final class InitialSpecs {
   private static final String FILE = "field-values.yaml";
   private static final JsonObject WHOLE = read();
@@ -25,9 +23,7 @@ final class InitialSpecs {
     return WHOLE.map(name);
   }
 
-  /**
-   * Returns the initial specs by name, each merged over the one that {@code like} names.
-   */
+  /** Returns the initial specs by name, each merged over the one that {@code like} names. */
   static SortedMap<String, InitialSpec> all() {
     SortedMap<String, InitialSpec> scenes = new TreeMap<>();
     JsonObject given = section("scenes");

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Invalid or harmful spec edits that could be stored while the webhook is down.
- */
+/** Invalid or harmful spec edits that could be stored while the webhook is down. */
 public enum InvalidEdit {
   SIZE_ZERO,
   SIZE_NEGATIVE,
@@ -28,16 +26,12 @@ public enum InvalidEdit {
   INVALID_DURATION,
   INVALID_PARAMETER_VALUE;
 
-  /**
-   * An image that scenarios make crash at startup.
-   */
+  /** An image that scenarios make crash at startup. */
   public static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
 
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
 
-  /**
-   * Returns the cluster with this edit applied.
-   */
+  /** Returns the cluster with this edit applied. */
   public JsonObject in(JsonObject cluster) {
     return switch (this) {
       case SIZE_ZERO -> put(cluster, "spec.size", JsonValue.of(0));
@@ -64,8 +58,7 @@ public enum InvalidEdit {
               put(cluster, "spec.rackConfig.racks[0].id", JsonValue.of(1)),
               "spec.rackConfig.racks[1].id",
               JsonValue.of(1));
-      case MISSING_TEMPLATE ->
-          put(cluster, "spec.templateRef.name", JsonValue.of("nowhere"));
+      case MISSING_TEMPLATE -> put(cluster, "spec.templateRef.name", JsonValue.of("nowhere"));
       case INVALID_DURATION ->
           put(cluster, "spec.circuitBreaker.openDuration", JsonValue.of("soon"));
       case INVALID_PARAMETER_VALUE ->

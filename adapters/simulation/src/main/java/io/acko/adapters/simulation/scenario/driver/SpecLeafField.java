@@ -5,14 +5,10 @@ import io.acko.adapters.crd.schema.Field;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import java.util.List;
 
-/**
- * A spec field that has no child fields in the CRD schema.
- */
+/** A spec field that has no child fields in the CRD schema. */
 public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
 
-  /**
-   * Returns the leaf fields of both CRDs, in schema order.
-   */
+  /** Returns the leaf fields of both CRDs, in schema order. */
   public static List<SpecLeafField> all() {
     return CustomResourceDefinitions.all().stream().flatMap(kind -> of(kind).stream()).toList();
   }
@@ -26,16 +22,12 @@ public record SpecLeafField(CustomResourceDefinitions kind, Field field) {
         .toList();
   }
 
-  /**
-   * Returns the path, with {@code []} for list items.
-   */
+  /** Returns the path, with {@code []} for list items. */
   public String path() {
     return field.path();
   }
 
-  /**
-   * Returns the path prefixed with the kind.
-   */
+  /** Returns the path prefixed with the kind. */
   public String name() {
     return switch (kind) {
       case CLUSTERS -> "cluster." + path();

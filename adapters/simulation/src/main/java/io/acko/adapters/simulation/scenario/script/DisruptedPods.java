@@ -5,9 +5,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import java.util.TreeSet;
 
-/**
- * Tracks the pods that the operator has deleted and that are not ready again.
- */
+/** Tracks the pods that the operator has deleted and that are not ready again. */
 final class DisruptedPods implements StoreChange.Listener {
   private final TreeSet<String> away = new TreeSet<>();
 

@@ -9,9 +9,7 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks whether a scenario has finished all pending work.
- */
+/** Checks whether a scenario has finished all pending work. */
 record QuiescenceCheck(
     SimulationEnvironment stage, ScriptedNodes nodes, ScriptedApiFaults weather) {
 
@@ -28,16 +26,12 @@ record QuiescenceCheck(
         && new TrueClusterHealth(stage).holds();
   }
 
-  /**
-   * Whether the cluster is hibernated as requested.
-   */
+  /** Whether the cluster is hibernated as requested. */
   boolean isAsleep() {
     return hasReached(ClusterPhase.HIBERNATED) && weather.isFair();
   }
 
-  /**
-   * Describes what is still pending.
-   */
+  /** Describes what is still pending. */
   String missing() {
     List<String> unscheduled =
         stage.kubernetes().store().list(Kinds.POD).stream()
@@ -55,7 +49,9 @@ record QuiescenceCheck(
       String phase = status.phase().map(ClusterPhase::text).orElse("no phase yet");
       return status.phaseReason().isEmpty() ? phase : phase + ", " + status.phaseReason();
     }
-    return weather.isFair() ? "the Aerospike cluster is not stable" : "an API server fault is still active";
+    return weather.isFair()
+        ? "the Aerospike cluster is not stable"
+        : "an API server fault is still active";
   }
 
   private boolean isCompleted() {

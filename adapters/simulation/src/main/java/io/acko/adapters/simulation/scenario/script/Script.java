@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * A parsed scenario file.
+ *
  * @param spec the initial spec with defaults applied
  * @param nodes the number of Kubernetes nodes
  * @param slower multiplies the duration of migrations
@@ -23,9 +24,7 @@ public record Script(
     List<Writer> writers,
     Duration limit,
     List<ScriptEvent> cues) {
-  /**
-   * Nodes are named by letters.
-   */
+  /** Nodes are named by letters. */
   public static final int MOST_NODES = 26;
 
   public Script {
@@ -39,6 +38,7 @@ public record Script(
 
   /**
    * A client workload.
+   *
    * @param pause the time between writes
    */
   public record Writer(String namespace, int keys, Duration pause) {}

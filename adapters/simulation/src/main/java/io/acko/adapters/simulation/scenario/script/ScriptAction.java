@@ -4,67 +4,52 @@ import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 
-/**
- * A user action or a fault in a scenario file.
- */
+/** A user action or a fault in a scenario file. */
 public sealed interface ScriptAction {
 
   /**
    * Replaces the spec.
+   *
    * @param words the description for the timeline
    */
   record Apply(JsonObject spec, String words) implements ScriptAction {}
 
   /**
    * Cordons and drains a Kubernetes node.
+   *
    * @param place a node name, or the name of a pod on that node
    */
   record Drain(String place) implements ScriptAction {}
 
-  /**
-   * Fails a Kubernetes node with all its pods.
-   */
+  /** Fails a Kubernetes node with all its pods. */
   record Lose(String place) implements ScriptAction {}
 
-  /**
-   * Makes a drained or failed Kubernetes node schedulable again.
-   */
+  /** Makes a drained or failed Kubernetes node schedulable again. */
   record Back(String place) implements ScriptAction {}
 
-  /**
-   * Kills a pod's Aerospike server.
-   */
+  /** Kills a pod's Aerospike server. */
   record Crash(String pod) implements ScriptAction {}
 
-  /**
-   * Deletes a pod.
-   */
+  /** Deletes a pod. */
   record Delete(String pod) implements ScriptAction {}
 
   /**
    * Fails a fraction of the operator's API writes for some time.
+   *
    * @param share from 0 to 1
    */
   record ApiTrouble(String words, ApiFault fault, double share, Duration length)
       implements ScriptAction {}
 
-  /**
-   * Delays the responses of a pod's Aerospike server for some time.
-   */
+  /** Delays the responses of a pod's Aerospike server for some time. */
   record Slow(String pod, Duration by, Duration length) implements ScriptAction {}
 
-  /**
-   * Sets the force-reconcile annotation.
-   */
+  /** Sets the force-reconcile annotation. */
   record Force() implements ScriptAction {}
 
-  /**
-   * Crashes and restarts the operator.
-   */
+  /** Crashes and restarts the operator. */
   record OperatorCrash() implements ScriptAction {}
 
-  /**
-   * Revokes the leader lease. A new leader takes over when it expires.
-   */
+  /** Revokes the leader lease. A new leader takes over when it expires. */
   record LeaderChange() implements ScriptAction {}
 }

@@ -15,42 +15,36 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Executes scenario actions and adds them to the timeline.
- */
+/** Executes scenario actions and adds them to the timeline. */
 final class ScriptActionExecutor {
-  /**
-   * Time from the last renewal until the leader lease expires.
-   */
+  /** Time from the last renewal until the leader lease expires. */
   private static final Duration LEASE = Duration.ofSeconds(15);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final ClusterKey cluster;
   private final ScriptedNodes nodes;
-  private final ScriptedApiFaults weather;
+  private final ScriptedApiFaults apiFaults;
   private final TimelineRecorder recorder;
   private final Map<String, Slowness> slow = new TreeMap<>();
 
   private record Slowness(Duration by, Instant until) {}
 
   ScriptActionExecutor(
-      SimulationEnvironment stage,
+      SimulationEnvironment env,
       ClusterKey cluster,
       ScriptedNodes nodes,
-      ScriptedApiFaults weather,
+      ScriptedApiFaults apiFaults,
       TimelineRecorder recorder) {
-    this.stage = stage;
+    this.env = env;
     this.cluster = cluster;
     this.nodes = nodes;
-    this.weather = weather;
+    this.apiFaults = apiFaults;
     this.recorder = recorder;
-    stage.kubernetes().front().add(weather);
-    stage.fabric().queue(pod -> delay(pod.key().name()));
+    env.kubernetes().front().add(apiFaults);
+    env.fabric().queue(pod -> delay(pod.key().name()));
   }
 
-  /**
-   * Executes an action. Returns an error message if that is not possible.
-   */
+  /** Executes an action. Returns an error message if that is not possible. */
   Optional<String> perform(ScriptAction deed) {
     return switch (deed) {
       case ScriptAction.Apply apply -> done(() -> apply(apply));
@@ -80,7 +74,7 @@ final class ScriptActionExecutor {
       case ScriptAction.ApiTrouble trouble -> done(() -> injectApiFault(trouble));
       case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
       case ScriptAction.Force() -> done(this::force);
-      case ScriptAction.OperatorCrash() -> done(stage.operator()::crash);
+      case ScriptAction.OperatorCrash() -> done(env.operator()::crash);
       case ScriptAction.LeaderChange() -> done(this::changeLeader);
     };
   }
@@ -100,13 +94,13 @@ final class ScriptActionExecutor {
 
   private Optional<String> onPod(String name, Consumer<ObjectKey> action) {
     ObjectKey key = new ObjectKey(Kinds.POD, cluster.namespace(), name);
-    if (stage.kubernetes().store().get(key).isEmpty()) {
+    if (env.kubernetes().store().get(key).isEmpty()) {
       return Optional.of(
           "pod '"
               + name
               + "' does not exist; existing pods: "
               + String.join(
-                  ", ", stage.user().pods().stream().map(pod -> pod.key().name()).toList()));
+                  ", ", env.user().pods().stream().map(pod -> pod.key().name()).toList()));
     }
     action.accept(key);
     return Optional.empty();
@@ -115,8 +109,7 @@ final class ScriptActionExecutor {
   private void apply(ScriptAction.Apply apply) {
     user(apply.words());
     var _ =
-        stage
-            .kubernetes()
+        env.kubernetes()
             .store()
             .edit(
                 StoreWriter.USER,
@@ -127,47 +120,46 @@ final class ScriptActionExecutor {
 
   private void crash(ObjectKey pod) {
     fault("the Aerospike server in " + pod.name() + " crashes");
-    stage.fabric().kill(pod);
-    stage.kubernetes().crash(pod);
+    env.fabric().kill(pod);
+    env.kubernetes().crash(pod);
   }
 
   private void delete(ObjectKey pod) {
     user("deletes pod " + pod.name());
-    stage.user().delete(Kinds.POD, pod.name());
+    env.user().delete(Kinds.POD, pod.name());
   }
 
   private void injectApiFault(ScriptAction.ApiTrouble trouble) {
     fault(trouble.words());
-    weather.begin(trouble);
+    apiFaults.begin(trouble);
   }
 
   private void slowDown(ScriptAction.Slow deed) {
     fault(deed.pod() + " responds with a delay of " + deed.by().toMillis() + " ms");
-    slow.put(deed.pod(), new Slowness(deed.by(), stage.world().now().plus(deed.length())));
+    slow.put(deed.pod(), new Slowness(deed.by(), env.world().now().plus(deed.length())));
   }
 
   private Duration delay(String pod) {
     return Optional.ofNullable(slow.get(pod))
-        .filter(slowness -> stage.world().now().isBefore(slowness.until()))
+        .filter(slowness -> env.world().now().isBefore(slowness.until()))
         .map(Slowness::by)
         .orElse(Duration.ZERO);
   }
 
   private void force() {
     user("sets the force-reconcile annotation");
-    stage.user().force();
+    env.user().force();
   }
 
   private void changeLeader() {
     fault("the operator fails to renew its leader lease");
-    stage.operator().lease().hold(false);
-    stage
-        .world()
+    env.operator().lease().hold(false);
+    env.world()
         .after(
             LEASE,
             () -> {
-              stage.operator().crash();
-              stage.operator().lease().hold(true);
+              env.operator().crash();
+              env.operator().lease().hold(true);
             });
   }
 

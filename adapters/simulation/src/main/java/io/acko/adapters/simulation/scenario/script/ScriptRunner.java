@@ -22,44 +22,40 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Runs a scenario file from cluster creation until the cluster is stable again.
- */
+/** Runs a scenario file from cluster creation until the cluster is stable again. */
 public final class ScriptRunner {
   private static final int TRACE_KEPT = 1;
   private static final Duration CREATION = Duration.ofMinutes(30);
 
-  /**
-   * Extra time for late effects, such as one more status write.
-   */
+  /** Extra time for late effects, such as one more status write. */
   private static final Duration AFTERWARDS = Duration.ofMinutes(1);
 
   private final Script script;
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final World world;
   private final TimelineRecorder recorder;
   private final ScriptedNodes nodes;
   private final ScriptActionExecutor executor;
   private final QuiescenceCheck quiescence;
   private final DisruptedPods disrupted = new DisruptedPods();
-  private final OracleViolations findings;
+  private final OracleViolations violations;
   private final List<ObservedProblem> problems = new ArrayList<>();
   private Duration begin = Duration.ZERO;
 
   private ScriptRunner(Script script) {
     this.script = script;
-    stage =
+    env =
         new SimulationEnvironment(
             new Seed(script.seed()), TRACE_KEPT, script.cluster(), speed(script.slower()));
-    world = stage.world();
-    ScriptedApiFaults weather = new ScriptedApiFaults(world);
-    recorder = new TimelineRecorder(stage, script.cluster());
-    nodes = new ScriptedNodes(stage, script.nodes(), recorder);
-    executor = new ScriptActionExecutor(stage, script.cluster(), nodes, weather, recorder);
-    quiescence = new QuiescenceCheck(stage, nodes, weather);
-    findings = new OracleViolations(world);
-    stage.operator().watch(new NoExceptionOracle(findings));
-    stage.kubernetes().store().listen(disrupted);
+    world = env.world();
+    ScriptedApiFaults apiFaults = new ScriptedApiFaults(world);
+    recorder = new TimelineRecorder(env, script.cluster());
+    nodes = new ScriptedNodes(env, script.nodes(), recorder);
+    executor = new ScriptActionExecutor(env, script.cluster(), nodes, apiFaults, recorder);
+    quiescence = new QuiescenceCheck(env, nodes, apiFaults);
+    violations = new OracleViolations(world);
+    env.operator().watch(new NoExceptionOracle(violations));
+    env.kubernetes().store().listen(disrupted);
   }
 
   private static MeshSettings speed(int slower) {
@@ -71,9 +67,7 @@ public final class ScriptRunner {
         new MigrationRate(pace.microsAPartition() * slower, pace.microsARecord() * slower));
   }
 
-  /**
-   * Runs the script. The same script always gives the same recording.
-   */
+  /** Runs the script. The same script always gives the same recording. */
   public static RunRecording play(Script script, String title) {
     return play(script, title, OperatorWiring.DIRECT);
   }
@@ -81,7 +75,7 @@ public final class ScriptRunner {
   /** Like {@link #play(Script, String)}, with another wiring of the operator. */
   public static RunRecording play(Script script, String title, OperatorWiring wiring) {
     ScriptRunner runner = new ScriptRunner(script);
-    runner.stage.operator().wireBy(wiring);
+    runner.env.operator().wireBy(wiring);
     return runner.play(title);
   }
 
@@ -98,7 +92,7 @@ public final class ScriptRunner {
       awaitStable();
     }
     requireEveryWrite();
-    findings.all().forEach(found -> problem(found.message()));
+    violations.all().forEach(found -> problem(found.message()));
     return recorder.performance(title, problems);
   }
 
@@ -115,39 +109,41 @@ public final class ScriptRunner {
                     .build())
             .put("spec", script.spec())
             .build();
-    stage.operator().start();
+    env.operator().start();
     var _ =
-        stage.kubernetes().store().create(StoreWriter.USER, ObjectKey.of(script.cluster()), whole);
+        env.kubernetes().store().create(StoreWriter.USER, ObjectKey.of(script.cluster()), whole);
   }
 
   private void write() {
     for (Script.Writer writer : script.writers()) {
       String name = "writer-" + writer.namespace();
       ClientLoad load =
-          new ClientLoad(stage, writer.namespace(), writer.keys(), writer.pause(), name);
+          new ClientLoad(env, writer.namespace(), writer.keys(), writer.pause(), name);
       load.begin();
     }
   }
 
-  /**
-   * Waits for the event's trigger and executes it. Returns false on timeout.
-   */
-  private boolean execute(ScriptEvent cue) {
+  /** Waits for the event's trigger and executes it. Returns false on timeout. */
+  private boolean execute(ScriptEvent event) {
     boolean triggered =
-        switch (cue.moment()) {
+        switch (event.moment()) {
           case Moment.At(Duration since) -> {
             Duration wait = since.minus(recorder.sinceBegin());
             world.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
-          case Moment.Settled() -> world.runUntil(() -> quiescence.holds() || quiescence.isAsleep(), left());
+          case Moment.Settled() ->
+              world.runUntil(() -> quiescence.holds() || quiescence.isAsleep(), left());
           case Moment.Rolling() -> world.runUntil(disrupted::any, left());
         };
     if (!triggered) {
-      problem(cue.place() + ": the event did not trigger within the time limit: " + quiescence.missing());
+      problem(
+          event.place()
+              + ": the event did not trigger within the time limit: "
+              + quiescence.missing());
       return false;
     }
-    executor.perform(cue.deed()).ifPresent(why -> problem(cue.place() + ": " + why));
+    executor.perform(event.deed()).ifPresent(why -> problem(event.place() + ": " + why));
     return true;
   }
 
@@ -165,9 +161,9 @@ public final class ScriptRunner {
   }
 
   private void requireEveryWrite() {
-    for (int i = 0; i < stage.loads().size(); i++) {
+    for (int i = 0; i < env.loads().size(); i++) {
       String namespace = script.writers().get(i).namespace();
-      WriteAudit.of(namespace, stage.loads().get(i).client()).ifPresent(this::problem);
+      WriteAudit.of(namespace, env.loads().get(i).client()).ifPresent(this::problem);
     }
   }
 

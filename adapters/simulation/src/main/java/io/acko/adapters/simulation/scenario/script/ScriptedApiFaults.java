@@ -10,23 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Injects the API server faults of a scenario file.
- */
+/** Injects the API server faults of a scenario file. */
 final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   private final World world;
-  private final RandomStream chance;
+  private final RandomStream random;
   private final List<Trouble> troubles = new ArrayList<>();
 
   private record Trouble(ApiFault fault, double share, Instant until) {}
 
   ScriptedApiFaults(World world) {
     this.world = world;
-    this.chance = world.seed().stream("script-api");
+    this.random = world.seed().stream("script-api");
   }
 
-  void begin(ScriptAction.ApiTrouble deed) {
-    troubles.add(new Trouble(deed.fault(), deed.share(), world.now().plus(deed.length())));
+  void begin(ScriptAction.ApiTrouble action) {
+    troubles.add(new Trouble(action.fault(), action.share(), world.now().plus(action.length())));
   }
 
   boolean isFair() {
@@ -36,7 +34,7 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   @Override
   public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
     for (Trouble trouble : troubles) {
-      if (world.now().isBefore(trouble.until()) && chance.happens(trouble.share())) {
+      if (world.now().isBefore(trouble.until()) && random.happens(trouble.share())) {
         return Optional.of(trouble.fault());
       }
     }

@@ -19,84 +19,75 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/**
- * The Kubernetes nodes of a scenario, which can be drained, failed and restored.
- */
+/** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {
-  /**
-   * The eviction retry interval of {@code kubectl drain}.
-   */
-  private static final Duration AGAIN = Duration.ofSeconds(5);
+  /** The eviction retry interval of {@code kubectl drain}. */
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-  private final SimulationEnvironment stage;
+  private final SimulationEnvironment env;
   private final TimelineRecorder recorder;
   private final List<String> names;
   private final EvictionApi evictions;
   private final TreeSet<String> draining = new TreeSet<>();
 
-  /**
-   * The node that each reference resolved to when first used, since pods move.
-   */
+  /** The node that each reference resolved to when first used, since pods move. */
   private final Map<String, String> resolved = new TreeMap<>();
 
-  ScriptedNodes(SimulationEnvironment stage, int count, TimelineRecorder recorder) {
-    this.stage = stage;
+  ScriptedNodes(SimulationEnvironment env, int count, TimelineRecorder recorder) {
+    this.env = env;
     this.recorder = recorder;
     names = names(count);
-    evictions = new EvictionApi(stage.kubernetes().store());
-    stage.kubernetes().hosts(names);
+    evictions = new EvictionApi(env.kubernetes().store());
+    env.kubernetes().hosts(names);
   }
 
   public static List<String> names(int count) {
     return IntStream.range(0, count).mapToObj(i -> "host-" + (char) ('a' + i)).toList();
   }
 
-  /**
-   * Resolves a node name or a pod name to a Kubernetes node.
-   */
+  /** Resolves a node name or a pod name to a Kubernetes node. */
   Optional<String> meaning(String reference) {
     if (names.contains(reference)) {
       return Optional.of(reference);
     }
-    Optional<String> here = pod(reference).map(pod -> pod.pod().node()).filter(node -> !node.isEmpty());
+    Optional<String> here =
+        pod(reference).map(pod -> pod.pod().node()).filter(node -> !node.isEmpty());
     return Optional.ofNullable(resolved.get(reference)).or(() -> here);
   }
 
   void drain(String reference, String node) {
     resolved.put(reference, node);
-    stage.kubernetes().cordon(node, true);
+    env.kubernetes().cordon(node, true);
     if (draining.add(node)) {
       evictAll(node, new TreeSet<>());
     }
   }
 
-  /**
-   * Retries until the node is empty. Records only the first rejected eviction of each pod.
-   */
-  private void evictAll(String node, Set<String> refused) {
+  /** Retries until the node is empty. Records only the first rejected eviction of each pod. */
+  private void evictAll(String node, Set<String> rejected) {
     if (!draining.contains(node)) {
       return;
     }
     for (StoredObject pod : on(node)) {
       if (!pod.terminating()) {
-        evict(pod, refused);
+        evict(pod, rejected);
       }
     }
     if (on(node).isEmpty()) {
       draining.remove(node);
       tell("drain of " + node + " finished");
     } else {
-      stage.world().after(AGAIN, () -> evictAll(node, refused));
+      env.world().after(RETRY_DELAY, () -> evictAll(node, rejected));
     }
   }
 
-  private void evict(StoredObject pod, Set<String> refused) {
+  private void evict(StoredObject pod, Set<String> rejected) {
     String name = pod.key().name();
-    stage.world().note("drain", "evicts", name);
+    env.world().note("drain", "evicts", name);
     if (evictions.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
         instanceof WriteResponse.Accepted) {
       tell("drain evicts " + name);
-    } else if (refused.add(name)) {
+    } else if (rejected.add(name)) {
       tell("drain is blocked: the PDB protects " + name);
     }
   }
@@ -107,17 +98,17 @@ public final class ScriptedNodes {
 
   void lose(String reference, String node) {
     resolved.put(reference, node);
-    stage.kubernetes().cordon(node, true);
+    env.kubernetes().cordon(node, true);
     for (StoredObject pod : on(node)) {
-      stage.fabric().kill(pod.key());
-      stage.kubernetes().loseHostOf(pod.key());
+      env.fabric().kill(pod.key());
+      env.kubernetes().loseHostOf(pod.key());
     }
   }
 
   void back(String reference, String node) {
     resolved.remove(reference);
     draining.remove(node);
-    stage.kubernetes().cordon(node, false);
+    env.kubernetes().cordon(node, false);
   }
 
   boolean isDraining() {
@@ -125,11 +116,11 @@ public final class ScriptedNodes {
   }
 
   private List<StoredObject> on(String node) {
-    return stage.user().pods().stream().filter(pod -> pod.pod().node().equals(node)).toList();
+    return env.user().pods().stream().filter(pod -> pod.pod().node().equals(node)).toList();
   }
 
   private Optional<StoredObject> pod(String name) {
-    String namespace = stage.user().cluster().map(one -> one.key().namespace()).orElse("");
-    return stage.kubernetes().store().get(new ObjectKey(Kinds.POD, namespace, name));
+    String namespace = env.user().cluster().map(one -> one.key().namespace()).orElse("");
+    return env.kubernetes().store().get(new ObjectKey(Kinds.POD, namespace, name));
   }
 }

@@ -5,15 +5,11 @@ import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Verifies that every acknowledged write can be read back.
- */
+/** Verifies that every acknowledged write can be read back. */
 final class WriteAudit {
   private WriteAudit() {}
 
-  /**
-   * Describes the missing records of a namespace, if any.
-   */
+  /** Describes the missing records of a namespace, if any. */
   static Optional<String> of(String namespace, SimulatedClient client) {
     List<Verdict> wrong =
         client.audit().stream().filter(verdict -> !(verdict instanceof Verdict.Kept)).toList();

@@ -9,14 +9,12 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Generates the source of a regression test from a shrunk run.
- */
+/** Generates the source of a regression test from a shrunk run. */
 public final class ScenarioSource {
   private static final String PACKAGE = "io.acko.adapters.simulation.scenario";
 
   private final ShrinkResult shrunk;
-  private final String planted;
+  private final String injected;
 
   public ScenarioSource(ShrinkResult shrunk) {
     this(shrunk, "");
@@ -24,16 +22,15 @@ public final class ScenarioSource {
 
   /**
    * Creates a generator for a run with an injected bug.
-   * @param planted the Java expression that creates the bug
+   *
+   * @param injected the Java expression that creates the bug
    */
-  public ScenarioSource(ShrinkResult shrunk, String planted) {
+  public ScenarioSource(ShrinkResult shrunk, String injected) {
     this.shrunk = shrunk;
-    this.planted = planted;
+    this.injected = injected;
   }
 
-  /**
-   * Returns the test's class name, such as {@code Durability27LastReplicaOracleTest}.
-   */
+  /** Returns the test's class name, such as {@code Durability27LastReplicaOracleTest}. */
   public String className() {
     String profile =
         Stream.of(shrunk.outcome().profile().name().split("_"))
@@ -80,7 +77,7 @@ public final class ScenarioSource {
                 .collect(Collectors.joining()),
             shrunk.outcome().profile().name(),
             shrunk.outcome().seed(),
-            planted.isEmpty() ? "" : "\n            .with(" + planted + ")");
+            injected.isEmpty() ? "" : "\n            .with(" + injected + ")");
   }
 
   private String comment() {

@@ -12,15 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Formats the result of shrinking.
- */
+/** Formats the result of shrinking. */
 public final class ShrinkReport {
   private ShrinkReport() {}
 
-  /**
-   * Lists the remaining choices and the violation that they cause.
-   */
+  /** Lists the remaining choices and the violation that they cause. */
   public static String of(ShrinkResult shrunk) {
     return String.format(
         Locale.ROOT,
@@ -37,9 +33,7 @@ public final class ShrinkReport {
         shrunk.finding().message());
   }
 
-  /**
-   * Returns one line per random choice. Consecutive faults of one type share a line.
-   */
+  /** Returns one line per random choice. Consecutive faults of one type share a line. */
   public static List<String> lines(SimulationResult outcome) {
     List<String> lines = new ArrayList<>();
     List<FiredChoice> all = outcome.decided();
@@ -63,11 +57,11 @@ public final class ShrinkReport {
   private static String words(RandomChoice decision) {
     return switch (decision) {
       case Setting setting -> setting.actor() + ": " + setting.what() + " " + setting.value();
-      case TimedAction deed ->
-          deed.actor()
+      case TimedAction action ->
+          action.actor()
               + ": "
-              + deed.what().toLowerCase(Locale.ROOT).replace('_', ' ')
-              + deed.details().entrySet().stream()
+              + action.what().toLowerCase(Locale.ROOT).replace('_', ' ')
+              + action.details().entrySet().stream()
                   .map(detail -> ", " + detail.getKey() + " " + detail.getValue())
                   .collect(Collectors.joining());
       case Hit hit ->

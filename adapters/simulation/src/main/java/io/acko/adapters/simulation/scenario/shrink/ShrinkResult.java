@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.scenario.SimulationResult;
 
 /**
  * The result of shrinking a failing run.
+ *
  * @param outcome the result of the smallest run
  * @param finding its violation, from the oracle that failed originally
  * @param before the original number of choices

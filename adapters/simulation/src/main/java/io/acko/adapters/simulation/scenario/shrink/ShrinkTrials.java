@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Runs shrinking candidates and keeps the smallest that fails the same oracle.
- */
+/** Runs shrinking candidates and keeps the smallest that fails the same oracle. */
 final class ShrinkTrials {
   private final Supplier<Scenario> scenario;
   private final String oracle;
@@ -39,9 +37,7 @@ final class ShrinkTrials {
     this.progress = progress;
   }
 
-  /**
-   * Runs a candidate, and makes it the current best if it still fails.
-   */
+  /** Runs a candidate, and makes it the current best if it still fails. */
   boolean accepts(List<RandomChoice> candidate) {
     if (isExhausted()) {
       return false;
@@ -62,16 +58,12 @@ final class ShrinkTrials {
     return outcome.findings().stream().filter(one -> one.oracle().equals(oracle)).findFirst();
   }
 
-  /**
-   * Returns the choices that can still be removed.
-   */
+  /** Returns the choices that can still be removed. */
   List<RandomChoice> left() {
     return best.decisions().all().stream().filter(one -> !kept.contains(one)).toList();
   }
 
-  /**
-   * Tries to end the workload shortly after the last remaining choice.
-   */
+  /** Tries to end the workload shortly after the last remaining choice. */
   void shorten() {
     Duration last =
         best.decided().stream().map(FiredChoice::at).reduce(Duration.ZERO, (_, later) -> later);

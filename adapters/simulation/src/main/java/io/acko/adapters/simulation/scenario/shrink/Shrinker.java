@@ -18,9 +18,7 @@ import java.util.function.Supplier;
  * then reduces sizes and durations. The result is deterministic.
  */
 public final class Shrinker {
-  /**
-   * The default run limit, which takes about a minute.
-   */
+  /** The default run limit, which takes about a minute. */
   public static final int MOST_RUNS = 600;
 
   private final int mostRuns;
@@ -37,6 +35,7 @@ public final class Shrinker {
 
   /**
    * Shrinks a run.
+   *
    * @param scenario supplies a fresh scenario for each run, since injected bugs may have state
    * @return empty if the run passes
    */
@@ -98,14 +97,13 @@ public final class Shrinker {
     return smaller;
   }
 
-  /**
-   * Called after each run.
-   */
+  /** Called after each run. */
   public interface Progress {
     Progress UNSEEN = (_, _, _) -> {};
 
     /**
      * Reports progress.
+     *
      * @param left the number of choices in the smallest failing run so far
      */
     void tried(int runs, int mostRuns, int left);

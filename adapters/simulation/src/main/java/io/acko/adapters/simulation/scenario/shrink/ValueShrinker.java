@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Reduces the numbers and durations in the remaining choices.
- */
+/** Reduces the numbers and durations in the remaining choices. */
 final class ValueShrinker {
   private final ShrinkTrials trials;
 
@@ -21,9 +19,7 @@ final class ValueShrinker {
     this.trials = trials;
   }
 
-  /**
-   * Returns whether any value was reduced.
-   */
+  /** Returns whether any value was reduced. */
   boolean lessen() {
     boolean smaller = false;
     for (int i = 0; i < trials.left().size(); i++) {
@@ -46,27 +42,26 @@ final class ValueShrinker {
     return switch (decision) {
       case Setting(var actor, var what, var value) ->
           less(value).map(smaller -> new Setting(actor, what, smaller));
-      case TimedAction deed -> less(deed);
+      case TimedAction action -> less(action);
       case Hit _ -> Optional.empty();
     };
   }
 
-  private static Optional<RandomChoice> less(TimedAction deed) {
-    for (String detail : deed.details().keySet()) {
-      Optional<String> smaller = less(deed.details().getOrDefault(detail, ""));
+  private static Optional<RandomChoice> less(TimedAction action) {
+    for (String detail : action.details().keySet()) {
+      Optional<String> smaller = less(action.details().getOrDefault(detail, ""));
       if (smaller.isPresent()) {
-        SortedMap<String, String> details = new TreeMap<>(deed.details());
+        SortedMap<String, String> details = new TreeMap<>(action.details());
         details.put(detail, smaller.get());
         return Optional.of(
-            new TimedAction(deed.actor(), deed.number(), deed.after(), deed.what(), details));
+            new TimedAction(
+                action.actor(), action.number(), action.after(), action.what(), details));
       }
     }
     return Optional.empty();
   }
 
-  /**
-   * Decrements a number above 1, or halves a duration of at least two seconds.
-   */
+  /** Decrements a number above 1, or halves a duration of at least two seconds. */
   static Optional<String> less(String value) {
     if (value.matches("\\d{1,9}")) {
       int number = Integer.parseInt(value);

@@ -1,6 +1,4 @@
-/**
- * Reduces a failing run to a minimal list of random choices and generates a regression test.
- */
+/** Reduces a failing run to a minimal list of random choices and generates a regression test. */
 @NullMarked
 package io.acko.adapters.simulation.scenario.shrink;
 

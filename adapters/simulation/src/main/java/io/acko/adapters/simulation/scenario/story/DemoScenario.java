@@ -37,7 +37,7 @@ import java.util.function.UnaryOperator;
 public final class DemoScenario {
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
   private static final int TRACE_KEPT = 1;
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final World world;
   private final SimulatedKubernetes kubernetes;
@@ -50,18 +50,19 @@ public final class DemoScenario {
   }
 
   public DemoScenario(long seed, OperatorWiring wiring) {
-    SimulationEnvironment stage =
+    SimulationEnvironment env =
         new SimulationEnvironment(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
-    world = stage.world();
-    kubernetes = stage.kubernetes();
-    operator = stage.operator();
+    world = env.world();
+    kubernetes = env.kubernetes();
+    operator = env.operator();
     operator.wireBy(wiring);
-    recorder = new TimelineRecorder(stage, CLUSTER);
+    recorder = new TimelineRecorder(env, CLUSTER);
     kubernetes.front().add(this::refusal);
   }
 
   /**
    * Runs the demo.
+   *
    * @throws IllegalStateException if the operator does not behave as expected
    */
   public RunRecording run() {
@@ -101,8 +102,7 @@ public final class DemoScenario {
     world.run(Duration.ofMinutes(1));
     statefulSetsRefused = true;
     recorder.tell(
-        EventLog.Actor.USER,
-        "scales to 4 pods while StatefulSet writes fail with HTTP 500");
+        EventLog.Actor.USER, "scales to 4 pods while StatefulSet writes fail with HTTP 500");
     edit(spec -> spec.with("size", JsonValue.of(4)));
     world.runUntil(() -> isOpen(status()), Duration.ofMinutes(20));
     expect("ten failures open the breaker", isOpen(status()));
@@ -153,7 +153,7 @@ public final class DemoScenario {
   }
 
   private void await(String what, Predicate<ClusterStatus> condition) {
-    expect(what, world.runUntil(() -> condition.test(status()), PATIENCE));
+    expect(what, world.runUntil(() -> condition.test(status()), TIMEOUT));
   }
 
   private void expect(String what, boolean holds) {

@@ -25,21 +25,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Simulates a user's cluster without faults, to preview a change for {@code acko plan}.
- */
+/** Simulates a user's cluster without faults, to preview a change for {@code acko plan}. */
 public final class PlanSimulation {
-  private static final Duration PATIENCE = Duration.ofHours(4);
+  private static final Duration TIMEOUT = Duration.ofHours(4);
 
-  /**
-   * Longer than any retry or delay in a fault-free run.
-   */
+  /** Longer than any retry or delay in a fault-free run. */
   private static final Duration QUIET = Duration.ofMinutes(5);
 
   private final ClusterKey cluster;
   private final World world;
   private final SimulatedKubernetes kubernetes;
-  private final SimulatedAerospike fabric;
+  private final SimulatedAerospike aerospike;
   private final SimulatedOperator operator;
   private final EventLogRecorder recorder;
 
@@ -51,11 +47,11 @@ public final class PlanSimulation {
     this.cluster = cluster;
     world = new World(new Seed(seed));
     kubernetes = new SimulatedKubernetes(world);
-    fabric = new SimulatedAerospike(world, kubernetes.store());
-    kubernetes.askBeforeStart(fabric::refusal);
+    aerospike = new SimulatedAerospike(world, kubernetes.store());
+    kubernetes.askBeforeStart(aerospike::refusal);
     recorder = new EventLogRecorder(world, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
-    operator = new SimulatedOperator(world, kubernetes, fabric);
+    operator = new SimulatedOperator(world, kubernetes, aerospike);
     operator.watch(recorder);
     operator.wireBy(wiring);
     operator.start();
@@ -66,9 +62,7 @@ public final class PlanSimulation {
     var _ = kubernetes.store().create(StoreWriter.USER, key, key.with(spec));
   }
 
-  /**
-   * Creates the cluster and returns the resulting events.
-   */
+  /** Creates the cluster and returns the resulting events. */
   public EventLog create(JsonObject spec) {
     ObjectKey key = ObjectKey.of(cluster);
     return after(
@@ -77,9 +71,7 @@ public final class PlanSimulation {
         });
   }
 
-  /**
-   * Replaces the spec and returns the resulting events.
-   */
+  /** Replaces the spec and returns the resulting events. */
   public EventLog change(JsonObject spec) {
     return after(
         () -> {
@@ -98,21 +90,17 @@ public final class PlanSimulation {
     return stored().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 
-  /**
-   * Whether the current generation has reached the Completed phase.
-   */
+  /** Whether the current generation has reached the Completed phase. */
   public boolean isComplete() {
     ClusterStatus status = status();
     return status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
         && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
   }
 
-  /**
-   * Returns ports with synced caches, for reading the simulated cluster.
-   */
+  /** Returns ports with synced caches, for reading the simulated cluster. */
   public OperatorProcess onlooker() {
     OperatorProcess process =
-        new OperatorProcess(world, kubernetes, fabric, new SimulatedLease(), _ -> {});
+        new OperatorProcess(world, kubernetes, aerospike, new SimulatedLease(), _ -> {});
     world.run(Duration.ofSeconds(1));
     return process;
   }
@@ -122,7 +110,7 @@ public final class PlanSimulation {
     long calls = kubernetes.front().calls();
     Duration begin = world.clock().elapsed();
     action.run();
-    var _ = world.runUntil(() -> isOver(begin), PATIENCE);
+    var _ = world.runUntil(() -> isOver(begin), TIMEOUT);
     List<Entry> entries =
         recorder.entries().stream().skip(known).map(entry -> entry.since(begin)).toList();
     Duration end = entries.isEmpty() ? Duration.ZERO : entries.getLast().at();

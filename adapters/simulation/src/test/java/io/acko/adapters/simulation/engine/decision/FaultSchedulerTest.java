@@ -12,21 +12,20 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is decided by chance is written down, and played again from the list. */
 class FaultSchedulerTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  /** A small world of all three kinds of decisions. */
+  /** A small run with all three types of choices. */
   private static final class Small {
     private final World world = new World(new Seed(5));
-    private final FaultScheduler decider = new FaultScheduler(world);
-    private final RandomStream chance = world.seed().stream("small");
+    private final FaultScheduler scheduler = new FaultScheduler(world);
+    private final RandomStream random = world.seed().stream("small");
     private final List<String> done = new ArrayList<>();
 
     Small play() {
-      done.add("size " + decider.number("cluster", "size", 2 + chance.below(9), 2));
-      decider.plan("user", 6, this::drawn, this::act);
-      FaultPoint writes = decider.exposure("write");
+      done.add("size " + scheduler.number("cluster", "size", 2 + random.below(9), 2));
+      scheduler.plan("user", 6, this::drawn, this::act);
+      FaultPoint writes = scheduler.exposure("write");
       RandomStream faults = world.seed().stream("faults");
       for (int i = 0; i < 40; i++) {
         world.run(Duration.ofSeconds(10));
@@ -40,67 +39,71 @@ class FaultSchedulerTest {
     }
 
     private Planned drawn() {
-      return new Planned("act" + chance.below(3), chance.between(Duration.ZERO, LONG));
+      return new Planned("act" + random.below(3), random.between(Duration.ZERO, LONG));
     }
 
-    private void act(ScheduledAction turn) {
-      turn.begins();
-      done.add(turn.what() + " for " + turn.time("for", () -> chance.between(Duration.ZERO, LONG)));
+    private void act(ScheduledAction scheduled) {
+      scheduled.begins();
+      done.add(
+          scheduled.what()
+              + " for "
+              + scheduled.time("for", () -> random.between(Duration.ZERO, LONG)));
     }
   }
 
   private static Small following(List<RandomChoice> list) {
     Small small = new Small();
-    small.decider.follow(new ChoiceScript(list));
+    small.scheduler.follow(new ChoiceScript(list));
     return small.play();
   }
 
   @Test
-  void theListOfARunPlaysThatRun() {
+  void recordedScriptReplaysTheRun() {
     Small byChance = new Small().play();
 
-    Small again = following(ChoiceScript.of(byChance.decider.fired()).all());
+    Small again = following(ChoiceScript.of(byChance.scheduler.fired()).all());
 
     assertThat(byChance.done).hasSizeGreaterThan(10);
     assertThat(again.done).isEqualTo(byChance.done);
-    assertThat(again.decider.fired()).isEqualTo(byChance.decider.fired());
+    assertThat(again.scheduler.fired()).isEqualTo(byChance.scheduler.fired());
   }
 
   @Test
-  void whatIsTakenOutLeavesAllOthersAsTheyWere() {
-    List<RandomChoice> all = ChoiceScript.of(new Small().play().decider.fired()).all();
+  void removingOneChoiceKeepsTheOthers() {
+    List<RandomChoice> all = ChoiceScript.of(new Small().play().scheduler.fired()).all();
 
     for (int i = 0; i < all.size(); i++) {
       List<RandomChoice> fewer = new ArrayList<>(all);
       fewer.remove(i);
-      assertThat(ChoiceScript.of(following(fewer).decider.fired()).all()).isEqualTo(fewer);
+      assertThat(ChoiceScript.of(following(fewer).scheduler.fired()).all()).isEqualTo(fewer);
     }
   }
 
   @Test
-  void withoutAnythingDecidedNothingHappens() {
+  void emptyScriptInjectsNothing() {
     Small quiet = following(List.of());
 
     assertThat(quiet.done).containsExactly("size 2");
-    assertThat(quiet.decider.fired()).isEmpty();
+    assertThat(quiet.scheduler.fired()).isEmpty();
   }
 
   @Test
-  void whatWasPlannedAndNeverBeganHasNotFired() {
+  void unstartedActionIsNotRecorded() {
     World world = new World(new Seed(1));
-    FaultScheduler decider = new FaultScheduler(world);
-    decider.plan("user", 1, () -> new Planned("nothing", Duration.ZERO), _ -> {});
+    FaultScheduler scheduler = new FaultScheduler(world);
+    scheduler.plan("user", 1, () -> new Planned("nothing", Duration.ZERO), _ -> {});
     world.run(LONG);
 
-    assertThat(decider.fired()).isEmpty();
+    assertThat(scheduler.fired()).isEmpty();
   }
 
   @Test
-  void aListInCodeIsTheListOfARun() {
+  void buildsScriptInCode() {
     ChoiceScript written =
         ChoiceScript.NONE
             .setting("cluster", "size", "3")
-            .deed("pod faults", 2, "PT1M2S", "SERVER_UNRESPONSIVE", "pod", "demo-0-1", "for", "PT20S")
+            .deed(
+                "pod faults", 2, "PT1M2S", "SERVER_UNRESPONSIVE", "pod", "demo-0-1", "for", "PT20S")
             .hit("api call", 17, "500");
 
     assertThat(written.setting("cluster", "size")).contains("3");

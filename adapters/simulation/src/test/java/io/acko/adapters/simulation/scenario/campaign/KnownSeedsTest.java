@@ -12,13 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The seeds of {@code seeds.txt}, which found something once, find nothing any more. */
+/** Replays the formerly failing seeds in {@code seeds.txt}. */
 @Tag("slow")
 class KnownSeedsTest {
   private static final Path FILE = Path.of("src/test/resources/seeds.txt");
@@ -30,10 +29,7 @@ class KnownSeedsTest {
         throw new IllegalArgumentException("not 'profile seed date why': " + line);
       }
       return new Known(
-          Profile.parse(words[0]),
-          Long.parseLong(words[1]),
-          LocalDate.parse(words[2]),
-          words[3]);
+          Profile.parse(words[0]), Long.parseLong(words[1]), LocalDate.parse(words[2]), words[3]);
     }
   }
 
@@ -46,21 +42,21 @@ class KnownSeedsTest {
 
   @ParameterizedTest
   @MethodSource("known")
-  void findsNothingAnyMore(Known known) {
+  void passes(Known known) {
     SimulationResult outcome = Simulation.run(Scenario.of(known.profile(), known.seed()));
 
     assertThat(outcome.findings()).as(outcome::text).isEmpty();
   }
 
   @Test
-  void eachStandsThereOnce() throws IOException {
+  void hasNoDuplicates() throws IOException {
     assertThat(known()).isNotEmpty();
     assertThat(known().stream().map(one -> one.profile() + " " + one.seed()))
         .doesNotHaveDuplicates();
   }
 
   @Test
-  void aLineWithoutAReasonIsNone() {
+  void rejectsLineWithoutDescription() {
     assertThatIllegalArgumentException().isThrownBy(() -> Known.read("swarm 3 2026-11-30"));
   }
 }

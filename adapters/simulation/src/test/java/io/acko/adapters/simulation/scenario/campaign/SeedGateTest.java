@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
@@ -19,23 +18,21 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * What every change has to pass: so many seeds of the {@link ProfileMix} of worlds, and no oracle
- * finds anything in any of them.
+ * Runs seeds of the {@link ProfileMix}, and replays one in 49 from its recorded choices.
  *
- * <p>{@code -Dseeds=200000} plays more, {@code -Dseeds.from=5001} others. One in 49 is played again
- * from the list of what fired in it, and has to be the same run to the last event. {@code -Dseed=27
- * -Dworld=promise} plays one and prints its whole trace.
+ * <p>{@code -Dseeds=200000} and {@code -Dseeds.from=5001} set the range. {@code -Dseed=27
+ * -Dprofile=durability} replays one seed with its trace.
  */
 class SeedGateTest {
   private static final long FROM = Long.getLong("seeds.from", 1);
 
-  /** Has no factor in common with the mixture's twenty, so that every world has its share. */
+  /** Coprime with the mix's period of 20, so that every profile is replayed. */
   private static final int AGAIN = 49;
 
   private static final int WHOLE_TRACE = 1_000_000;
-  private static final int TELLINGS = 20;
+  private static final int PROGRESS_REPORTS = 20;
   private static final long ENOUGH_TO_MEET_ALL = 1_000;
-  private static final List<String> TO_BE_MET =
+  private static final List<String> REQUIRED_COVERAGE =
       List.of(
           "event: PermanentError",
           "event: CircuitBreakerActive",
@@ -66,24 +63,24 @@ class SeedGateTest {
 
   @Test
   @DisabledIfSystemProperty(named = "seed", matches = ".+")
-  void noOracleFindsAnythingInAnySeed() {
+  void allSeedsPass() {
     long seeds = Long.getLong("seeds", defaultSeeds());
     SeedRunSummary summary =
-        new SeedRunner(ProfileMix::of, this::playAndSometimesAgain, SeedGateTest::tell)
+        new SeedRunner(ProfileMix::of, this::runAndSometimesReplay, SeedGateTest::printProgress)
             .play(FROM, seeds);
 
     System.out.print(summary.text());
-    System.out.println("seeds that met: " + summary.met());
+    System.out.println("coverage: " + summary.met());
     assertThat(different).isEmpty();
     assertThat(summary.failures()).as(() -> report(summary)).isZero();
     if (seeds >= ENOUGH_TO_MEET_ALL) {
-      assertThat(summary.met().keySet()).containsAll(TO_BE_MET);
+      assertThat(summary.met().keySet()).containsAll(REQUIRED_COVERAGE);
     }
   }
 
   @Test
   @EnabledIfSystemProperty(named = "seed", matches = ".+")
-  void oneSeedAgainWithItsWholeTrace() {
+  void replaysOneSeed() {
     Profile world = Profile.parse(System.getProperty("profile", "swarm"));
     SimulationResult outcome =
         Simulation.run(Scenario.of(world, Long.getLong("seed", 1)), WHOLE_TRACE);
@@ -92,7 +89,7 @@ class SeedGateTest {
     assertThat(outcome.holds()).isTrue();
   }
 
-  private SimulationResult playAndSometimesAgain(Scenario scenario) {
+  private SimulationResult runAndSometimesReplay(Scenario scenario) {
     SimulationResult outcome = Simulation.run(scenario);
     if (scenario.seed() % AGAIN == 1) {
       SimulationResult again = Simulation.run(scenario.deciding(outcome.decisions()));
@@ -107,18 +104,18 @@ class SeedGateTest {
     return FailureReport.of(
         summary,
         failed -> Scenario.of(failed.profile(), failed.seed()),
-        new Shrinker(Shrinker.MOST_RUNS, SeedGateTest::tell),
+        new Shrinker(Shrinker.MOST_RUNS, SeedGateTest::printProgress),
         LocalDate.now(ZoneId.systemDefault()));
   }
 
-  private static void tell(int runs, int mostRuns, int left) {
+  private static void printProgress(int runs, int mostRuns, int left) {
     if (runs % 50 == 0) {
       System.out.printf("%d of at most %d runs, %d decisions left%n", runs, mostRuns, left);
     }
   }
 
-  private static void tell(long done, long all, long failed, Duration took) {
-    if (done < all && done * TELLINGS / all > (done - 1) * TELLINGS / all) {
+  private static void printProgress(long done, long all, long failed, Duration took) {
+    if (done < all && done * PROGRESS_REPORTS / all > (done - 1) * PROGRESS_REPORTS / all) {
       System.out.printf("%d of %d seeds, %d failed, %d s%n", done, all, failed, took.toSeconds());
     }
   }

@@ -24,40 +24,36 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Every seed of a range is played once, whatever the cores, and a failure tells how to go on. */
 class SeedRunnerTest {
   private static final LocalDate DAY = LocalDate.of(2026, 11, 30);
 
-  /** An operator that writes without the right to, in every second seed. */
+  /** Every odd seed writes without the lease. */
   private static Scenario scenario(long seed) {
     return Scenario.basic(seed).with(seed % 2 == 0 ? Disturbance.NONE : SeedRunnerTest::unfenced);
   }
 
-  private static void unfenced(SimulationEnvironment stage) {
-    stage
-        .world()
+  private static void unfenced(SimulationEnvironment env) {
+    env.world()
         .after(
             Duration.ofMinutes(2),
             () -> {
-              ObjectKey pod = stage.user().pods().getFirst().key();
-              stage.operator().lease().hold(false);
-              stage
-                  .kubernetes()
+              ObjectKey pod = env.user().pods().getFirst().key();
+              env.operator().lease().hold(false);
+              env.kubernetes()
                   .front()
                   .write(
                       Verb.DELETE,
                       pod,
                       () ->
-                          stage
-                              .kubernetes()
+                          env.kubernetes()
                               .store()
                               .delete(StoreWriter.OPERATOR, pod, WriteCondition.ANY));
-              stage.operator().lease().hold(true);
+              env.operator().lease().hold(true);
             });
   }
 
   @Test
-  void everySeedIsPlayedOnceAndTheProgressIsTold() {
+  void runsEverySeedOnceAndReportsProgress() {
     List<Long> told = new ArrayList<>();
     SeedRunSummary summary =
         new SeedRunner(Scenario::basic, (done, _, _, _) -> told.add(done)).play(7, 5);
@@ -79,7 +75,7 @@ class SeedRunnerTest {
   }
 
   @Test
-  void aFailureIsReportedWithItsReplayItsLineAndTheSmallestRun() {
+  void reportHasReplayCommandAndShrunkRun() {
     SimulationResult failed =
         new SeedRunner(SeedRunnerTest::scenario, SeedRunner.Progress.UNSEEN)
             .play(1, 1)
@@ -98,7 +94,7 @@ class SeedRunnerTest {
   }
 
   @Test
-  void aRunThatBreaksOffEndsItAll() {
+  void exceptionAbortsAllRuns() {
     SeedRunner broken =
         new SeedRunner(
             seed -> {
@@ -113,7 +109,7 @@ class SeedRunnerTest {
   }
 
   @Test
-  void ofTwentySeedsTwelveAreBriefFourSwarmOneOfEachOther() {
+  void mixesProfilesInFixedProportions() {
     assertThat(
             LongStream.rangeClosed(-9, 10)
                 .mapToObj(ProfileMix::profile)

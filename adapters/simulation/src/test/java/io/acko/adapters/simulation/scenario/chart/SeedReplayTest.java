@@ -14,12 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** To look on changes nothing, and what is seen is what happened. */
 class SeedReplayTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 3})
-  void aReplayIsTheRunThatNobodyLookedAt(long seed) {
+  void recordingDoesNotAffectTheRun(long seed) {
     assertThat(new SeedReplay(Scenario.promise(seed)).outcome().traceHash())
         .isEqualTo(Simulation.run(Scenario.promise(seed)).traceHash());
     assertThat(new SeedReplay(Scenario.of(seed)).outcome().traceHash())
@@ -27,7 +26,7 @@ class SeedReplayTest {
   }
 
   @Test
-  void itTellsWhatWentWrongAroundTheOperator() {
+  void recordsInjectedFaults() {
     ChoiceScript one =
         ChoiceScript.NONE
             .setting("environment", "WATCH_DROPPED", "true")
@@ -38,7 +37,7 @@ class SeedReplayTest {
   }
 
   @Test
-  void itTellsOfPodsNodesPartitionsAndThePlan() {
+  void recordsPodsMigrationsAndPlan() {
     RunRecording seen = new SeedReplay(Scenario.promise(2)).performance("durability");
 
     assertThat(seen.holds()).isTrue();
@@ -56,7 +55,7 @@ class SeedReplayTest {
   }
 
   @Test
-  void thePodsHaveNoGapsButBetweenOnePodAndTheNextOfItsName() {
+  void podTimelinesHaveGapsOnlyAtRestarts() {
     RunRecording seen = new SeedReplay(Scenario.promise(3)).performance("durability");
 
     assertThat(seen.chart().lanes()).isNotEmpty();
@@ -75,7 +74,7 @@ class SeedReplayTest {
     }
   }
 
-  private static List<String> texts(RunRecording performance) {
-    return performance.timeline().entries().stream().map(Entry::text).toList();
+  private static List<String> texts(RunRecording recording) {
+    return recording.timeline().entries().stream().map(Entry::text).toList();
   }
 }

@@ -9,34 +9,33 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** For every leaf there is another value, and every value is one that the API server takes. */
 class FieldValuesTest {
-  private final FieldValues repertoire = new FieldValues();
+  private final FieldValues fieldValues = new FieldValues();
 
   @Test
-  void noLeafIsWithoutAnotherValue() {
+  void everyFieldHasAnAlternativeValue() {
     List<String> without =
         SpecLeafField.all().stream()
-            .filter(leaf -> repertoire.variations(leaf).isEmpty())
+            .filter(leaf -> fieldValues.variations(leaf).isEmpty())
             .map(SpecLeafField::name)
             .toList();
 
     assertThat(SpecLeafField.all()).hasSizeGreaterThan(200);
-    assertThat(without).as("leaves that nobody knows another value for").isEmpty();
+    assertThat(without).as("fields without an alternative value").isEmpty();
   }
 
   @Test
-  void theFileKnowsNoLeafThatIsNotThere() {
-    assertThat(repertoire.strays()).isEmpty();
+  void fileListsOnlyExistingFields() {
+    assertThat(fieldValues.strays()).isEmpty();
   }
 
   @Test
-  void everyVariationChangesItsObjectAndFitsTheDefinition() {
+  void everyVariationChangesSpecAndMatchesSchema() {
     assertThat(variations().map(this::misfit).filter(text -> !text.isEmpty())).isEmpty();
   }
 
   private Stream<FieldVariation> variations() {
-    return SpecLeafField.all().stream().flatMap(leaf -> repertoire.variations(leaf).stream());
+    return SpecLeafField.all().stream().flatMap(leaf -> fieldValues.variations(leaf).stream());
   }
 
   private String misfit(FieldVariation variation) {

@@ -15,19 +15,18 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a team may do to its cluster in a rehearsal, and what it is told in the end. */
 class ScriptRunnerTest {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");
   private static final Moment SETTLED = new Moment.Settled();
   private static final Moment ROLLING = new Moment.Rolling();
 
   @Test
-  void recordsThatNoOverwriteBringsBackAreAddedAllTheTime() {
+  void keepsAddingWriteOnceRecords() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(2), 4),
-            cue(at(1_800), new ScriptAction.Lose("demo-0-0")),
-            cue(at(1_800), new ScriptAction.Lose("demo-0-1")));
+            event(at(1_800), new ScriptAction.Lose("demo-0-0")),
+            event(at(1_800), new ScriptAction.Lose("demo-0-1")));
 
     assertThat(problems(seen))
         .as("a hundred each: filled, rewritten and added")
@@ -35,13 +34,13 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void aNodeThatIsDrainedDuringARollOfEightServersLosesNothing() {
+  void drainDuringRollingRestartLosesNothing() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(8), 9),
-            cue(at(10), image(8)),
-            cue(ROLLING, new ScriptAction.Drain("host-c")),
-            cue(SETTLED, new ScriptAction.Back("host-c")));
+            event(at(10), image(8)),
+            event(ROLLING, new ScriptAction.Drain("host-c")),
+            event(SETTLED, new ScriptAction.Back("host-c")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
@@ -56,9 +55,9 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void aDrainOfAClusterAtRestEvictsAtOnceAndSaysWhenItIsDone() {
+  void drainOfStableClusterEvictsImmediately() {
     RunRecording seen =
-        play(script(new SpecBuilder().size(3), 4), cue(at(60), new ScriptAction.Drain("host-c")));
+        play(script(new SpecBuilder().size(3), 4), event(at(60), new ScriptAction.Drain("host-c")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
@@ -67,13 +66,13 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void oneScriptIsOnePerformance() {
+  void isDeterministic() {
     Script script =
         script(
             new SpecBuilder().size(4),
             5,
-            cue(at(5), image(4)),
-            cue(ROLLING, new ScriptAction.OperatorCrash()));
+            event(at(5), image(4)),
+            event(ROLLING, new ScriptAction.OperatorCrash()));
 
     assertThat(ScriptRunner.play(script, "one")).isEqualTo(ScriptRunner.play(script, "one"));
     assertThat(ScriptRunner.play(script.withSeed(2), "one"))
@@ -81,22 +80,22 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void whatBefallsAClusterIsOvercome() {
+  void recoversFromEveryFaultType() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(4), 5),
-            cue(at(5), image(4)),
-            cue(ROLLING, new ScriptAction.LeaderChange()),
-            cue(SETTLED, new ScriptAction.Crash("demo-0-1")),
-            cue(SETTLED, new ScriptAction.Delete("demo-0-2")),
-            cue(SETTLED, new ScriptAction.Lose("demo-0-3")),
-            cue(SETTLED, new ScriptAction.Back("demo-0-3")),
-            cue(SETTLED, new ScriptAction.Force()),
-            cue(SETTLED, trouble(Duration.ofMinutes(2))),
-            cue(
+            event(at(5), image(4)),
+            event(ROLLING, new ScriptAction.LeaderChange()),
+            event(SETTLED, new ScriptAction.Crash("demo-0-1")),
+            event(SETTLED, new ScriptAction.Delete("demo-0-2")),
+            event(SETTLED, new ScriptAction.Lose("demo-0-3")),
+            event(SETTLED, new ScriptAction.Back("demo-0-3")),
+            event(SETTLED, new ScriptAction.Force()),
+            event(SETTLED, trouble(Duration.ofMinutes(2))),
+            event(
                 SETTLED,
                 new ScriptAction.Slow("demo-0-0", Duration.ofSeconds(9), Duration.ofMinutes(1))),
-            cue(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).spec(), "shrinks")));
+            event(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).spec(), "shrinks")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(seen.chart().last().missing()).isZero();
@@ -104,12 +103,12 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void twoNodesThatAreLostAtOnceLoseRecordsAndThatIsSaid() {
+  void reportsDataLossFromTwoNodeFailures() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(4), 6),
-            cue(at(60), new ScriptAction.Lose("demo-0-1")),
-            cue(at(61), new ScriptAction.Lose("demo-0-2")));
+            event(at(60), new ScriptAction.Lose("demo-0-1")),
+            event(at(61), new ScriptAction.Lose("demo-0-2")));
 
     assertThat(seen.holds()).isFalse();
     assertThat(problems(seen))
@@ -119,14 +118,14 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void whatDoesNotComeToRestIsSaidWithItsReason() {
+  void reportsWhyClusterIsNotStable() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(3), 4),
-            cue(
+            event(
                 at(5),
                 new ScriptAction.Apply(new SpecBuilder().size(3).paused(true).spec(), "pauses")),
-            cue(SETTLED, new ScriptAction.Force()));
+            event(SETTLED, new ScriptAction.Force()));
 
     assertThat(problems(seen))
         .singleElement()
@@ -135,12 +134,12 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void recordsOfAClusterThatSleepsInTheEndAreNotCalledLost() {
+  void hibernatedRecordsAreNotReportedAsMissing() {
     JsonObject asleep = new SpecBuilder().size(3).claims(true).asleep(true).spec();
     RunRecording seen =
         play(
             script(new SpecBuilder().size(3).claims(true), 4),
-            cue(at(60), new ScriptAction.Apply(asleep, "sleeps")));
+            event(at(60), new ScriptAction.Apply(asleep, "sleeps")));
 
     assertThat(problems(seen))
         .anyMatch(text -> text.contains("cannot be read back"))
@@ -148,12 +147,12 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void whatIsNotThereIsSaid() {
+  void reportsUnknownPodAndNode() {
     RunRecording seen =
         play(
             script(new SpecBuilder().size(3), 4),
-            cue(at(5), new ScriptAction.Crash("demo-0-7")),
-            cue(at(6), new ScriptAction.Drain("demo-7-7")));
+            event(at(5), new ScriptAction.Crash("demo-0-7")),
+            event(at(6), new ScriptAction.Drain("demo-7-7")));
 
     assertThat(problems(seen))
         .containsExactly(
@@ -162,15 +161,17 @@ class ScriptRunnerTest {
   }
 
   @Test
-  void aClusterThatNeverBecomesReadyCannotBeRehearsed() {
+  void reportsClusterThatNeverBecomesReady() {
     RunRecording seen = play(script(new SpecBuilder().size(3).enterprise(true), 4));
 
-    assertThat(problems(seen)).singleElement().asString().startsWith("the initial cluster did not become");
+    assertThat(problems(seen))
+        .singleElement()
+        .asString()
+        .startsWith("the initial cluster did not become");
   }
 
   private static ScriptAction trouble(Duration length) {
-    return new ScriptAction.ApiTrouble(
-        "API server fault", ApiFault.unavailable(), 0.5, length);
+    return new ScriptAction.ApiTrouble("API server fault", ApiFault.unavailable(), 0.5, length);
   }
 
   private static ScriptAction image(int size) {
@@ -182,18 +183,18 @@ class ScriptRunnerTest {
     return new Moment.At(Duration.ofSeconds(seconds));
   }
 
-  private static ScriptEvent cue(Moment moment, ScriptAction deed) {
-    return new ScriptEvent("here", moment, deed);
+  private static ScriptEvent event(Moment moment, ScriptAction action) {
+    return new ScriptEvent("here", moment, action);
   }
 
-  private static Script script(SpecBuilder sheet, int nodes, ScriptEvent... cues) {
-    JsonObject spec = sheet.spec();
+  private static Script script(SpecBuilder specBuilder, int nodes, ScriptEvent... events) {
+    JsonObject spec = specBuilder.spec();
     Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1));
     return new Script(
-        KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(cues));
+        KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(events));
   }
 
-  private static RunRecording play(Script script, ScriptEvent... cues) {
+  private static RunRecording play(Script script, ScriptEvent... events) {
     return ScriptRunner.play(
         new Script(
             script.cluster(),
@@ -203,15 +204,15 @@ class ScriptRunnerTest {
             script.slower(),
             script.writers(),
             script.limit(),
-            Arrays.asList(cues)),
+            Arrays.asList(events)),
         "test");
   }
 
-  private static List<String> texts(RunRecording performance) {
-    return performance.timeline().entries().stream().map(Entry::text).toList();
+  private static List<String> texts(RunRecording recording) {
+    return recording.timeline().entries().stream().map(Entry::text).toList();
   }
 
-  private static List<String> problems(RunRecording performance) {
-    return performance.problems().stream().map(ObservedProblem::text).toList();
+  private static List<String> problems(RunRecording recording) {
+    return recording.problems().stream().map(ObservedProblem::text).toList();
   }
 }

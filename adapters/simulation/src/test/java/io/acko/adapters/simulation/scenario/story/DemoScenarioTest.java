@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The story checks itself at every turn; here it is run under many delays. */
+/** The demo has its own assertions; these tests run it with many seeds. */
 class DemoScenarioTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89, -1, Long.MAX_VALUE})
-  void goesAsPromisedWhateverTheDelays(long seed) {
+  void passesWithAnySeed(long seed) {
     EventLog timeline = new DemoScenario(seed).run().timeline();
     assertThat(timeline.entries()).isNotEmpty();
   }
 
   @Test
-  void isTheSameEveryTimeItIsToldFromOneSeed() {
+  void isDeterministic() {
     assertThat(new DemoScenario(7).run()).isEqualTo(new DemoScenario(7).run());
   }
 
   @Test
   @Tag("B088")
   @Tag("F004")
-  void tellsThePermanentErrorOnceWithTheWayToForceATrial() {
+  void emitsOnePermanentErrorWithForceReconcileHint() {
     List<String> told =
         new DemoScenario(7)
             .run().timeline().entries().stream()

@@ -14,17 +14,17 @@ class PlanSimulationTest {
   private static final JsonObject SPEC = Clusters.specDocument(3);
 
   @Test
-  void aClusterBecomesReadyAndGrowsAsAsked() {
-    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
+  void createsAndScalesUpCluster() {
+    PlanSimulation simulation = new PlanSimulation(Clusters.KEY, 1);
 
-    EventLog created = rehearsal.create(SPEC);
-    assertThat(rehearsal.isComplete()).isTrue();
+    EventLog created = simulation.create(SPEC);
+    assertThat(simulation.isComplete()).isTrue();
     assertThat(created.entries())
         .extracting(EventLog.Entry::text)
         .contains("pod demo-0-2 is ready");
 
-    EventLog grown = rehearsal.change(SPEC.with("size", JsonValue.of(4)));
-    assertThat(rehearsal.isComplete()).isTrue();
+    EventLog grown = simulation.change(SPEC.with("size", JsonValue.of(4)));
+    assertThat(simulation.isComplete()).isTrue();
     assertThat(grown.entries())
         .extracting(EventLog.Entry::text)
         .contains("wrote StatefulSet/demo-0", "pod demo-0-3 is ready")
@@ -33,29 +33,29 @@ class PlanSimulationTest {
   }
 
   @Test
-  void whatWaitsForAPersonEndsTheRehearsalAndIsTold() {
-    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
-    rehearsal.create(SPEC);
+  void stopsAtPausedCluster() {
+    PlanSimulation simulation = new PlanSimulation(Clusters.KEY, 1);
+    simulation.create(SPEC);
 
-    rehearsal.change(SPEC.with("paused", JsonValue.of(true)).with("size", JsonValue.of(5)));
+    simulation.change(SPEC.with("paused", JsonValue.of(true)).with("size", JsonValue.of(5)));
 
-    assertThat(rehearsal.isComplete()).isFalse();
-    assertThat(rehearsal.status().phase()).contains(ClusterPhase.PAUSED);
+    assertThat(simulation.isComplete()).isFalse();
+    assertThat(simulation.status().phase()).contains(ClusterPhase.PAUSED);
   }
 
   @Test
-  void aRefusedChangeOpensTheBreaker() {
-    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
-    rehearsal.create(SPEC);
+  void invalidChangeOpensBreaker() {
+    PlanSimulation simulation = new PlanSimulation(Clusters.KEY, 1);
+    simulation.create(SPEC);
     JsonObject config = SPEC.map("aerospikeConfig").with("xdr", JsonObject.EMPTY);
 
-    rehearsal.change(SPEC.with("aerospikeConfig", config));
+    simulation.change(SPEC.with("aerospikeConfig", config));
 
-    assertThat(rehearsal.status().breaker().state()).isInstanceOf(Open.class);
+    assertThat(simulation.status().breaker().state()).isInstanceOf(Open.class);
   }
 
   @Test
-  void oneSeedIsOneRehearsal() {
+  void isDeterministic() {
     PlanSimulation one = new PlanSimulation(Clusters.KEY, 7);
     PlanSimulation other = new PlanSimulation(Clusters.KEY, 7);
 
@@ -63,11 +63,11 @@ class PlanSimulationTest {
   }
 
   @Test
-  void anOnlookerSeesTheClusterAsItIs() {
-    PlanSimulation rehearsal = new PlanSimulation(Clusters.KEY, 1);
-    rehearsal.create(SPEC);
+  void readOnlyPortsObserveTheCluster() {
+    PlanSimulation simulation = new PlanSimulation(Clusters.KEY, 1);
+    simulation.create(SPEC);
 
-    assertThat(rehearsal.onlooker().observer().observe(Clusters.KEY).found().orElseThrow().pods())
+    assertThat(simulation.onlooker().observer().observe(Clusters.KEY).found().orElseThrow().pods())
         .hasSize(3);
   }
 }

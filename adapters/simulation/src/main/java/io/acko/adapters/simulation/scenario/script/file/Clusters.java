@@ -5,25 +5,20 @@ import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
-/**
- * Loads and validates the clusters that a scenario file refers to.
- */
+/** Loads and validates the clusters that a scenario file refers to. */
 public interface Clusters {
 
   /**
    * Reads the only cluster in a file.
+   *
    * @param name a path relative to the scenario file
    * @throws UnusableScriptException unless the file has exactly one cluster
    */
   ParsedResource read(String name) throws UnusableScriptException;
 
-  /**
-   * Validates a cluster, as an update if {@code before} is present.
-   */
+  /** Validates a cluster, as an update if {@code before} is present. */
   ValidationResult judge(ParsedResource cluster, Optional<JsonObject> before);
 
-  /**
-   * Returns the cluster with defaults applied.
-   */
+  /** Returns the cluster with defaults applied. */
   JsonObject completed(ParsedResource cluster, Optional<JsonObject> before);
 }

@@ -13,13 +13,21 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses the events of a scenario file, in order.
- */
+/** Parses the events of a scenario file, in order. */
 final class EventReader {
   private static final List<String> TRIGGERS = List.of("at", "when");
   private static final List<String> ACTIONS =
-      List.of("change", "apply", "drain", "failNode", "restoreNode", "crash", "delete", "api", "slow", "do");
+      List.of(
+          "change",
+          "apply",
+          "drain",
+          "failNode",
+          "restoreNode",
+          "crash",
+          "delete",
+          "api",
+          "slow",
+          "do");
   private static final List<String> COMMANDS =
       List.of("pause", "resume", "force-reconcile", "operator-crash", "leader-change");
   private static final List<String> RESPONSES =
@@ -40,9 +48,7 @@ final class EventReader {
     this.limit = limit;
   }
 
-  /**
-   * Returns the event, or records its errors and returns empty.
-   */
+  /** Returns the event, or records its errors and returns empty. */
   Optional<ScriptEvent> read(Part event) {
     if (!event.isObject("specify at or when, and one action")) {
       return Optional.empty();
@@ -51,9 +57,9 @@ final class EventReader {
     known.addAll(ACTIONS);
     event.knowsOnly(known);
     Optional<Moment> moment = moment(event);
-    Optional<ScriptAction> deed = deed(event);
-    return moment.isPresent() && deed.isPresent()
-        ? Optional.of(new ScriptEvent(event.place(), moment.get(), deed.get()))
+    Optional<ScriptAction> action = deed(event);
+    return moment.isPresent() && action.isPresent()
+        ? Optional.of(new ScriptEvent(event.place(), moment.get(), action.get()))
         : Optional.empty();
   }
 
@@ -91,7 +97,7 @@ final class EventReader {
     if (there.size() != 1) {
       event.wrong(
           there.isEmpty() ? "has no action" : "has the actions " + String.join(" and ", there),
-          "use exactly one of " + String.join(", ", ACTIONS) );
+          "use exactly one of " + String.join(", ", ACTIONS));
       return Optional.empty();
     }
     Part part = event.part(there.getFirst()).orElseThrow();
@@ -119,7 +125,7 @@ final class EventReader {
     };
   }
 
-  private Optional<ScriptAction> node(Part part, Function<String, ScriptAction> deed) {
+  private Optional<ScriptAction> node(Part part, Function<String, ScriptAction> action) {
     String range = nodes.getFirst() + " to " + nodes.getLast();
     String fix = "use a node name (" + range + ") or the name of a pod on that node";
     Optional<String> word = part.text(fix);
@@ -127,7 +133,7 @@ final class EventReader {
     if (!known) {
       part.wrong("is neither a Kubernetes node nor a pod of the cluster", fix);
     }
-    return word.filter(_ -> known).map(deed);
+    return word.filter(_ -> known).map(action);
   }
 
   private Optional<String> pod(Part part) {
@@ -145,29 +151,29 @@ final class EventReader {
       return Optional.empty();
     }
     part.knowsOnly(List.of("response", "rate", "for"));
-    Optional<String> answer = required(part, "response", API).flatMap(one -> one.word(RESPONSES));
+    Optional<String> response = required(part, "response", API).flatMap(one -> one.word(RESPONSES));
     Optional<Duration> length = required(part, "for", API).flatMap(Part::length);
     Optional<Double> share =
         part.part("rate").isEmpty()
             ? Optional.of(1.0)
             : part.part("rate").flatMap(EventReader::share);
-    if (answer.isEmpty() || length.isEmpty() || share.isEmpty()) {
+    if (response.isEmpty() || length.isEmpty() || share.isEmpty()) {
       return Optional.empty();
     }
     String words =
         "the API server responds to "
             + (share.get() < 1 ? Math.round(100 * share.get()) + " % of" : "all")
             + " writes with "
-            + answer.get()
+            + response.get()
             + " for "
             + length.get().toSeconds()
             + " s";
     return Optional.of(
-        new ScriptAction.ApiTrouble(words, fault(answer.get()), share.get(), length.get()));
+        new ScriptAction.ApiTrouble(words, fault(response.get()), share.get(), length.get()));
   }
 
-  private static ApiFault fault(String answer) {
-    return switch (answer) {
+  private static ApiFault fault(String response) {
+    return switch (response) {
       case "409" -> ApiFault.conflict();
       case "429" -> ApiFault.throttled(RETRY_AFTER);
       case "500" -> ApiFault.serverError();

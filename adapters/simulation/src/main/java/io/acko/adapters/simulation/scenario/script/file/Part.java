@@ -14,12 +14,11 @@ import java.util.regex.Pattern;
 
 /**
  * A value in a scenario file, with its location and the shared error list.
+ *
  * @param path the field path; empty for the root
  */
 record Part(ParsedResource file, String path, JsonValue value, List<String> mistakes) {
-  /**
-   * The digit limits prevent overflow.
-   */
+  /** The digit limits prevent overflow. */
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,4})h)?(?:(\\d{1,6})m(?!s))?(?:(\\d{1,6})s)?(?:(\\d{1,6})ms)?");
 
@@ -29,17 +28,13 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return new Part(file, "", file.object(), mistakes);
   }
 
-  /**
-   * Returns a child field.
-   */
+  /** Returns a child field. */
   Optional<Part> part(String name) {
     String below = path.isEmpty() ? name : path + "." + name;
     return value.asMap().get(name).map(there -> new Part(file, below, there, mistakes));
   }
 
-  /**
-   * Returns the list items, or records an error if this is not a list.
-   */
+  /** Returns the list items, or records an error if this is not a list. */
   List<Part> items() {
     if (!(value instanceof JsonArray list)) {
       wrong("is not a list", "start each item with a dash");
@@ -52,25 +47,19 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return items;
   }
 
-  /**
-   * Records an error and its remedy.
-   */
+  /** Records an error and its remedy. */
   void wrong(String why, String fix) {
     String named = path.isEmpty() ? "" : path + ": ";
     String said = value.asText().map(text -> "'" + text + "' ").orElse("");
     mistakes.add(file.place(path) + ": " + named + said + why + "; " + fix);
   }
 
-  /**
-   * Returns the location as {@code file:line}.
-   */
+  /** Returns the location as {@code file:line}. */
   String place() {
     return file.place(path);
   }
 
-  /**
-   * Returns whether this is an object, and records an error if not.
-   */
+  /** Returns whether this is an object, and records an error if not. */
   boolean isObject(String fix) {
     if (value instanceof JsonObject) {
       return true;
@@ -79,9 +68,7 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return false;
   }
 
-  /**
-   * Records an error for each unknown field.
-   */
+  /** Records an error for each unknown field. */
   void knowsOnly(List<String> names) {
     for (String name : value.asMap().entries().keySet()) {
       if (!names.contains(name)) {
@@ -103,9 +90,7 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return text;
   }
 
-  /**
-   * Reads the cluster from the file that this value names.
-   */
+  /** Reads the cluster from the file that this value names. */
   Optional<ParsedResource> cluster(Clusters clusters, String fix) {
     Optional<String> name = text(fix);
     try {
@@ -116,9 +101,7 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     }
   }
 
-  /**
-   * Returns the value if it is one of the allowed values.
-   */
+  /** Returns the value if it is one of the allowed values. */
   Optional<String> word(List<String> allowed) {
     Optional<String> found = value.asText().filter(allowed::contains);
     if (found.isEmpty()) {
@@ -129,20 +112,16 @@ record Part(ParsedResource file, String path, JsonValue value, List<String> mist
     return found;
   }
 
-  /**
-   * Returns the value if it is an integer within the inclusive range.
-   */
+  /** Returns the value if it is an integer within the inclusive range. */
   Optional<Integer> number(int least, int most) {
     Optional<Integer> number = value.asInteger().filter(there -> there >= least && there <= most);
     if (number.isEmpty()) {
-      wrong("is not a valid value" , "use an integer from " + least + " to " + most);
+      wrong("is not a valid value", "use an integer from " + least + " to " + most);
     }
     return number;
   }
 
-  /**
-   * Parses a duration such as {@code 1h30m}.
-   */
+  /** Parses a duration such as {@code 1h30m}. */
   Optional<Duration> length() {
     String text = value.asText().orElse("");
     Matcher matcher = DURATION.matcher(text);

@@ -10,32 +10,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Parses a scenario file.
- */
+/** Parses a scenario file. */
 public final class ScriptReader {
   private static final List<String> NAMES =
-      List.of("cluster", "nodes", "seed", "limit", "migrationSlowdown", "webhook", "load", "events");
+      List.of(
+          "cluster", "nodes", "seed", "limit", "migrationSlowdown", "webhook", "load", "events");
   private static final String CLUSTER = "set `cluster: FILE` or embed the AerospikeCluster";
   private static final Duration LIMIT = Duration.ofHours(4);
   private static final Duration LONGEST_LIMIT = Duration.ofDays(3);
   private static final int MOST_SLOWER = 1_000;
   private static final int MOST_KEYS = 2_000;
-  private static final int MOST_WRITES = 20;
+  private static final int MAX_WRITES = 20;
   private static final int KEYS = 100;
   private static final int SECOND = 1_000;
 
   private final Part file;
   private final Clusters clusters;
-  private final List<String> mistakes = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
 
   private ScriptReader(ParsedResource file, Clusters clusters) {
     this.clusters = clusters;
-    this.file = Part.of(file, mistakes);
+    this.file = Part.of(file, errors);
   }
 
   /**
    * Parses and validates the file.
+   *
    * @throws UnusableScriptException with all errors in the file
    */
   public static Script read(ParsedResource file, Clusters clusters) throws UnusableScriptException {
@@ -51,7 +51,7 @@ public final class ScriptReader {
             .flatMap(part -> part.word(List.of("true", "false")))
             .map(Boolean::valueOf)
             .orElse(true);
-    Versions versions = Versions.of(cluster.orElseThrow(), clusters, webhook, mistakes);
+    Versions versions = Versions.of(cluster.orElseThrow(), clusters, webhook, errors);
     JsonObject spec = versions.spec();
     int size = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
     int nodes = number("nodes", 1, Script.MOST_NODES, Math.min(Script.MOST_NODES, size + 1));
@@ -78,8 +78,8 @@ public final class ScriptReader {
   }
 
   private void failOnErrors(boolean anyway) throws UnusableScriptException {
-    if (anyway || !mistakes.isEmpty()) {
-      throw new UnusableScriptException(mistakes);
+    if (anyway || !errors.isEmpty()) {
+      throw new UnusableScriptException(errors);
     }
   }
 
@@ -100,11 +100,11 @@ public final class ScriptReader {
   }
 
   private Duration limit() {
-    Duration wanted = file.part("limit").flatMap(Part::length).orElse(LIMIT);
-    if (wanted.compareTo(LONGEST_LIMIT) > 0) {
+    Duration desired = file.part("limit").flatMap(Part::length).orElse(LIMIT);
+    if (desired.compareTo(LONGEST_LIMIT) > 0) {
       file.part("limit").ifPresent(part -> part.wrong("exceeds 72h", "use a lower limit"));
     }
-    return wanted;
+    return desired;
   }
 
   private List<Script.Writer> writers(JsonObject spec) {
@@ -139,7 +139,7 @@ public final class ScriptReader {
       return Optional.empty();
     }
     int keys = part.part("keys").flatMap(one -> one.number(1, MOST_KEYS)).orElse(KEYS);
-    int rate = part.part("writesPerSecond").flatMap(one -> one.number(1, MOST_WRITES)).orElse(1);
+    int rate = part.part("writesPerSecond").flatMap(one -> one.number(1, MAX_WRITES)).orElse(1);
     return namespace
         .flatMap(one -> one.word(namespaces))
         .map(name -> new Script.Writer(name, keys, Duration.ofMillis(SECOND / rate)));

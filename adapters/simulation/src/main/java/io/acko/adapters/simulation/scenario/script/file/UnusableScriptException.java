@@ -2,13 +2,11 @@ package io.acko.adapters.simulation.scenario.script.file;
 
 import java.util.List;
 
-/**
- * Thrown for an invalid scenario file. The message has one line per error.
- */
+/** Thrown for an invalid scenario file. The message has one line per error. */
 public final class UnusableScriptException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  public UnusableScriptException(List<String> mistakes) {
-    super(String.join(System.lineSeparator(), mistakes));
+  public UnusableScriptException(List<String> errors) {
+    super(String.join(System.lineSeparator(), errors));
   }
 }

@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Applies a scenario's spec changes in order and validates each result as the webhook would.
- */
+/** Applies a scenario's spec changes in order and validates each result as the webhook would. */
 final class Versions {
   private static final int MAX_CHANGES_SHOWN = 3;
 
@@ -22,34 +20,37 @@ final class Versions {
 
   private final Clusters clusters;
   private final boolean webhook;
-  private final List<String> mistakes;
+  private final List<String> errors;
   private final ClusterKey key;
   private JsonObject current;
 
-  private Versions(
-      Clusters clusters, boolean webhook, List<String> mistakes, ParsedResource first) {
+  private Versions(Clusters clusters, boolean webhook, List<String> errors, ParsedResource first) {
     this.clusters = clusters;
     this.webhook = webhook;
-    this.mistakes = mistakes;
+    this.errors = errors;
     String namespace = first.namespace().isEmpty() ? NAMESPACE : first.namespace();
     key = new ClusterKey(namespace, first.name());
     judge(first, Optional.empty());
     current = clusters.completed(first, Optional.empty());
-    refuse(first, "templateRef", "templates are not supported in scenarios", "copy the template's values into the spec");
+    refuse(
+        first,
+        "templateRef",
+        "templates are not supported in scenarios",
+        "copy the template's values into the spec");
     if (current.map("spec").text("paused").equals(Optional.of("true"))) {
       refuse(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
     }
   }
 
   static Versions of(
-      ParsedResource first, Clusters clusters, boolean webhook, List<String> mistakes) {
-    return new Versions(clusters, webhook, mistakes, first);
+      ParsedResource first, Clusters clusters, boolean webhook, List<String> errors) {
+    return new Versions(clusters, webhook, errors, first);
   }
 
   private void refuse(ParsedResource given, String field, String why, String fix) {
     String path = "spec." + field;
     if (current.map("spec").get(field).isPresent()) {
-      mistakes.add(given.place(path) + ": " + path + ": " + why + "; " + fix);
+      errors.add(given.place(path) + ": " + path + ": " + why + "; " + fix);
     }
   }
 
@@ -61,23 +62,17 @@ final class Versions {
     return current.map("spec");
   }
 
-  /**
-   * Whether the name could belong to a pod of this cluster.
-   */
+  /** Whether the name could belong to a pod of this cluster. */
   boolean canHavePod(String name) {
     return name.startsWith(key.name() + "-");
   }
 
-  /**
-   * Returns an example pod name for error messages.
-   */
+  /** Returns an example pod name for error messages. */
   String aPod() {
     return key.name() + "-0-1";
   }
 
-  /**
-   * Applies a merge patch to the current spec.
-   */
+  /** Applies a merge patch to the current spec. */
   Optional<ScriptAction> changed(Part part) {
     if (!part.isObject("use {spec: {...}} with the fields to change")) {
       return Optional.empty();
@@ -108,9 +103,7 @@ final class Versions {
         : Stream.of(path + value.asText().map(text -> " to " + text).orElse(""));
   }
 
-  /**
-   * Replaces the cluster with one of the same name from a different file.
-   */
+  /** Replaces the cluster with one of the same name from a different file. */
   Optional<ScriptAction> replaced(Part part) {
     Optional<ParsedResource> given = part.cluster(clusters, "use a file name");
     if (given.filter(one -> !one.name().equals(key.name())).isPresent()) {
@@ -136,7 +129,7 @@ final class Versions {
   private void judge(ParsedResource given, Optional<JsonObject> before) {
     for (ValidationResult.Remark remark : clusters.judge(given, before).remarks()) {
       if (remark.isError() && webhook) {
-        mistakes.add(
+        errors.add(
             given.place(remark.path())
                 + ": "
                 + remark.path()
