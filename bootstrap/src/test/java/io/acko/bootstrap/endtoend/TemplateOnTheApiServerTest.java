@@ -36,6 +36,9 @@ class TemplateOnTheApiServerTest {
       try {
         rig.awaitPhase(NAME, "Completed");
         assertThat(rig.status(NAME, "health")).isEqualTo("3/3");
+        assertThat(rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).scale().getStatus().getReplicas())
+            .as("the scale subresource of a cluster that its template sizes")
+            .isEqualTo(3);
         assertThat(conf(rig)).contains("proto-fd-max 12000").contains("replication-factor 2");
         assertThat(rig.status(NAME, "templateSnapshot", "synced")).isEqualTo("true");
         assertIdle(controlPlane, rig);

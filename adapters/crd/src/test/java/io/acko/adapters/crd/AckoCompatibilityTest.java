@@ -19,6 +19,7 @@ class AckoCompatibilityTest {
   /** Constraints that only our CRD has. */
   private static final Map<String, Map<String, String>> ADDED_CONSTRAINTS =
       Map.of(
+          "cluster.spec.size", Map.of("default", "0"),
           "cluster.spec.rackConfig.racks", Map.of("maxItems", "64"),
           "cluster.spec.rackConfig.racks[].rackLabel", Map.of("maxLength", "63"));
 

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
@@ -47,8 +48,10 @@ public record AerospikeClusterSpec(
     @JsonPropertyDescription(
             "Total number of Aerospike pods across all racks, 1 to 8. If unset or 0, the "
                 + "template's size is used. A scale-down removes one pod at a time. A "
-                + "HorizontalPodAutoscaler requires this field; kubectl scale sets it.")
+                + "HorizontalPodAutoscaler needs a value above 0; kubectl scale sets it.")
         @SpecReplicas
+        // The API server cannot serve the scale subresource of a resource without this field.
+        @Default("0")
         @Min(0)
         @Max(8)
         @Nullable Integer size,
